@@ -82,3 +82,16 @@ INSERT INTO indexed VALUES (1, 'É'), (1, 'É');
 --> COUNT 2
 ALTER TABLE indexed ALTER c TYPE varchar(9) COLLATE "C";
 --> ERROR 23505
+
+-- An index keeps a collation that differs from that of its key.
+CREATE TABLE keyed (a text, b text COLLATE "POSIX", n int);
+CREATE INDEX collated ON keyed (a COLLATE "C" text_pattern_ops, lower(a) COLLATE "POSIX" DESC, b COLLATE "POSIX", a);
+CREATE INDEX uncollated ON keyed ((b COLLATE "default"));
+ALTER TABLE keyed RENAME a TO z;
+SELECT pg_get_indexdef(indexrelid), indcollation FROM pg_index WHERE indrelid = 'keyed'::regclass ORDER BY 1;
+--> CREATE INDEX collated ON public.keyed USING btree (z COLLATE "C" text_pattern_ops, lower(z) COLLATE "POSIX" DESC, b, z)|950 951 951 100
+--> CREATE INDEX uncollated ON public.keyed USING btree (b COLLATE "default")|100
+CREATE INDEX ON keyed (n COLLATE "C");
+--> ERROR 42804
+ALTER TABLE keyed ALTER b TYPE int USING 1;
+--> ERROR 42804

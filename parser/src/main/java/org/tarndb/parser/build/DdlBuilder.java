@@ -16,6 +16,7 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Collate;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SortItem;
@@ -391,11 +392,9 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
         NullOrder nulls = context.NULLS() == null
                 ? NullOrder.UNSPECIFIED
                 : context.FIRST() != null ? NullOrder.FIRST : NullOrder.LAST;
-        SortItem item = new SortItem(
-                Collate.strip(builders.expressions.expression(context.expression())),
-                context.DESC() != null,
-                nulls,
-                source.position(context));
+        Expression expression = builders.expressions.expression(context.expression());
+        SortItem item =
+                new SortItem(Collate.strip(expression), context.DESC() != null, nulls, source.position(context));
         return new CreateIndex.Key(
                 item,
                 context.ASC() != null || context.DESC() != null,
@@ -407,7 +406,8 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                                                 Stream.of(builders.names.identifier(context.operatorClass)))
                                         .toList(),
                                 source.position(context.operatorClass)),
-                builders.statements.options(context.optionList()));
+                builders.statements.options(context.optionList()),
+                expression instanceof Collate collate ? collate.collation() : null);
     }
 
     @Override

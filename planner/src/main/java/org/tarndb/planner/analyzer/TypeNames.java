@@ -87,7 +87,7 @@ public final class TypeNames {
     }
 
     /** Applies a COLLATE clause. */
-    static SqlType collate(SqlType type, Collation collation) {
+    public static SqlType collate(SqlType type, Collation collation) {
         if (ExtensionType.isString(type.baseType())) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "a collation for type " + type + " is not supported");

@@ -194,14 +194,15 @@ public record PgRelation(
     private String keyOptions(int position, Definitions definitions) {
         IndexColumn part = requireIndex().columns().get(position);
         String nulls = part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST";
-        return operatorClass(part, definitions)
+        return collationAndClass(part, definitions)
                 + (part.descending() ? " DESC" : "")
                 + (part.nullsFirst() == part.descending() ? "" : nulls);
     }
 
-    /** Returns the operator class of a key part after a space, or an empty string for the default. */
-    public static String operatorClass(IndexColumn part, Definitions definitions) {
-        return (part.operatorClass() == null ? "" : " " + definitions.operatorClass(part.operatorClass()))
+    /** Returns the collation and the operator class of a key part, each after a space unless it is the default. */
+    public static String collationAndClass(IndexColumn part, Definitions definitions) {
+        return (part.collation() == null ? "" : " COLLATE " + quote(part.collation()))
+                + (part.operatorClass() == null ? "" : " " + definitions.operatorClass(part.operatorClass()))
                 + (part.classParameters().isEmpty() ? "" : " (" + parameters(part.classParameters()) + ")");
     }
 

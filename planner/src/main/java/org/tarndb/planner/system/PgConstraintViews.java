@@ -30,6 +30,7 @@ import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
@@ -63,7 +64,14 @@ final class PgConstraintViews {
                 .column("indisvalid", i -> i.requireIndex().isActive())
                 .column("indisready", i -> i.requireIndex().isActive())
                 .column("indkey", i -> numbers(i.table(), PgRelation.ordinals(i.requireIndex())))
-                .column("indcollation", i -> ofKeyParts(i, (part, type) -> PgTypeViews.collation(type)))
+                .column(
+                        "indcollation",
+                        i -> ofKeyParts(
+                                i,
+                                (part, type) -> part.collation() == null
+                                        ? PgTypeViews.collation(type)
+                                        : Collation.named(part.collation(), Collation.DEFAULT)
+                                                .oid()))
                 .column(
                         "indclass",
                         i -> ofKeyParts(

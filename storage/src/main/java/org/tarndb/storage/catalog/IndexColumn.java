@@ -11,6 +11,7 @@ import org.tarndb.storage.format.Stored;
  * @param expression the expression as SQL text, or null for a column
  * @param operatorClass the name of the operator class, or null for the default class of the part's current type
  * @param classParameters the parameters of the class as {@code name=value}, which have no effect
+ * @param collation the name of a collation other than the type's, or null; all collations have the same order
  */
 public record IndexColumn(
         @Stored(1) int ordinal,
@@ -18,7 +19,8 @@ public record IndexColumn(
         @Stored(3) boolean descending,
         @Stored(4) boolean nullsFirst,
         @Stored(value = 5, nullable = true) @Nullable String operatorClass,
-        @Stored(6) List<String> classParameters) {
+        @Stored(6) List<String> classParameters,
+        @Stored(value = 7, nullable = true) @Nullable String collation) {
     /** The ordinal of a key part that is an expression. */
     public static final int EXPRESSION = -1;
 
@@ -30,11 +32,11 @@ public record IndexColumn(
     }
 
     public IndexColumn(int ordinal, boolean descending, boolean nullsFirst) {
-        this(ordinal, null, descending, nullsFirst, null, List.of());
+        this(ordinal, null, descending, nullsFirst, null, List.of(), null);
     }
 
     public IndexColumn(String expression, boolean descending, boolean nullsFirst) {
-        this(EXPRESSION, expression, descending, nullsFirst, null, List.of());
+        this(EXPRESSION, expression, descending, nullsFirst, null, List.of(), null);
     }
 
     public boolean isExpression() {
@@ -42,14 +44,18 @@ public record IndexColumn(
     }
 
     IndexColumn withOrdinal(int changed) {
-        return new IndexColumn(changed, expression, descending, nullsFirst, operatorClass, classParameters);
+        return new IndexColumn(changed, expression, descending, nullsFirst, operatorClass, classParameters, collation);
     }
 
     IndexColumn withExpression(String changed) {
-        return new IndexColumn(ordinal, changed, descending, nullsFirst, operatorClass, classParameters);
+        return new IndexColumn(ordinal, changed, descending, nullsFirst, operatorClass, classParameters, collation);
     }
 
     public IndexColumn withOperatorClass(String name, List<String> parameters) {
-        return new IndexColumn(ordinal, expression, descending, nullsFirst, name, parameters);
+        return new IndexColumn(ordinal, expression, descending, nullsFirst, name, parameters, collation);
+    }
+
+    public IndexColumn withCollation(String name) {
+        return new IndexColumn(ordinal, expression, descending, nullsFirst, operatorClass, classParameters, name);
     }
 }

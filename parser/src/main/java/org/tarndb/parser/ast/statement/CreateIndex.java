@@ -42,7 +42,11 @@ public record CreateIndex(
      * @param parameters the parameters of the operator class
      */
     public record Key(
-            SortItem item, boolean hasDirection, @Nullable QualifiedName operatorClass, List<Option> parameters) {}
+            SortItem item,
+            boolean hasDirection,
+            @Nullable QualifiedName operatorClass,
+            List<Option> parameters,
+            @Nullable String collation) {}
 
     public CreateIndex {
         keys = List.copyOf(keys);

@@ -198,7 +198,7 @@ public final class DdlGenerator {
                 : quote(table.columns().get(part.ordinal()).name());
         String nulls = part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST";
         return key
-                + PgRelation.operatorClass(part, Definitions.STORED)
+                + PgRelation.collationAndClass(part, Definitions.STORED)
                 + (part.descending() ? " DESC" : "")
                 + (part.nullsFirst() == part.descending() ? "" : nulls);
     }

@@ -24,6 +24,7 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.function.AvailableExtension;
@@ -44,6 +45,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.index.InvertedKeys;
 import org.tarndb.storage.index.OperatorClass;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -137,7 +139,7 @@ final class IndexShapeBuilder {
         for (CreateIndex.Key key : node.keys()) {
             IndexColumn column = column(key, method);
             String expression = column.expression();
-            if (!seen.add(Arrays.asList(column.ordinal(), expression, column.operatorClass()))) {
+            if (!seen.add(Arrays.asList(column.ordinal(), expression, column.operatorClass(), column.collation()))) {
                 throw duplicate(
                         expression == null
                                 ? "column \""
@@ -166,6 +168,12 @@ final class IndexShapeBuilder {
                     item.expression(),
                     binder -> type.add(binder.bind().expr().type()));
             column = new IndexColumn(sql, item.descending(), nullsFirst);
+        }
+        if (key.collation() != null) {
+            Collation collation = Collation.named(key.collation(), Collation.DEFAULT);
+            if (!TypeNames.collate(type.get(0), collation).equals(type.get(0))) {
+                column = column.withCollation(collation.sqlName());
+            }
         }
         QualifiedName name = key.operatorClass();
         if (type.get(0).isPseudoType() || (method == IndexMethod.BTREE && name == null)) {

@@ -14,6 +14,7 @@ import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.constraint.TriggerConditions;
@@ -34,6 +35,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.txn.ddl.TableAlteration;
@@ -182,6 +184,9 @@ final class StoredExpressions {
                     : new RowExpressionService()
                             .compile(changed, part.expression(), shape.routines())
                             .type();
+            if (part.collation() != null) {
+                TypeNames.collate(type, Collation.DEFAULT);
+            }
             if (shape.method() != IndexMethod.BTREE || part.operatorClass() != null) {
                 inverted |= !OperatorClasses.isOrdered(OperatorClasses.find(
                         OperatorClasses.of(shape.uses()), shape.method(), part.operatorClass(), type));
