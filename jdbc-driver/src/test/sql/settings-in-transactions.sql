@@ -133,3 +133,30 @@ SET transaction_deferrable = off;
 SHOW transaction_deferrable;
 --> on
 RESET default_transaction_deferrable;
+
+-- A chained transaction keeps the modes of the previous one, and nothing else.
+CREATE TABLE chain (chain int PRIMARY KEY);
+COMMIT AND CHAIN;
+--> ERROR 25P01
+ROLLBACK AND CHAIN;
+--> ERROR 25P01
+BEGIN ISOLATION LEVEL SERIALIZABLE, DEFERRABLE;
+SET LOCAL work_mem = '7MB';
+INSERT INTO chain VALUES (1);
+--> COUNT 1
+SAVEPOINT before_chain;
+COMMIT AND CHAIN;
+SELECT current_setting('transaction_isolation'), current_setting('transaction_deferrable'), current_setting('work_mem') = '7MB';
+--> serializable|on|false
+INSERT INTO chain VALUES (2);
+--> COUNT 1
+ROLLBACK WORK AND CHAIN;
+SET TRANSACTION READ ONLY;
+END AND CHAIN;
+SELECT current_setting('transaction_isolation'), current_setting('transaction_read_only'), chain FROM chain;
+--> serializable|on|1
+ROLLBACK TO before_chain;
+--> ERROR 3B001
+ABORT AND NO CHAIN;
+SELECT current_setting('transaction_isolation'), current_setting('transaction_read_only'), current_setting('transaction_deferrable');
+--> read committed|off|off

@@ -44,8 +44,6 @@ SELECT xmin FROM t;
 --> ERROR 0A000
 SELECT pg_current_wal_lsn();
 --> ERROR 0A000
-COMMIT AND CHAIN;
---> ERROR 0A000
 
 -- These would otherwise differ silently from PostgreSQL.
 SET TIME ZONE 'Asia/Seoul';

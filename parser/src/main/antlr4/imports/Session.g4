@@ -24,11 +24,11 @@ isolationLevel
     ;
 
 commit
-    : (COMMIT | END) (WORK | TRANSACTION)?
+    : (COMMIT | END) (WORK | TRANSACTION)? (AND NO? CHAIN)?
     ;
 
 rollback
-    : (ROLLBACK | ABORT) (WORK | TRANSACTION)? (TO SAVEPOINT? identifier)?
+    : (ROLLBACK | ABORT) (WORK | TRANSACTION)? (TO SAVEPOINT? identifier | AND NO? CHAIN)?
     ;
 
 savepoint

@@ -69,7 +69,7 @@ final class UnsupportedFeatures {
             new Feature("ROWS FROM \\( .*", "this item of ROWS FROM"),
             new Feature("IS (?:NOT )?DOCUMENT( \\S+)?", "IS DOCUMENT"),
             new Feature("(XML[A-Z]+) \\( .*", "$1"),
-            new Feature("(FOR READ ONLY|AND (?:NO )?CHAIN)", "$1"),
+            new Feature("(FOR READ ONLY)", "$1"),
             new Feature("USING \\( [^)]*\\) AS", "an alias for JOIN USING"));
 
     /** A pattern over upper-case tokens that are each enclosed in spaces, and a name that can refer to its groups. */

@@ -156,6 +156,23 @@ class ProtocolTest {
     }
 
     @Test
+    void chainsBlocks() throws IOException {
+        assertEquals("C(INSERT 0 1) E(25P01) Z(I)", client.query("INSERT INTO t VALUES (1); COMMIT AND CHAIN"));
+        assertEquals(
+                "C(BEGIN) C(INSERT 0 1) C(COMMIT) Z(T)",
+                client.query("BEGIN ISOLATION LEVEL REPEATABLE READ; INSERT INTO t VALUES (2); COMMIT AND CHAIN"));
+        assertEquals("C(INSERT 0 1) E(42P01) Z(E)", client.query("INSERT INTO t VALUES (3); DELETE FROM missing"));
+        assertEquals("1 2 C(ROLLBACK) Z(T)", client.run("COMMIT AND CHAIN").sync());
+        assertEquals("T(25) D(repeatable read) C(SHOW) Z(T)", client.query("SHOW transaction_isolation"));
+        assertEquals("C(COMMIT) Z(I)", client.query("COMMIT AND NO CHAIN"));
+        client.query("BEGIN ISOLATION LEVEL SERIALIZABLE; DELETE FROM missing");
+        assertEquals(
+                "C(ROLLBACK) T(25) D(read committed) C(SHOW) C(ROLLBACK) Z(I)",
+                client.query("ROLLBACK AND CHAIN; SHOW transaction_isolation; ROLLBACK"));
+        assertCommittedRows(1);
+    }
+
+    @Test
     void honorsCommitAndRollbackInImplicitTransaction() throws IOException {
         assertEquals(
                 "1 2 C(INSERT 0 1) 1 2 N(WARNING) C(COMMIT) 1 2 C(INSERT 0 1) 1 2 N(WARNING) C(ROLLBACK) Z(I)",

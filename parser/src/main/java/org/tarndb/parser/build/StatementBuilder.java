@@ -167,12 +167,12 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitCommit(TarnParser.CommitContext context) {
-        return new Commit(source.position(context));
+        return new Commit(context.CHAIN() != null && context.NO() == null, source.position(context));
     }
 
     @Override
     public Statement visitRollback(TarnParser.RollbackContext context) {
-        return new Rollback(builders.names.optional(context.identifier()), source.position(context));
+        return new Rollback(builders.names.optional(context.identifier()), context.CHAIN() != null && context.NO() == null, source.position(context));
     }
 
     @Override

@@ -257,14 +257,15 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         }
         boolean endsBlock =
                 statement instanceof Commit || (statement instanceof Rollback rollback && rollback.savepoint() == null);
+        boolean chain = statement instanceof Commit commit ? commit.chain() : statement instanceof Rollback end && end.chain();
         if (endsBlock && transaction.hasFailed()) {
-            session.rollback();
+            session.endTransaction("ROLLBACK", chain, session::rollback);
             portal.skip("ROLLBACK");
         } else if (statement instanceof StartTransaction && transaction.isInBlock()) {
             session.warn("there is already a transaction in progress");
             portal.skip(portal.statement().command());
         } else {
-            if (endsBlock && !transaction.isInBlock()) {
+            if (endsBlock && !chain && !transaction.isInBlock()) {
                 session.warn("there is no transaction in progress");
             }
             portal.run(partial);

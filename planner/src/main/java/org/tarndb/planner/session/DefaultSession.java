@@ -48,6 +48,7 @@ import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.Cluster;
@@ -62,6 +63,9 @@ public final class DefaultSession implements Session {
     private final FunctionServices services = new FunctionServices(this);
     private final SessionObjects objects;
     private final SessionTransaction transaction;
+    /** The modes with which AND CHAIN started the current block, or null. */
+    private @Nullable Modes inheritedModes;
+
     private final SessionSettings settings;
     private final StatementPreparer preparer;
     private final StatementExecutor executor;
@@ -307,6 +311,36 @@ public final class DefaultSession implements Session {
         endTransaction(() -> transaction.commit(cancellation));
     }
 
+    /** Runs COMMIT or ROLLBACK. With {@code chain}, then starts a transaction that has the same modes. */
+    void endTransaction(String command, boolean chain, Runnable end) {
+        if (!chain) {
+            end.run();
+            return;
+        }
+        if (transaction.autoCommit() && !transaction.isInBlock()) {
+            throw new TarnException(
+                    ErrorCode.NO_ACTIVE_TRANSACTION, command + " AND CHAIN can only be used in transaction blocks");
+        }
+        // As in PostgreSQL, an error undoes the modes that the block set, but not those that it inherited.
+        Modes modes = transaction.isAborted()
+                ? inheritedModes
+                : new Modes(
+                        transaction.isolation(),
+                        transaction.readOnly(),
+                        transaction.durability(),
+                        settings.get(SessionSettings.DEFERRABLE));
+        end.run();
+        transaction.begin(null, null);
+        inheritedModes = modes;
+        if (modes != null) {
+            transaction.setNext(modes.isolation, modes.readOnly);
+            transaction.setNextDurability(modes.durability);
+            settings.setInTransaction(SessionSettings.DEFERRABLE, modes.deferrable, false);
+        }
+    }
+
+    private record Modes(IsolationLevel isolation, boolean readOnly, Durability durability, @Nullable String deferrable) {}
+
     private void endTransaction(Runnable commit) {
         executor.requireNotNested();
         boolean committed = false;
@@ -334,6 +368,7 @@ public final class DefaultSession implements Session {
     }
 
     private void afterTransaction(boolean committed) {
+        inheritedModes = null;
         objects.endTransaction(committed);
         settings.endTransaction(committed);
     }

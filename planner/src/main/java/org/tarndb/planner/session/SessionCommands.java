@@ -129,12 +129,12 @@ final class SessionCommands {
     }
 
     void commit(Commit node) {
-        session.commit(control.cancellation());
+        session.endTransaction("COMMIT", node.chain(), () -> session.commit(control.cancellation()));
     }
 
     void rollback(Rollback node) {
         if (node.savepoint() == null) {
-            session.rollback();
+            session.endTransaction("ROLLBACK", node.chain(), session::rollback);
         } else {
             session.rollbackTo(savepoint(node.savepoint()));
         }

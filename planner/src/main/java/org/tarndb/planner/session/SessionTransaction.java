@@ -212,6 +212,11 @@ final class SessionTransaction {
         return blockFailure != null;
     }
 
+    /** Returns whether the block has failed, and no savepoint can revive it. */
+    boolean isAborted() {
+        return blockFailure != null && savepoints.isEmpty();
+    }
+
     void requireNotFailed() {
         if (blockFailure != null) {
             throw abortedError(blockFailure);

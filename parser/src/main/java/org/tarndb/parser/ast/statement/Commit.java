@@ -2,5 +2,5 @@ package org.tarndb.parser.ast.statement;
 
 import org.tarndb.parser.ast.Position;
 
-/** {@code COMMIT [WORK]}. */
-public record Commit(Position position) implements Statement {}
+/** {@code COMMIT [WORK] [AND [NO] CHAIN]}. */
+public record Commit(boolean chain, Position position) implements Statement {}

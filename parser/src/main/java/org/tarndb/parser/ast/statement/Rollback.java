@@ -4,5 +4,5 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 
-/** {@code ROLLBACK [WORK] [TO [SAVEPOINT] savepoint]}. */
-public record Rollback(@Nullable Identifier savepoint, Position position) implements Statement {}
+/** {@code ROLLBACK [WORK] [TO [SAVEPOINT] savepoint | AND [NO] CHAIN]}. */
+public record Rollback(@Nullable Identifier savepoint, boolean chain, Position position) implements Statement {}
