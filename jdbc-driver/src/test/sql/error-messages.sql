@@ -74,3 +74,13 @@ BEGIN READ ONLY;
 SELECT message($$INSERT INTO c VALUES (1)$$);
 --> cannot execute INSERT in a read-only transaction
 ROLLBACK;
+
+-- The columns of a duplicate key are printed as in the definition of the index.
+CREATE TABLE keyed ("authorId" int PRIMARY KEY, name varchar(9), n int);
+CREATE UNIQUE INDEX keyed_name ON keyed (lower(name), (n + 1));
+INSERT INTO keyed VALUES (1, 'a', 1);
+--> COUNT 1
+SELECT message($$INSERT INTO keyed VALUES (1)$$, true);
+--> duplicate key value violates unique constraint "keyed_pkey": Key ("authorId")=(1) already exists.
+SELECT message($$INSERT INTO keyed VALUES (2, 'A', 1)$$, true);
+--> duplicate key value violates unique constraint "keyed_name": Key (lower(name::text), (n + 1))=(a, 2) already exists.

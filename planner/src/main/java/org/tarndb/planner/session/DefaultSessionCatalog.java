@@ -1,5 +1,9 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.planner.catalog.PgRelation;
+import java.util.StringJoiner;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -102,6 +106,30 @@ final class DefaultSessionCatalog implements SessionCatalog {
                 session.zone(),
                 session.style(),
                 () -> PlanContext.forAnalysis(confirmed(), session.engine()::systemViews));
+    }
+
+    /** Prints the key columns in the detail of a unique violation as {@code pg_get_indexdef} does. Clients parse them. */
+    TarnException printKeyColumns(TarnException error) {
+        TarnException.Subject subject = error.subject();
+        String detail = error.detail();
+        if (subject == null || subject.schema() == null || subject.constraint() == null || detail == null) {
+            return error;
+        }
+        PgObjects objects = describe(catalog());
+        PgRelation index = objects.relation(new ObjectName(subject.schema(), subject.constraint()));
+        if (index == null || index.index() == null) {
+            return error;
+        }
+        Definitions definitions = definitions(new PgNames(objects, session.searchPath()));
+        StringJoiner stored = new StringJoiner(", ", "Key (", ")=");
+        StringJoiner printed = new StringJoiner(", ", "Key (", ")=");
+        List<IndexColumn> key = index.index().columns();
+        for (int i = 0; i < key.size(); i++) {
+            String expression = key.get(i).expression();
+            stored.add(expression != null ? expression : index.table().columns().get(key.get(i).ordinal()).name());
+            printed.add(index.indexColumn(i, definitions, true));
+        }
+        return detail.startsWith(stored.toString()) ? error.withDetail(printed + detail.substring(stored.length())) : error;
     }
 
     @Override

@@ -199,7 +199,10 @@ final class SessionIdentity {
     }
 
     /** Returns the error of a statement, or of a commit if {@code failed} is null, as the user may see it. */
-    TarnException redact(TarnException error, @Nullable DefaultPreparedSql failed) {
+    TarnException redact(TarnException original, @Nullable DefaultPreparedSql failed) {
+        TarnException error = original.code() == ErrorCode.UNIQUE_VIOLATION
+                ? new DefaultSessionCatalog(session).printKeyColumns(original)
+                : original;
         if (isAdministrator()) {
             return error;
         }
