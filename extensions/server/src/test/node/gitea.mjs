@@ -72,7 +72,7 @@ async function serve(action) {
 
 /** Prints a log without its times, and without the warnings that announce a shutdown. */
 function printLog(text) {
-  console.log(text.replace(/^\d{4}\S+ \S+ /gm, '').replace(/^.*PID:? \d+.*\n/gm, ''))
+  console.log(text.replace(/^\d{4}\S+ \S+ /gm, '').replace(/^.*(\/graceful\/|PID:? \d+).*\n/gm, ''))
 }
 
 const repo = 'repos/ann/notes'

@@ -34,7 +34,8 @@ class WebApplicationsTest {
     }
 
     /** Checks that a program prints the same lines on both servers, and that these include {@code expected}. */
-    private void compare(String name, String privileges, Program program, String... expected) throws IOException, SQLException {
+    private void compare(String name, String privileges, Program program, String... expected)
+            throws IOException, SQLException {
         try (Connection postgres = DriverManager.getConnection(PostgresServer.url());
                 TestServer tarn = new TestServer(directory.resolve("db") + ";listen=0")) {
             List<List<String>> outputs = new ArrayList<>();

@@ -172,7 +172,10 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitRollback(TarnParser.RollbackContext context) {
-        return new Rollback(builders.names.optional(context.identifier()), context.CHAIN() != null && context.NO() == null, source.position(context));
+        return new Rollback(
+                builders.names.optional(context.identifier()),
+                context.CHAIN() != null && context.NO() == null,
+                source.position(context));
     }
 
     @Override

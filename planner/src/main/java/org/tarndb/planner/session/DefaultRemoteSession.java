@@ -257,7 +257,8 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         }
         boolean endsBlock =
                 statement instanceof Commit || (statement instanceof Rollback rollback && rollback.savepoint() == null);
-        boolean chain = statement instanceof Commit commit ? commit.chain() : statement instanceof Rollback end && end.chain();
+        boolean chain =
+                statement instanceof Commit commit ? commit.chain() : statement instanceof Rollback end && end.chain();
         if (endsBlock && transaction.hasFailed()) {
             session.endTransaction("ROLLBACK", chain, session::rollback);
             portal.skip("ROLLBACK");

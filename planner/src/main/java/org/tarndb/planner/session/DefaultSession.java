@@ -339,7 +339,11 @@ public final class DefaultSession implements Session {
         }
     }
 
-    private record Modes(IsolationLevel isolation, boolean readOnly, Durability durability, @Nullable String deferrable) {}
+    private record Modes(
+            IsolationLevel isolation,
+            boolean readOnly,
+            Durability durability,
+            @Nullable String deferrable) {}
 
     private void endTransaction(Runnable commit) {
         executor.requireNotNested();

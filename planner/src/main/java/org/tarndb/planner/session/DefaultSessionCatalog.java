@@ -1,12 +1,9 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.IndexColumn;
-import org.tarndb.planner.catalog.PgRelation;
-import java.util.StringJoiner;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +17,7 @@ import org.tarndb.planner.analyzer.query.PlanContext;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.deparse.Deparser;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
@@ -31,6 +29,8 @@ import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -126,10 +126,15 @@ final class DefaultSessionCatalog implements SessionCatalog {
         List<IndexColumn> key = index.index().columns();
         for (int i = 0; i < key.size(); i++) {
             String expression = key.get(i).expression();
-            stored.add(expression != null ? expression : index.table().columns().get(key.get(i).ordinal()).name());
+            stored.add(
+                    expression != null
+                            ? expression
+                            : index.table().columns().get(key.get(i).ordinal()).name());
             printed.add(index.indexColumn(i, definitions, true));
         }
-        return detail.startsWith(stored.toString()) ? error.withDetail(printed + detail.substring(stored.length())) : error;
+        return detail.startsWith(stored.toString())
+                ? error.withDetail(printed + detail.substring(stored.length()))
+                : error;
     }
 
     @Override
