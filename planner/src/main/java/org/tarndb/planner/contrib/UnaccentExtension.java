@@ -1,6 +1,7 @@
 package org.tarndb.planner.contrib;
 
 import java.util.List;
+import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.search.Dictionary;
 import org.tarndb.storage.type.NamedOid;
@@ -18,15 +19,15 @@ public final class UnaccentExtension extends BundledExtension {
         d.scalar(
                 "unaccent(text) -> text",
                 "Removes diacritics, and spells out ligatures.",
-                a -> apply(RegconfigType.UNACCENT, a.text(0)));
+                a -> apply(RegconfigType.UNACCENT, a.text(0), a));
         d.scalar(
                 "unaccent(dictionary regdictionary, text) -> text",
                 "Applies a dictionary, which is usually `unaccent`.",
-                a -> apply((NamedOid) a.value(0), a.text(1)));
+                a -> apply((NamedOid) a.value(0), a.text(1), a));
     }
 
-    private static String apply(NamedOid dictionary, String text) {
-        List<String> lexemes = Dictionary.lexize(dictionary, text);
+    private static String apply(NamedOid dictionary, String text, Arguments a) {
+        List<String> lexemes = Dictionary.lexize(dictionary, text, a::checkCancelled);
         return lexemes == null || lexemes.isEmpty() ? text : lexemes.get(0);
     }
 }

@@ -95,8 +95,13 @@ final class Block extends Page {
 
     /** Returns the number of keys less than the key, or less than or equal if {@code orEqual} is set. */
     int countBelow(byte[] key, boolean orEqual) {
-        int low = 0;
-        int high = size;
+        return countBelow(key, orEqual, 0, size);
+    }
+
+    /** Behaves like {@link #countBelow(byte[], boolean)} for a result that is known to lie between two bounds. */
+    int countBelow(byte[] key, boolean orEqual, int min, int max) {
+        int low = min;
+        int high = max;
         while (low < high) {
             int middle = (low + high) >>> 1;
             int order = compare(middle, key);

@@ -104,6 +104,25 @@ public final class RunCursor implements Cursor<byte[]> {
         }
     }
 
+    /** Searches the rest of the block at doubling distances (Bentley and Yao, 1976). */
+    @Override
+    public boolean skipTo(byte[] target, boolean reversed) {
+        if (descending) {
+            return Cursor.super.skipTo(target, true);
+        }
+        Block current = block();
+        int probe = low;
+        for (int distance = 1; probe < high && current.compare(probe, target) < 0; distance *= 2) {
+            low = probe + 1;
+            probe += distance;
+        }
+        low = current.countBelow(target, false, low, Math.min(probe, high));
+        if (low >= high && !lastBlock) {
+            seek(target);
+        }
+        return next();
+    }
+
     private int step() {
         return descending ? -1 : 1;
     }

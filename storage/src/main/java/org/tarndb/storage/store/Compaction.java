@@ -24,6 +24,9 @@ import org.tarndb.storage.tree.KeyRange;
 public final class Compaction implements AutoCloseable {
     private static final Comparator<Run> KEY_ORDER = Comparator.comparing(Run::lastKey, Arrays::compareUnsigned);
 
+    /** A store with more layers slows the writers once it is installed. */
+    private static final int MAX_DEFERRED_LAYERS = 12;
+
     private final StoreSpace space;
     private final long inputBytes;
     private final long storeBytes;
@@ -73,6 +76,16 @@ public final class Compaction implements AutoCloseable {
             }
         }
         List<RunLayer> inputs = new CompactionPolicy(store, busy::contains).choose(all);
+        return inputs.isEmpty() ? null : new Compaction(store, space, inputs);
+    }
+
+    /** Returns the compaction that is due, or null. It leaves the layers of a base alone unless there are too many. */
+    static @Nullable Compaction planAbove(SortedStore store, StoreSpace space, SortedStore base) {
+        List<Layer> kept = base.representation.stack().layers();
+        List<RunLayer> inputs = new CompactionPolicy(store, kept::contains).choose(false);
+        if (inputs.isEmpty() && store.representation.stack().layers().size() > MAX_DEFERRED_LAYERS) {
+            return plan(store, space, List.of(), false);
+        }
         return inputs.isEmpty() ? null : new Compaction(store, space, inputs);
     }
 

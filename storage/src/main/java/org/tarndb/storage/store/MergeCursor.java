@@ -43,11 +43,21 @@ final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representatio
 
     @Override
     public boolean next() {
+        return move(null);
+    }
+
+    /** Moves only the inputs that are before the target. */
+    @Override
+    public boolean skipTo(byte[] target, boolean descending) {
+        return move(target);
+    }
+
+    private boolean move(byte @Nullable [] target) {
         if (failure != null) {
             throw failure; // Continuing without the failed input would return wrong entries.
         }
         try {
-            return advance()
+            return (target == null ? advance() : advanceTo(target))
                     && (store == null || !isDead() || store.stack().deadRanges.skip(this, direction < 0));
         } catch (TarnException e) {
             failure = e;
@@ -85,6 +95,23 @@ final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representatio
         streak = 0;
         head = waitingCount == 0 ? null : waiting[--waitingCount];
         return head != null;
+    }
+
+    private boolean advanceTo(byte[] target) {
+        streak = 0;
+        for (Input current = head; current != null; current = head) {
+            if (current.cursor.skipTo(target, direction < 0)) {
+                if (waitingCount == 0 || compare(current, waiting[waitingCount - 1]) < 0) {
+                    return true;
+                }
+                enqueue(current);
+            }
+            head = waitingCount == 0 ? null : waiting[--waitingCount];
+            if (head != null && !head.cursor.isBefore(target, direction < 0)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void start() {

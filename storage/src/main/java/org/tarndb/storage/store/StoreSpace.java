@@ -90,12 +90,20 @@ public final class StoreSpace {
      * and existing editors are unaffected. Does nothing in a space on the heap.
      */
     public void spill(SortedStore store, Runnable cancellationCheck) {
+        spill(store, SortedStore.empty(), cancellationCheck);
+    }
+
+    /**
+     * Behaves like {@link #spill(SortedStore, Runnable)}, but avoids rewriting the runs of an earlier version, so that
+     * the time depends only on the changes since then.
+     */
+    public void spill(SortedStore store, SortedStore base, Runnable cancellationCheck) {
         if (!isOnDisk() || store.heapBytes() == 0) {
             return;
         }
         SortedStore spilled =
                 dumpedCopy(store.representation.advanced(KeyRange.all()), store.size(), cancellationCheck);
-        for (Compaction next; (next = Compaction.plan(spilled, this, List.of(), false)) != null; ) {
+        for (Compaction next; (next = Compaction.planAbove(spilled, this, base)) != null; ) {
             try (Compaction compaction = next) {
                 while (!compaction.isFinished()) {
                     cancellationCheck.run();

@@ -36,6 +36,30 @@ public interface Cursor<V> {
     void seek(byte[] target);
 
     /**
+     * Advances from the current entry to the first one that is at or after a later target, and returns false if there
+     * is none. This is faster than {@link #seek} if the target is near.
+     *
+     * @param descending the direction of this cursor
+     */
+    default boolean skipTo(byte[] target, boolean descending) {
+        for (int steps = 0; steps < 4; steps++) {
+            if (!next()) {
+                return false;
+            } else if (!isBefore(target, descending)) {
+                return true;
+            }
+        }
+        seek(target);
+        return next();
+    }
+
+    /** Returns whether the current key precedes a target in the specified direction. */
+    default boolean isBefore(byte[] target, boolean descending) {
+        int order = Arrays.compareUnsigned(keyBytes(), keyStart(), keyEnd(), target, 0, target.length);
+        return descending ? order > 0 : order < 0;
+    }
+
+    /**
      * Reads up to {@code max} entries. If there are that many, the cursor is left on the last one.
      *
      * @param keys the destination for keys, or null to avoid copying them

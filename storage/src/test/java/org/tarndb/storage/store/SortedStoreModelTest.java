@@ -2,6 +2,7 @@ package org.tarndb.storage.store;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.storage.store.StoreFixture.key;
 
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -79,6 +81,23 @@ class SortedStoreModelTest {
                 Version version = i == 0 ? versions.get(random.nextInt(versions.size())) : recent();
                 StoreFixture.assertRandomScan(version.model, version.store::cursor, random, this::randomKey);
             }
+        }
+    }
+
+    @Test
+    void spillKeepsRunsOfBase() {
+        files.createDirectories(DIRECTORY);
+        Version base = set(versions.get(0), 0, 100, true);
+        space.spill(base.store, () -> {});
+        Version changed = base;
+        for (int i = 0; i < 20; i++) {
+            changed = set(changed, 50, KEYS, i % 2 == 0);
+            space.spill(changed.store, base.store, () -> {});
+            assertTrue(changed.store
+                    .representation
+                    .layers()
+                    .containsAll(base.store.representation.stack().layers()));
+            StoreFixture.assertEntries(changed.model, changed.store.cursor(KeyRange.all()));
         }
     }
 

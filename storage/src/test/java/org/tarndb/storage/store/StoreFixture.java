@@ -14,6 +14,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -89,5 +90,26 @@ public final class StoreFixture {
         byte[] target = keys.get();
         cursor.seek(target);
         assertEntries(expected.tailMap(target, true), cursor);
+        assertSkips(
+                expected,
+                cursors.apply(range, descending),
+                descending,
+                Stream.generate(keys).limit(random.nextInt(40)));
+    }
+
+    private static void assertSkips(
+            NavigableMap<byte[], byte[]> expected, Cursor<byte[]> cursor, boolean descending, Stream<byte[]> targets) {
+        boolean positioned = cursor.next();
+        for (byte[] target : targets.sorted(expected.comparator()).toList()) {
+            if (positioned && cursor.isBefore(target, descending)) {
+                Map.Entry<byte[], byte[]> next = expected.ceilingEntry(target);
+                positioned = cursor.skipTo(target, descending);
+                assertArrayEquals(next == null ? null : next.getKey(), positioned ? cursor.key() : null);
+                assertArrayEquals(next == null ? null : next.getValue(), positioned ? cursor.value() : null);
+            }
+        }
+        if (positioned) {
+            assertEntries(expected.tailMap(cursor.key(), false), cursor);
+        }
     }
 }

@@ -30,6 +30,10 @@ final class StepTree {
     private final StoreSpace space;
     private final boolean unique;
     private final KeyRange covered;
+
+    /** The entries before any catching up. Compacting them here would let the backlog grow. */
+    private final SortedStore loaded;
+
     private SortedStore rows;
     private SortedStore entries;
 
@@ -38,6 +42,7 @@ final class StepTree {
         this.space = space;
         this.unique = unique;
         this.covered = covered;
+        this.loaded = entries;
         this.rows = rows;
         this.entries = entries;
     }
@@ -152,7 +157,7 @@ final class StepTree {
         if (changed == entries) {
             return editor; // The unchanged store may belong to a version.
         }
-        listener.runSlowWork(check -> space.spill(changed, check));
+        listener.runSlowWork(check -> space.spill(changed, loaded, check));
         return changed.edit();
     }
 

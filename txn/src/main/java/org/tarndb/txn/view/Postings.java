@@ -22,9 +22,6 @@ import org.tarndb.storage.tree.KeyRange;
  * and "after" refer to that direction. Not thread-safe.
  */
 final class Postings {
-    /** The number of entries that are read before a stream seeks. */
-    private static final int MAX_STEPS = 4;
-
     private static final int STEPS_BETWEEN_CHECKS = 1024;
 
     private final Function<IndexDef, SortedStore> stores;
@@ -151,24 +148,17 @@ final class Postings {
         @Override
         boolean advance(byte @Nullable [] target) {
             step();
-            for (int i = current.length == 0 ? MAX_STEPS : 0; ; i++) {
-                if (i == MAX_STEPS && target != null) {
-                    entries.seek(IndexEntries.join(key, target));
-                }
-                if (!entries.next()) {
-                    return false;
-                }
-                byte[] bytes = entries.keyBytes();
-                int start = entries.keyStart() + key.length;
-                int order = target == null
-                        ? 0
-                        : Arrays.compareUnsigned(bytes, start, entries.keyEnd(), target, 0, target.length);
-                if (descending ? order <= 0 : order >= 0) {
-                    current =
-                            order == 0 && target != null ? target : Arrays.copyOfRange(bytes, start, entries.keyEnd());
-                    return true;
-                }
+            boolean started = current.length > 0;
+            if (target != null && !started) {
+                entries.seek(IndexEntries.join(key, target));
             }
+            if (!(target != null && started
+                    ? entries.skipTo(IndexEntries.join(key, target), descending)
+                    : entries.next())) {
+                return false;
+            }
+            current = Arrays.copyOfRange(entries.keyBytes(), entries.keyStart() + key.length, entries.keyEnd());
+            return true;
         }
     }
 

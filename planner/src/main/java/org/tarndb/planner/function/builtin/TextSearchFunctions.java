@@ -117,7 +117,7 @@ final class TextSearchFunctions implements FunctionLibrary {
         d.scalar(
                 "ts_lexize(dictionary regdictionary, token text) -> text[]",
                 "Returns the lexeme for a token, or an empty array for a stop word.",
-                a -> Dictionary.lexize((NamedOid) a.value(0), a.text(1)));
+                a -> Dictionary.lexize((NamedOid) a.value(0), a.text(1), a::checkCancelled));
         d.setReturning(
                 "ts_parse(parser T, document text) -> table(tokid integer, token text) for text, oid",
                 "Returns the tokens of a text. The only parser is `default`.",

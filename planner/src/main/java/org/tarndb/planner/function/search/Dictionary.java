@@ -69,11 +69,11 @@ public final class Dictionary {
     }
 
     /** Applies a dictionary to a token. Returns null if the dictionary has no rule for the token. */
-    public static @Nullable List<String> lexize(NamedOid dictionary, String token) {
+    public static @Nullable List<String> lexize(NamedOid dictionary, String token, Runnable poll) {
         if (!dictionary.equals(RegconfigType.UNACCENT)) {
             return named(dictionary.name()).lexize(token);
         }
-        String result = Unaccent.apply(token);
+        String result = Unaccent.apply(token, poll);
         return result.equals(token) ? null : List.of(result);
     }
 

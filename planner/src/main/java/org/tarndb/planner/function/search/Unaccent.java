@@ -16,9 +16,10 @@ final class Unaccent {
 
     private Unaccent() {}
 
-    static String apply(String text) {
+    static String apply(String text, Runnable poll) {
         StringBuilder result = new StringBuilder();
         text.codePoints().forEach(codePoint -> {
+            poll.run();
             String replacement = codePoint < 0x80 ? null : REPLACEMENTS.get(codePoint);
             if (replacement == null) {
                 result.appendCodePoint(codePoint);
