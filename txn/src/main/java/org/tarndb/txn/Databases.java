@@ -2,6 +2,7 @@ package org.tarndb.txn;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,9 @@ public final class Databases implements AutoCloseable {
     private final Map<Long, Database> open = new ConcurrentHashMap<>();
     /** The first versions of the in-memory databases that have not opened yet. */
     private final Map<Long, DatabaseVersion> copies = new ConcurrentHashMap<>();
+
+    /** The number of statements that rely on each marker. A DROP can start before the CREATE has settled. */
+    private final Map<Long, Integer> markerUsers = new HashMap<>();
 
     private final ReentrantLock lock = new ReentrantLock();
     private boolean closed;
@@ -165,10 +169,17 @@ public final class Databases implements AutoCloseable {
 
     /** Durably allows the deletion of a database's files once the shared catalog does not list it. */
     public void markPending(long oid) {
-        if (root != null && !files.exists(root.resolve(oid + PENDING))) {
-            files.createDirectories(root);
-            files.open(root.resolve(oid + PENDING), FileSystem.OpenMode.CREATE).close();
-            files.syncDirectory(root);
+        lock.lock();
+        try {
+            markerUsers.merge(oid, 1, Integer::sum);
+            if (root != null && !files.exists(root.resolve(oid + PENDING))) {
+                files.createDirectories(root);
+                files.open(root.resolve(oid + PENDING), FileSystem.OpenMode.CREATE)
+                        .close();
+                files.syncDirectory(root);
+            }
+        } finally {
+            lock.unlock();
         }
     }
 
@@ -198,6 +209,7 @@ public final class Databases implements AutoCloseable {
     public void settle(long oid) {
         lock.lock();
         try {
+            markerUsers.computeIfPresent(oid, (key, users) -> users == 1 ? null : users - 1);
             // After a journal failure, only recovery can determine the outcome.
             if (closed || main.writeError() != null) {
                 return;
@@ -219,7 +231,7 @@ public final class Databases implements AutoCloseable {
             copies.remove(oid);
             close(oid);
         }
-        if (root != null && files.exists(root.resolve(oid + PENDING))) {
+        if (root != null && !markerUsers.containsKey(oid) && files.exists(root.resolve(oid + PENDING))) {
             if (!exists) {
                 DatabaseFiles.deleteTree(files, directory(oid));
                 files.syncDirectory(root);
