@@ -66,6 +66,17 @@ class InProcessTest {
     }
 
     @Test
+    void reachesDeepRecursionWhateverTheStackOfTheClient() throws Exception {
+        try (Connection client = connect("mem:deep;keep_open=false")) {
+            run(
+                    client,
+                    "CREATE FUNCTION depth(n int) RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN (SELECT CASE WHEN n = 0 THEN 0 ELSE 1 + depth(n - 1) END); END'");
+            assertEquals("900", run(client, "SELECT depth(900)"));
+            assertState("54001", () -> run(client, "SELECT depth(-1)"));
+        }
+    }
+
+    @Test
     void closesDatabaseWithLastConnection(@TempDir Path parent) throws Exception {
         String directory = parent.resolve("a b+c&d").toString();
         // A different sync mode would be rejected while the database is open.
