@@ -113,6 +113,16 @@ class ForksTest {
         }
     }
 
+    @Nested
+    @SpringBootTest(properties = {PRODUCTION_URL, FLYWAY, "spring.flyway.user=migrator"})
+    @TarnDatabase(driver = POSTGRESQL)
+    class WithMigrationUser {
+        @Test
+        void keepsMigratedRows(@Autowired JdbcTemplate jdbc) {
+            assertEquals(1, jdbc.update("DELETE FROM ticket"));
+        }
+    }
+
     @Test
     void rejectsDataSourceThatIgnoresUrl() {
         Exception failure = assertThrows(
