@@ -1,5 +1,6 @@
 package org.tarndb.cli;
 
+import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -79,10 +80,24 @@ abstract class BackupCommand extends BaseCommand {
                     action.accept(rows);
                     found = true;
                 }
+                warnAboutOtherDatabases(connection, commandLine().getErr());
                 return found;
             }
         } finally {
             timer.shutdown();
+        }
+    }
+
+    /** Names the databases of the server that a backup or a dump omits. */
+    static void warnAboutOtherDatabases(Connection connection, PrintWriter err) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery("SELECT datname FROM pg_catalog.pg_database WHERE datname <>"
+                        + " current_database() AND (oid > 16384 OR pg_database_size(oid) > 0) ORDER BY 1")) {
+            while (rows.next()) {
+                err.printf(
+                        "Warning: database \"%s\" is not included; connect to it and use BACKUP TO or pg_dump%n",
+                        rows.getString(1));
+            }
         }
     }
 

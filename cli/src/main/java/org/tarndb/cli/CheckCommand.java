@@ -1,6 +1,7 @@
 package org.tarndb.cli;
 
 import java.nio.file.Path;
+import java.util.List;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Console;
 import org.tarndb.storage.env.Env;
@@ -36,23 +37,37 @@ final class CheckCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        CheckReport report;
-        try {
-            report = DirectoryCheck.run(env, directory);
-        } catch (OutOfMemoryError e) {
-            throw new IllegalStateException(
-                    "out of memory; increase the heap size, for example with TARN_JAVA_OPTS=-Xmx4g", e);
+        int problems = check(directory, "");
+        Path others = directory.resolve("databases");
+        for (Path other : env.files().exists(others) ? env.files().list(others) : List.<Path>of()) {
+            String oid = String.valueOf(other.getFileName());
+            // The marker denotes an interrupted CREATE or DROP DATABASE.
+            if (oid.matches("\\d+") && !env.files().exists(others.resolve(oid + ".pending"))) {
+                problems += check(other, "database " + oid + ": ");
+            }
         }
         Console console = console();
-        report.checked().forEach(line -> console.println("ok       %s", line));
-        report.notes().forEach(line -> console.println("note     %s", line));
-        report.problems().forEach(line -> console.println("PROBLEM  %s", line));
-        int problems = report.problems().size();
         if (problems == 0) {
             console.println("No problems found.");
             return ExitCode.OK;
         }
         console.println("%d %s found.", problems, problems == 1 ? "problem" : "problems");
         return CORRUPT;
+    }
+
+    /** Prints the report for one database, and returns the number of problems. */
+    private int check(Path database, String prefix) {
+        CheckReport report;
+        try {
+            report = DirectoryCheck.run(env, database);
+        } catch (OutOfMemoryError e) {
+            throw new IllegalStateException(
+                    "out of memory; increase the heap size, for example with TARN_JAVA_OPTS=-Xmx4g", e);
+        }
+        Console console = console();
+        report.checked().forEach(line -> console.println("ok       %s", prefix + line));
+        report.notes().forEach(line -> console.println("note     %s", prefix + line));
+        report.problems().forEach(line -> console.println("PROBLEM  %s", prefix + line));
+        return report.problems().size();
     }
 }

@@ -77,6 +77,9 @@ final class DumpCommand extends BaseCommand {
             } else {
                 replace(file, connection);
             }
+            if (tables.isEmpty()) {
+                BackupCommand.warnAboutOtherDatabases(connection, commandLine().getErr());
+            }
         }
         return ExitCode.OK;
     }

@@ -62,6 +62,16 @@ class CheckCommandTest {
     }
 
     @Test
+    void checksTheOtherDatabasesOfServer() {
+        createDatabase();
+        Path other = DIRECTORY.resolve("databases/16385");
+        Database.open(other, files.env(2), DatabaseOptions.defaults()).close();
+        files.setContents(other.resolve("tarn.opens"), new byte[1024]);
+        assertEquals(1, check(files.env(3), DIRECTORY.toString()));
+        assertTrue(out.toString().contains("PROBLEM  database 16385: "), out::toString);
+    }
+
+    @Test
     void missingDatabaseIsNotCorruption() {
         assertEquals(2, check(files.env(2)));
         assertEquals(2, check(files.env(2), DIRECTORY.toString()));

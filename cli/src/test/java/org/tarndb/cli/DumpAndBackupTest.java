@@ -79,6 +79,28 @@ class DumpAndBackupTest {
         return csv(queries.toString(), database).lines().sorted().toList();
     }
 
+    @Test
+    void warnsAboutOtherDatabases() {
+        csv("CREATE DATABASE shop", path("a"));
+        for (String command : List.of("dump " + path("a") + " -o", "backup " + path("a"))) {
+            StringWriter errors = new StringWriter();
+            String[] args = (command + " " + path(command.substring(0, 4))).split(" ", -1);
+            assertEquals(
+                    0,
+                    Commands.create(new TarnCommand())
+                            .setOut(new PrintWriter(Writer.nullWriter()))
+                            .setErr(new PrintWriter(errors))
+                            .execute(args));
+            assertEquals(
+                    List.of("shop"),
+                    errors.toString()
+                            .lines()
+                            .filter(line -> line.startsWith("Warning"))
+                            .map(line -> line.replaceAll(".*\"(.*)\".*", "$1"))
+                            .toList());
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"all-objects.sql", "pg_dump-18.sql"})
     void dumpReloadsExactly(String script) throws IOException {

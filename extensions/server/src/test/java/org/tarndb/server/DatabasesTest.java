@@ -15,6 +15,7 @@ import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -217,6 +218,10 @@ class DatabasesTest {
             server.run("CREATE DATABASE app LC_COLLATE 'C' LC_CTYPE 'en_US.UTF-8'");
             try (Connection client = overNetwork("" + server.port).connect("app", "tarn")) {
                 assertState("55006", () -> server.run("DROP DATABASE app"));
+                run(client, "CREATE DATABASE copied TEMPLATE app");
+                assertEquals(
+                        "C,en_US.UTF-8",
+                        run(client, "SELECT datcollate, datctype FROM pg_database WHERE datname = 'copied'"));
                 for (String sql : List.of(
                         "CREATE DATABASE x ENCODING 'LATIN1'",
                         "CREATE DATABASE x LC_COLLATE 'en_US.UTF-8'",
@@ -300,6 +305,39 @@ class DatabasesTest {
             assertEquals(
                     "a0,b0,c0,d0,tarn", test.run("SELECT rolname FROM pg_roles WHERE rolname !~ '^pg_' ORDER BY 1"));
             assertEquals("5", test.run("SELECT count(DISTINCT oid) FROM pg_roles WHERE rolname !~ '^pg_'"));
+        } finally {
+            pool.shutdownNow();
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void forceDropsDatabaseWhoseClientsReconnect() throws Exception {
+        ExecutorService pool = Executors.newFixedThreadPool(4);
+        Connector server = inProcess("mem:forced");
+        try (Connection admin = DriverManager.getConnection("jdbc:tarn:mem:forced;keep_open=false")) {
+            run(admin, "CREATE DATABASE app");
+            CountDownLatch connected = new CountDownLatch(4);
+            List<Future<?>> clients = new ArrayList<>();
+            for (int i = 0; i < 4; i++) {
+                clients.add(pool.submit(() -> {
+                    while (!pool.isShutdown()) {
+                        try (Connection client = server.connect("app", "tarn")) {
+                            connected.countDown();
+                            run(client, "SELECT pg_sleep(60)");
+                        } catch (SQLException e) {
+                            if ("3D000".equals(e.getSQLState())) {
+                                return;
+                            }
+                        }
+                    }
+                }));
+            }
+            connected.await();
+            run(admin, "DROP DATABASE app WITH (FORCE)");
+            for (Future<?> client : clients) {
+                client.get();
+            }
         } finally {
             pool.shutdownNow();
         }

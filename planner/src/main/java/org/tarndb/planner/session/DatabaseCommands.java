@@ -75,6 +75,13 @@ final class DatabaseCommands {
             // LOCALE then stands only for LC_COLLATE and LC_CTYPE.
             options.computeIfPresent("locale", (key, value) -> value.matches("C|POSIX") ? null : value);
         }
+        Map<String, String> locales = new HashMap<>();
+        for (String category : List.of("lc_collate", "lc_ctype")) {
+            locales.compute(
+                    category,
+                    (key, none) ->
+                            node.options().getOrDefault(key, node.options().get("locale")));
+        }
         options.entrySet().removeIf(option -> isFixed(option.getKey(), option.getValue()));
         changeFiles("CREATE DATABASE", (scope, pending) -> {
             requireCreateDb("create database");
@@ -93,10 +100,12 @@ final class DatabaseCommands {
                         "permission denied to copy database \"" + templateName + "\"");
             }
             DatabaseDef created = access.createDatabase(oid -> {
-                DatabaseDef plain = DatabaseDef.of(oid, node.name().text());
+                SortedMap<String, String> inherited = new TreeMap<>(template.locales());
+                inherited.putAll(locales);
+                DatabaseDef plain = DatabaseDef.of(oid, node.name().text()).withLocales(inherited);
                 return withOptions(plain.withAcl(plain.acl().withOwner(ownerId)), options);
             });
-            awaitUnused(template, "source database");
+            awaitUnused(template, "source database", false);
             pending.accept(created.oid());
             server.databases.copy(template, created.oid(), control.cancellation());
         });
@@ -152,7 +161,7 @@ final class DatabaseCommands {
                 if (isCurrent(database) || database.isMain()) {
                     throw StatementErrors.unsupported("renaming the current or the main database", node);
                 }
-                awaitUnused(database, "database");
+                awaitUnused(database, "database", false);
                 return database.withName(node.newName().text());
             }
             if (node.owner() != null) {
@@ -244,14 +253,12 @@ final class DatabaseCommands {
             if (database.isMain()) {
                 throw StatementErrors.unsupported("dropping the main database", node);
             }
-            if (node.force()) {
-                List<ClientConnection> connections = server.connectionsTo(database);
-                connections.forEach(connection -> connection.requireSignalableBy(user()));
-                connections.forEach(connection -> connection.terminate(new TarnException(
-                        ErrorCode.ADMIN_SHUTDOWN, "terminating connection due to administrator command")));
-            }
-            awaitUnused(database, "database");
             pending.accept(database.oid());
+            if (node.force()) {
+                server.connectionsTo(database).forEach(connection -> connection.requireSignalableBy(user()));
+                server.dropping.add(database.oid()); // Connection pools reconnect at once.
+            }
+            awaitUnused(database, "database", node.force());
             server.databases.markPending(database.oid());
             access.dropDatabase(database);
         });
@@ -268,12 +275,19 @@ final class DatabaseCommands {
     }
 
     /** Waits until no other client is connected to a database. Throws OBJECT_IN_USE after a short time. */
-    private void awaitUnused(DatabaseDef database, String label) {
+    private void awaitUnused(DatabaseDef database, String label, boolean terminate) {
         Env env = control.database().env();
         long startNanos = env.clock().nanoTime();
         while (server.connectionsTo(database).stream()
                 .anyMatch(connection -> connection.processId() != session.processId())) {
             control.cancellation().throwIfCancelled();
+            // Each round also finds the clients that were still logging in.
+            for (ClientConnection connection :
+                    terminate ? server.connectionsTo(database) : List.<ClientConnection>of()) {
+                connection.requireSignalableBy(user());
+                connection.terminate(new TarnException(
+                        ErrorCode.ADMIN_SHUTDOWN, "terminating connection due to administrator command"));
+            }
             if (env.clock().nanoTime() - startNanos > DISCONNECT_NANOS) {
                 throw new TarnException(
                         ErrorCode.OBJECT_IN_USE,

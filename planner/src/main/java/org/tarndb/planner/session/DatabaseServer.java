@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReentrantLock;
@@ -23,6 +24,9 @@ final class DatabaseServer {
     final RetainedMemory retainedMemory =
             new RetainedMemory(Runtime.getRuntime().maxMemory() / 4);
     final Map<Integer, ClientConnection> connections = new ConcurrentHashMap<>();
+    /** The OIDs of the databases that DROP DATABASE with FORCE is disconnecting, until they are {@linkplain #settle settled}. */
+    final Set<Long> dropping = ConcurrentHashMap.newKeySet();
+
     final AtomicInteger lastProcessId = new AtomicInteger();
     final Runnable shutdown;
     final Instant started;
@@ -49,7 +53,7 @@ final class DatabaseServer {
     SqlEngine engine(String name) {
         DatabaseDef definition =
                 shared().requireDatabase(name.isEmpty() ? Catalog.SQL_NAME : Identifier.truncate(name));
-        if (!definition.allowsConnections()) {
+        if (!definition.allowsConnections() || dropping.contains(definition.oid())) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     "database \"" + definition.name() + "\" is not currently accepting connections");
@@ -80,6 +84,7 @@ final class DatabaseServer {
             }
             databases.settle(oid);
         } finally {
+            dropping.remove(oid);
             lock.unlock();
         }
     }

@@ -97,6 +97,8 @@ final class PgCatalog {
                 .column("datdba", database -> PgObjects.userOid(database.acl().owner()))
                 .column("datistemplate", DatabaseDef::isTemplate)
                 .column("datallowconn", DatabaseDef::allowsConnections)
+                .column("datcollate", database -> database.locales().getOrDefault("lc_collate", "C"))
+                .column("datctype", database -> database.locales().getOrDefault("lc_ctype", "C"))
                 .column("datconnlimit", DatabaseDef::connectionLimit)
                 .column("datacl", (database, scan) -> scan.objects().aclItems(database.address()));
     }

@@ -14,6 +14,7 @@ import org.tarndb.storage.type.TypeOids;
  * @param connectionLimit the number of connections from which only administrators may connect, or -1
  * @param settings the configuration parameters that new sessions start with
  * @param comment the comment, or the empty string
+ * @param locales the values of {@code lc_collate} and {@code lc_ctype}, if they were specified. They are only reported.
  */
 public record DatabaseDef(
         @Stored(1) long oid,
@@ -23,7 +24,8 @@ public record DatabaseDef(
         @Stored(5) boolean allowsConnections,
         @Stored(6) int connectionLimit,
         @Stored(7) SortedMap<String, String> settings,
-        @Stored(8) String comment) {
+        @Stored(8) String comment,
+        @Stored(9) SortedMap<String, String> locales) {
     /** The database that a URL of the embedded driver opens. It cannot be dropped or renamed. */
     public static final DatabaseDef MAIN = of(TypeOids.FIRST_USER_OID, Catalog.SQL_NAME);
 
@@ -33,10 +35,12 @@ public record DatabaseDef(
 
     public DatabaseDef {
         settings = Collections.unmodifiableSortedMap(new TreeMap<>(settings));
+        locales = Collections.unmodifiableSortedMap(new TreeMap<>(locales));
     }
 
     public static DatabaseDef of(long oid, String name) {
-        return new DatabaseDef(oid, name, Acl.initial(ObjectKind.DATABASE), false, true, -1, new TreeMap<>(), "");
+        return new DatabaseDef(
+                oid, name, Acl.initial(ObjectKind.DATABASE), false, true, -1, new TreeMap<>(), "", new TreeMap<>());
     }
 
     private static DatabaseDef template(long oid, String name, boolean allowsConnections) {
@@ -60,22 +64,31 @@ public record DatabaseDef(
     }
 
     public DatabaseDef withName(String changed) {
-        return new DatabaseDef(oid, changed, acl, isTemplate, allowsConnections, connectionLimit, settings, comment);
+        return new DatabaseDef(
+                oid, changed, acl, isTemplate, allowsConnections, connectionLimit, settings, comment, locales);
     }
 
     public DatabaseDef withAcl(Acl changed) {
-        return new DatabaseDef(oid, name, changed, isTemplate, allowsConnections, connectionLimit, settings, comment);
+        return new DatabaseDef(
+                oid, name, changed, isTemplate, allowsConnections, connectionLimit, settings, comment, locales);
     }
 
     public DatabaseDef withOptions(boolean template, boolean connections, int limit) {
-        return new DatabaseDef(oid, name, acl, template, connections, limit, settings, comment);
+        return new DatabaseDef(oid, name, acl, template, connections, limit, settings, comment, locales);
     }
 
     public DatabaseDef withSettings(SortedMap<String, String> changed) {
-        return new DatabaseDef(oid, name, acl, isTemplate, allowsConnections, connectionLimit, changed, comment);
+        return new DatabaseDef(
+                oid, name, acl, isTemplate, allowsConnections, connectionLimit, changed, comment, locales);
     }
 
     public DatabaseDef withComment(String changed) {
-        return new DatabaseDef(oid, name, acl, isTemplate, allowsConnections, connectionLimit, settings, changed);
+        return new DatabaseDef(
+                oid, name, acl, isTemplate, allowsConnections, connectionLimit, settings, changed, locales);
+    }
+
+    public DatabaseDef withLocales(SortedMap<String, String> changed) {
+        return new DatabaseDef(
+                oid, name, acl, isTemplate, allowsConnections, connectionLimit, settings, comment, changed);
     }
 }
