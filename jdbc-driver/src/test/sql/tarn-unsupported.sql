@@ -75,6 +75,8 @@ SELECT to_char(TIMESTAMPTZ '2010-01-01', 'TZ');
 --> ERROR 0A000
 CREATE SCHEMA nested CREATE TABLE t (n int);
 --> ERROR 0A000
+DELETE FROM pg_class;
+--> ERROR 0A000
 GRANT pg_read_server_files TO CURRENT_USER;
 --> ERROR 0A000
 

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.CompositeTypeDef;
@@ -189,6 +190,13 @@ public record NameResolver(Catalog catalog, SearchPath path) {
     /** Creates the error for an object that does not exist, with a hint if the name looks misspelled. */
     public TarnException undefined(QualifiedName name, ObjectKind kind) {
         ObjectName resolved = resolve(name);
+        if (resolved.schema().equals(Catalog.PG_CATALOG)
+                && resolved.name().startsWith("pg_")
+                && SystemRelation.find(resolved.name()) != null
+                && kind.isRelation()) {
+            return StatementErrors.unsupported("this operation on system catalog \"" + name + "\"", name)
+                    .withHint("The relations of pg_catalog can only be queried.");
+        }
         List<String> candidates = catalog.objects().stream()
                 .map(SchemaObject::name)
                 .filter(other -> other.schema().equals(resolved.schema()))
