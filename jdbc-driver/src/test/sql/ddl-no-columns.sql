@@ -81,3 +81,24 @@ SELECT * FROM e;
 TRUNCATE copied;
 SELECT count(*) FROM copied;
 --> 0
+
+-- In a view, * keeps standing for no columns.
+CREATE VIEW nothing AS SELECT * FROM copied;
+CREATE MATERIALIZED VIEW stored_nothing AS TABLE nothing;
+CREATE VIEW mixed AS SELECT *, 1 AS x, copied.*, (SELECT count(*) FROM (TABLE copied) a, nothing) AS n FROM copied;
+INSERT INTO nothing DEFAULT VALUES;
+--> ERROR 55000
+INSERT INTO copied DEFAULT VALUES;
+--> COUNT 1
+SELECT pg_get_viewdef('nothing') = E' SELECT\n   FROM copied;';
+--> true
+ALTER TABLE copied ADD x int DEFAULT 7;
+ALTER TABLE copied RENAME TO renamed;
+REFRESH MATERIALIZED VIEW stored_nothing;
+SELECT * FROM mixed, nothing, stored_nothing;
+--> 1|1
+CREATE OR REPLACE VIEW nothing AS SELECT x FROM renamed;
+SELECT * FROM mixed, nothing, stored_nothing;
+--> 1|1|7
+DELETE FROM nothing;
+--> COUNT 1

@@ -134,7 +134,7 @@ final class DmlPrinter {
     }
 
     private SqlBuffer returning(List<SelectItem> items) {
-        return out.clause(" RETURNING ", items, out::selectItem);
+        return out.selectItems(" RETURNING ", items);
     }
 
     private void mergeBranch(MergeBranch branch) {

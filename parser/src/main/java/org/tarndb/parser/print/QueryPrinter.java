@@ -155,7 +155,7 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
         out.add(node.distinct() ? "SELECT DISTINCT" : "SELECT")
                 .clause(" DISTINCT ON (", node.distinctOn(), out::expression)
                 .addIf(!node.distinctOn().isEmpty(), ")")
-                .clause(" ", node.items(), out::selectItem)
+                .selectItems(" ", node.items())
                 .clause(" FROM ", node.from(), out::table)
                 .clause(" WHERE ", node.where());
         if (node.groupBy() != null) {

@@ -140,8 +140,13 @@ final class SqlBuffer {
         return clause(keywords, items, queries::sortItem);
     }
 
-    SqlBuffer selectItem(SelectItem item) {
-        return list(rewriter.selectItem(item), queries::selectItem);
+    SqlBuffer selectItems(String keywords, List<SelectItem> items) {
+        return clause(
+                keywords,
+                items.stream()
+                        .flatMap(item -> rewriter.selectItem(item).stream())
+                        .toList(),
+                queries::selectItem);
     }
 
     SqlBuffer table(TableReference table) {

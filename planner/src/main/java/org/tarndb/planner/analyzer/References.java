@@ -189,9 +189,6 @@ public final class References {
         if (star == null) {
             return List.of(item);
         }
-        if (star.columns.isEmpty()) {
-            throw StatementErrors.unsupported("a stored query in which * stands for no columns", item);
-        }
         QualifiedName qualifier = ((SelectItem.AllColumns) item).qualifier();
         List<SelectItem> items = new ArrayList<>();
         for (OutputColumn column : star.columns) {

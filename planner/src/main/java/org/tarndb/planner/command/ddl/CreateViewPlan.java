@@ -24,7 +24,6 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.References;
-import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
@@ -64,9 +63,6 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
         QueryPlanner planner = planner(ddl);
         PlannedQuery planned = planner.context().withFixedLiterals(() -> planner.plan(query));
         List<ColumnDef> columns = TableCommands.columnsOf(planned.columns(), columnNames, node);
-        if (columns.isEmpty()) {
-            throw StatementErrors.unsupported("a view without columns", node);
-        }
         if (!planner.context().parameters().toList().isEmpty()) {
             throw errorAt(
                     node,

@@ -286,6 +286,11 @@ public final class DdlGenerator {
         return columnNames(ordinals.stream().map(table.columns()::get));
     }
 
+    /** Returns a column list after a space, or an empty string if there are no columns. */
+    static String optionalColumnNames(List<ColumnDef> columns) {
+        return columns.isEmpty() ? "" : " " + columnNames(columns.stream());
+    }
+
     static String columnNames(Stream<ColumnDef> columns) {
         return list(columns.map(column -> quote(column.name())));
     }

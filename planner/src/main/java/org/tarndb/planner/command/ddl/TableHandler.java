@@ -76,8 +76,8 @@ final class TableHandler extends ObjectHandler<TableDef> {
                 table,
                 query == null
                         ? script.ddl.createTable(table, columns, checks)
-                        : "CREATE MATERIALIZED VIEW " + name + " " + DdlGenerator.columnNames(columns.stream())
-                                + " AS\n    " + query.text() + "\n    WITH NO DATA");
+                        : "CREATE MATERIALIZED VIEW " + name + DdlGenerator.optionalColumnNames(columns) + " AS\n    "
+                                + query.text() + "\n    WITH NO DATA");
         List<IndexDef> beforeKey = table.indexesBeforeKey();
         if (!beforeKey.isEmpty()) {
             beforeKey.forEach(index -> script.create(table, DdlGenerator.createIndex(table, index)));
@@ -92,9 +92,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
                 columns.stream().filter(column -> !column.isGenerated()).toList();
         if (query == null) {
             script.add(
-                    DdlScript.Section.ROWS,
-                    "COPY " + name + (stored.isEmpty() ? "" : " " + DdlGenerator.columnNames(stored.stream()))
-                            + " FROM stdin");
+                    DdlScript.Section.ROWS, "COPY " + name + DdlGenerator.optionalColumnNames(stored) + " FROM stdin");
         }
         for (IndexDef index : table.indexes()) {
             if (!index.isReplacement() && !index.isOwnedByForeignKey() && !beforeKey.contains(index)) {

@@ -155,7 +155,7 @@ final class ViewHandler extends ObjectHandler<ViewDef> {
         String name = DdlGenerator.name(view);
         script.create(
                 view,
-                "CREATE VIEW " + name + " " + DdlGenerator.columnNames(view.columns().stream())
+                "CREATE VIEW " + name + DdlGenerator.optionalColumnNames(view.columns())
                         + DdlGenerator.options(" WITH ", view.options()) + " AS\n    " + view.sql());
         for (ColumnDef column : view.columns()) {
             if (column.expression() != null) {
