@@ -52,6 +52,7 @@ class CatalogComparisonTest {
             UNION ALL SELECT oid, tgname FROM pg_trigger UNION ALL SELECT oid, enumlabel FROM pg_enum
             UNION ALL SELECT oid, opcname FROM pg_opclass UNION ALL SELECT oid, lanname FROM pg_language
             UNION ALL SELECT oid, extname FROM pg_extension
+            UNION ALL SELECT oid, datname FROM pg_database WHERE datname = current_database()
             UNION ALL SELECT oid, 'rule ' || ev_class::regclass FROM pg_rewrite
             UNION ALL SELECT oid, 'default ' || adrelid::regclass || adnum FROM pg_attrdef""";
 

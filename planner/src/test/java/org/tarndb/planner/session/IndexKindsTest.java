@@ -65,7 +65,7 @@ class IndexKindsTest {
         assertTrue(shape("i").columns().get(1).nullsFirst());
         assertEquals(4, entries("i"));
         TarnException e = client.fails(ErrorCode.UNIQUE_VIOLATION, "INSERT INTO t VALUES (5, 'ANN', NULL, 10)");
-        assertTrue(String.valueOf(e.getMessage()).contains("(lower(name), n + 1)=(ann, 11)"), e::getMessage);
+        assertTrue(String.valueOf(e.getMessage()).contains("(lower(name::text), (n + 1))=(ann, 11)"), e::getMessage);
         client.run("INSERT INTO t VALUES (5, 'ANN', NULL, 11), (6, NULL, NULL, NULL)");
         client.run("UPDATE t SET name = 'ann', n = n + 1 WHERE id IN (1, 5)");
         assertEquals(6, entries("i"));
