@@ -85,3 +85,5 @@ UPDATE with_xmax SET id = 1 RETURNING xmax;
 --> ERROR 0A000
 INSERT INTO with_xmax VALUES (1) RETURNING (SELECT xmax FROM with_xmax);
 --> ERROR 0A000
+SELECT * FROM generate_series(1, 3) g, LATERAL ROWS FROM (random(), generate_series(1, g)) x;
+--> ERROR 0A000

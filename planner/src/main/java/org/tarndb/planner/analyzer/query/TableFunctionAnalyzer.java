@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.Exprs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -124,6 +126,8 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         CallBinder binder = new CallBinder(new QueryScope(environment, new RowScope(), CLAUSE));
         List<FunctionScan.SetCall> calls = new ArrayList<>();
         List<ResultColumn> columns = new ArrayList<>();
+        boolean anyCorrelated = false;
+        boolean anyRunsOnce = false;
         for (TableFunction item : items) {
             FunctionCall call = item.call();
             String name = call.name().last().text();
@@ -131,6 +135,14 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
                 requireFunction(call);
             }
             BoundCall bound = binder.bind(call, CallKind.SET_RETURNING);
+            boolean correlated = bound.arguments().stream()
+                    .anyMatch(argument -> Exprs.contains(argument, CorrelationRef.class::isInstance));
+            anyCorrelated |= correlated;
+            anyRunsOnce |= !correlated && bound.isVolatile();
+            if (anyCorrelated && anyRunsOnce) {
+                // The scan would repeat the volatile call for each outer row, whereas PostgreSQL keeps its result.
+                throw StatementErrors.unsupported("a volatile function beside a lateral one in ROWS FROM", call);
+            }
             ResolvedCall function = item.columnTypes().isEmpty()
                     ? bound.overload()
                     : bound.overload().withResultType(definedRow(item, bound));
