@@ -59,6 +59,7 @@
     <antlr.version>4.13.2</antlr.version>
     <big-math.version>2.3.2</big-math.version>
     <commons-codec.version>1.22.1</commons-codec.version>
+    <jbcrypt.version>0.4</jbcrypt.version>
     <scram.version>3.4</scram.version>
     <lz4.version>1.14.1</lz4.version>
     <caffeine.version>3.2.2</caffeine.version>
@@ -315,6 +316,11 @@
         <groupId>commons-codec</groupId>
         <artifactId>commons-codec</artifactId>
         <version>${commons-codec.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.mindrot</groupId>
+        <artifactId>jbcrypt</artifactId>
+        <version>${jbcrypt.version}</version>
       </dependency>
       <dependency>
         <groupId>at.yawk.lz4</groupId>

@@ -173,6 +173,10 @@
               <shadedPattern>org.tarndb.shaded.org.locationtech.</shadedPattern>
             </relocation>
             <relocation>
+              <pattern>org.mindrot.</pattern>
+              <shadedPattern>org.tarndb.shaded.org.mindrot.</shadedPattern>
+            </relocation>
+            <relocation>
               <pattern>org.slf4j.</pattern>
               <shadedPattern>org.tarndb.shaded.org.slf4j.</shadedPattern>
             </relocation>

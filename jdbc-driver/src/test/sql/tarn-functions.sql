@@ -57,3 +57,10 @@ SELECT locate('b', 'abab', 3), ucase('a'), space(1) || 'a', ends_with('ab', 'b')
 SELECT {fn TIMESTAMPADD(SQL_TSI_MONTH, 1, {ts '2024-01-31 00:00:00'})},
     {fn TIMESTAMPDIFF(SQL_TSI_DAY, {d '2024-02-01'}, {ts '2024-03-01 00:00:00'})};
 --> 2024-02-29 00:00:00|29
+
+-- The password hashes cannot be canceled, so their cost is limited.
+CREATE EXTENSION pgcrypto;
+SELECT crypt('a', gen_salt('bf', 31));
+--> ERROR 54000
+SELECT crypt('a', '$6$rounds=999999999$salt');
+--> ERROR 54000

@@ -32,8 +32,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.jdbc.RouteExtension.Route;
 import org.tarndb.planner.function.Extension;
 
@@ -73,19 +71,13 @@ class ExtensionTest {
         }
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "crypt('a', gen_salt('bf', 31))",
-                "crypt('a', '$6$rounds=999999999$salt')",
-                "lower('ENDLESS')::route"
-            })
-    void timeoutStopsLongCall(String call) throws SQLException {
+    @Test
+    void timeoutStopsInputOfExtensionType() throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:")) {
-            run(connection, "CREATE EXTENSION pgcrypto; CREATE EXTENSION routes CASCADE; SET statement_timeout = 100");
+            run(connection, "CREATE EXTENSION routes CASCADE; SET statement_timeout = 100");
             assertEquals(
                     "57014",
-                    assertThrows(SQLException.class, () -> column(connection, "SELECT " + call))
+                    assertThrows(SQLException.class, () -> column(connection, "SELECT lower('ENDLESS')::route"))
                             .getSQLState());
         }
     }

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.apache.commons.codec.digest.Crypt;
+import org.mindrot.jbcrypt.BCrypt;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.storage.error.ErrorCode;
@@ -18,12 +19,13 @@ import org.tarndb.storage.error.TarnException;
 public final class PgCryptoExtension extends BundledExtension {
     private static final int MAX_RANDOM_BYTES = 1024;
 
-    /** MD5 cannot be canceled, and its time is proportional to this length. */
+    /** The libraries cannot be canceled, so these limits keep a call to a few seconds. */
+    private static final int MAX_BCRYPT_COST = 16;
+
+    private static final int MAX_SHA_ROUNDS = 1_000_000;
     private static final int MAX_PASSWORD_BYTES = 1024;
 
-    private static final int DEFAULT_SHA_ROUNDS = 5000;
-    private static final int MIN_SHA_ROUNDS = 1000;
-    private static final int SHA_SALT_LENGTH = 16;
+    private static final String SALT_DIGITS = "./0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz";
 
     /** The last digit of a Blowfish salt has only two significant bits. */
     private static final String LAST_BCRYPT_DIGITS = ".Oeu";
@@ -39,7 +41,7 @@ public final class PgCryptoExtension extends BundledExtension {
                 "Hash with `md5`, `sha1`, `sha224`, `sha256`, `sha384`, `sha512` or `sha3-256` and its relatives.",
                 a -> hash(a, false));
         d.scalar("hmac(data T, key T, algorithm text) -> bytea for text, bytea", "Keyed hash.", a -> hash(a, true));
-        d.scalar("crypt(password text, salt text) -> text", "Password hash.", PgCryptoExtension::crypt);
+        d.scalar("crypt(password text, salt text) -> text", "Password hash.", a -> crypt(a.text(0), a.text(1)));
         d.scalar(
                         "gen_salt(algorithm text) -> text; gen_salt(algorithm text, cost integer) -> text",
                         "Random salt for `bf`, `md5`, `des`, `sha256crypt` or `sha512crypt`.",
@@ -82,35 +84,33 @@ public final class PgCryptoExtension extends BundledExtension {
         }
     }
 
-    private static String crypt(Arguments a) {
-        byte[] password = bytes(a, 0);
-        String salt = a.text(1);
+    private static String crypt(String password, String salt) {
         if (salt.startsWith("$2a$")) {
             if (!salt.matches("(?s)\\$2a\\$(0[4-9]|[12]\\d|3[01])\\$[./A-Za-z0-9]{22}.*")) {
                 throw invalid("invalid salt");
             }
-            return Bcrypt.hash(password, salt, a::checkCancelled);
+            requireAtMost("a cost", Integer.parseInt(salt.substring(4, 6)), MAX_BCRYPT_COST);
+            return BCrypt.hashpw(password, salt);
         } else if (salt.length() < 2) {
             throw invalid("invalid salt");
         }
         Matcher known = Pattern.compile(
-                        "(\\$1\\$[./\\w]+|\\$[56]\\$(?:rounds=(\\d{1,9})\\$)?([./\\w]+))(?:\\$.*)?|[./A-Za-z0-9]{2}.*")
+                        "(\\$1\\$[./\\w]+|\\$[56]\\$(?:rounds=(\\d{1,9})\\$)?[./\\w]+)(?:\\$.*)?|[./A-Za-z0-9]{2}.*")
                 .matcher(salt);
         if (!known.matches() || (known.group(1) != null && known.group(1).contains("_"))) {
             throw unsupported("this form of salt");
         }
-        if (password.length > MAX_PASSWORD_BYTES) {
-            throw new TarnException(
-                    ErrorCode.LIMIT_EXCEEDED, "crypt does not allow a password length above " + MAX_PASSWORD_BYTES);
-        } else if (known.group(3) == null) {
-            return Crypt.crypt(password, known.group(1) == null ? salt.substring(0, 2) : known.group(1));
+        byte[] bytes = password.getBytes(StandardCharsets.UTF_8);
+        requireAtMost("a password length", bytes.length, MAX_PASSWORD_BYTES);
+        requireAtMost(
+                "a number of rounds", known.group(2) == null ? 0 : Integer.parseInt(known.group(2)), MAX_SHA_ROUNDS);
+        return Crypt.crypt(bytes, known.group(1) == null ? salt.substring(0, 2) : known.group(1));
+    }
+
+    private static void requireAtMost(String subject, int value, int maximum) {
+        if (value > maximum) {
+            throw new TarnException(ErrorCode.LIMIT_EXCEEDED, "crypt does not allow " + subject + " above " + maximum);
         }
-        int rounds = known.group(2) == null
-                ? DEFAULT_SHA_ROUNDS
-                : Math.max(MIN_SHA_ROUNDS, Integer.parseInt(known.group(2)));
-        String digits = known.group(3).substring(0, Math.min(known.group(3).length(), SHA_SALT_LENGTH));
-        return salt.substring(0, 3) + (known.group(2) == null ? "" : "rounds=" + rounds + "$") + digits + "$"
-                + ShaCrypt.hash(password, digits, rounds, salt.startsWith("$6"), a::checkCancelled);
     }
 
     private static String salt(Arguments a) {
@@ -118,14 +118,13 @@ public final class PgCryptoExtension extends BundledExtension {
         return switch (algorithm) {
             case "bf" ->
                 String.format(Locale.ROOT, "$2a$%02d$", cost(a, 6, 4, 31))
-                        + digits(a, ShaCrypt.DIGITS, 21)
+                        + digits(a, SALT_DIGITS, 21)
                         + digits(a, LAST_BCRYPT_DIGITS, 1);
-            case "md5" -> "$1$" + digits(a, ShaCrypt.DIGITS, 8);
-            case "des" -> digits(a, ShaCrypt.DIGITS, 2);
+            case "md5" -> "$1$" + digits(a, SALT_DIGITS, 8);
+            case "des" -> digits(a, SALT_DIGITS, 2);
             case "sha256crypt", "sha512crypt" ->
-                (algorithm.contains("256") ? "$5" : "$6") + "$rounds="
-                        + cost(a, DEFAULT_SHA_ROUNDS, MIN_SHA_ROUNDS, 999_999_999) + "$"
-                        + digits(a, ShaCrypt.DIGITS, SHA_SALT_LENGTH);
+                (algorithm.contains("256") ? "$5" : "$6") + "$rounds=" + cost(a, 5000, 1000, 999_999_999) + "$"
+                        + digits(a, SALT_DIGITS, 16);
             case "xdes" -> throw unsupported("salt algorithm \"xdes\"");
             default -> throw invalid("unknown salt algorithm \"" + a.text(0) + "\"");
         };

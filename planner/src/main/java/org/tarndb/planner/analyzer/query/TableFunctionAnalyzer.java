@@ -1,7 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.planner.expr.CorrelationRef;
-import org.tarndb.planner.expr.Exprs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -29,7 +27,9 @@ import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.scan.FunctionScan;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.ResolvedCall;
