@@ -19,6 +19,57 @@ a: DELETE FROM t WHERE CURRENT OF c RETURNING *
 --> a: [[1, 0, x]]
 a: COMMIT
 
+-- The same holds for a job that was already running when the cursor was declared.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2)
+--> a: 2
+b: ALTER TABLE t ALTER id TYPE int USING 3 - id ONLINE NOWAIT WITH (max_rows_per_second = 1); ALTER JOB t PAUSE
+a: BEGIN; DECLARE c CURSOR FOR TABLE t; FETCH c
+--> a: [[1, 1]]
+b: ALTER JOB t SET (max_rows_per_second = DEFAULT); ALTER JOB t RESUME; ALTER JOB t WAIT
+a: DELETE FROM t WHERE CURRENT OF c RETURNING *
+--> a: error 40001
+a: ROLLBACK
+
+-- A read snapshot does not permit changes to the rewritten table either.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2)
+--> a: 2
+a: BEGIN ISOLATION LEVEL REPEATABLE READ; DECLARE c CURSOR FOR TABLE t; FETCH c
+--> a: [[1, 1]]
+b: ALTER TABLE t ALTER id TYPE int USING 3 - id ONLINE
+a: DELETE FROM t WHERE CURRENT OF c RETURNING *
+--> a: error 40001
+a: ROLLBACK
+
+-- A ctid stands for a key, and therefore outlasts an update and passes to the next row with that key.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2)
+--> a: 2
+a: CREATE TABLE seen AS SELECT ctid::text AS address FROM t WHERE id = 1
+--> a: 1
+b: UPDATE t SET n = 10 WHERE id = 1; SELECT n FROM t, seen WHERE t.ctid = address::tid
+--> b: [[10]]
+b: DELETE FROM t WHERE id = 1; UPDATE t SET id = 1; SELECT n FROM t, seen WHERE t.ctid = address::tid
+--> b: [[2]]
+
+-- Rows can exchange their keys while the table has no primary key.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2)
+--> a: 2
+a: BEGIN; DECLARE c CURSOR FOR TABLE t; FETCH c
+--> a: [[1, 1]]
+b: ALTER TABLE t DROP CONSTRAINT t_pkey; UPDATE t SET id = 3 - id; ALTER TABLE t ADD PRIMARY KEY (id)
+a: DELETE FROM t WHERE CURRENT OF c RETURNING *
+--> a: error 40001
+a: ROLLBACK
+
+-- Other rewrites keep the hidden keys of a table without a primary key.
+a: CREATE TABLE t (n int); INSERT INTO t VALUES (1), (2), (3); DELETE FROM t WHERE n = 1
+--> a: 1
+a: BEGIN; DECLARE c CURSOR FOR TABLE t; FETCH c
+--> a: [[2]]
+b: ALTER TABLE t ALTER n TYPE int USING n * 10; ALTER TABLE t ALTER n TYPE int USING n * 10 ONLINE
+a: DELETE FROM t WHERE CURRENT OF c RETURNING *
+--> a: [[200]]
+a: COMMIT
+
 -- WHERE CURRENT OF needs a cursor that selects directly from the table, but accepts any order.
 a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2); CREATE VIEW v AS TABLE t
 a: BEGIN; DECLARE c CURSOR FOR TABLE v; DECLARE d CURSOR FOR TABLE t ORDER BY n DESC; FETCH c; FETCH d

@@ -3,6 +3,9 @@ package org.tarndb.planner.session;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.lang.management.LockInfo;
+import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadInfo;
 import java.lang.ref.Reference;
 import java.util.ArrayList;
 import java.util.List;
@@ -74,7 +77,7 @@ class RestartTest {
     void findsMovedRowAfterKeyMovesWereReclaimed(String increment, String outcome, String state) throws Exception {
         holder.run("UPDATE t SET id = -1, n = 1 WHERE id = 1");
         Call<String> update = startBlocked("update", "UPDATE t SET n = n + " + increment + " WHERE abs(id) = 1");
-        clearSoftReference("runtime", "context", "keyMoves", "start");
+        clearKeyMoves();
         assertEquals(List.of(state, outcome), List.of(commitAndReadState(), update.result()));
     }
 
@@ -95,13 +98,62 @@ class RestartTest {
         assertEquals(List.of("1", "1"), notices);
     }
 
+    @Test
+    void failsPositionedUpdateAfterKeyMovesWereReclaimed() throws Exception {
+        holder.run("DECLARE c CURSOR FOR TABLE t");
+        holder.run("FETCH c");
+        clearKeyMoves();
+        Client other = db.connect();
+        other.run("DELETE FROM t WHERE id = 1");
+        other.run("INSERT INTO t VALUES (1, 1)");
+        assertEquals("error 40001", holder.outcome("DELETE FROM t WHERE CURRENT OF c"));
+    }
+
+    /** Stops the committer at the monitor of the log, which the scheduler cannot do. */
+    @Test
+    void logsKeyMovesBeforeTheirCommitIsVisible() throws Exception {
+        try (InMemoryDatabase threaded = new InMemoryDatabase()) {
+            Client reader = threaded.connect();
+            reader.run("CREATE TABLE u (id int PRIMARY KEY)");
+            reader.run("INSERT INTO u VALUES (1)");
+            reader.run("BEGIN");
+            reader.run("DECLARE c CURSOR FOR TABLE u");
+            reader.run("FETCH c");
+            Client writer = threaded.connect();
+            writer.run("BEGIN");
+            writer.run("UPDATE u SET id = 2");
+            Thread committer = new Thread(() -> writer.run("COMMIT"));
+            Object log = field(threaded.database(), "runtime", "context", "keyMoves");
+            long csn = threaded.database().confirmedVersion().csn();
+            synchronized (log) {
+                committer.start();
+                while (committer.isAlive() && !isBlockedOn(committer, log)) {
+                    Thread.onSpinWait();
+                }
+                assertEquals(csn, threaded.database().confirmedVersion().csn());
+            }
+            committer.join();
+            assertEquals("[[2]]", reader.outcome("DELETE FROM u WHERE CURRENT OF c RETURNING id"));
+        }
+    }
+
+    private static boolean isBlockedOn(Thread thread, Object monitor) {
+        ThreadInfo info = ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId());
+        LockInfo lock = info == null ? null : info.getLockInfo();
+        return lock != null && lock.getIdentityHashCode() == System.identityHashCode(monitor);
+    }
+
     /** Acts as the garbage collector, which a test could otherwise provoke only by filling the heap. */
-    private void clearSoftReference(String... fields) throws Exception {
-        Object value = db.database();
-        for (String field : fields) {
+    private void clearKeyMoves() throws Exception {
+        ((Reference<?>) field(db.database(), "runtime", "context", "keyMoves", "start")).clear();
+    }
+
+    private static Object field(Object root, String... path) throws Exception {
+        Object value = root;
+        for (String field : path) {
             value = ReflectionSupport.tryToReadFieldValue(value.getClass().getDeclaredField(field), value)
                     .get();
         }
-        ((Reference<?>) value).clear();
+        return value;
     }
 }

@@ -43,6 +43,9 @@ public class ActiveTransaction {
         return null;
     }
 
+    /** Runs under the commit latch once the commit is prepared, and before another thread can read its version. */
+    protected void beforeVisible(PendingCommit commit) {}
+
     /** Returns the signal that is canceled when the transaction can no longer commit. */
     public final Cancellation abortSignal() {
         return abortSignal;

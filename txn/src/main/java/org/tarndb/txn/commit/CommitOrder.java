@@ -114,7 +114,11 @@ final class CommitOrder {
     }
 
     /** Prepares a commit at the end of the limbo. Propagates errors from the preparation and the journal. */
-    PendingCommit add(Preparation preparation, Clock clock, LongUnaryOperator deadlines, boolean deferred) {
+    PendingCommit add(
+            Preparation preparation,
+            Clock clock,
+            LongUnaryOperator deadlines,
+            @Nullable ActiveTransaction transaction) {
         long nowNanos = clock.nanoTime();
         DatabaseVersion before = tip;
         DatabaseVersion changed = preparation.applyTo(before);
@@ -130,9 +134,15 @@ final class CommitOrder {
         }
         PendingCommit commit = new PendingCommit(before, version, preparation, record != null, nowNanos, deadlines);
         limbo.add(commit);
-        append(commit, record, preparation.durability(), deferred);
-        tip = version;
-        confirmEligible();
+        append(commit, record, preparation.durability(), transaction != null);
+        try {
+            if (transaction != null) {
+                transaction.beforeVisible(commit);
+            }
+        } finally {
+            tip = version;
+            confirmEligible();
+        }
         return commit;
     }
 

@@ -114,16 +114,6 @@ public final class CommitPipeline implements Journal.Listener {
         activeTransactions.remove(transaction);
     }
 
-    /** Returns false if another transaction is registered throughout the call. */
-    public boolean isOnlyActive(ActiveTransaction transaction) {
-        for (ActiveTransaction other : activeTransactions) {
-            if (other != transaction) {
-                return false;
-            }
-        }
-        return true;
-    }
-
     /** Returns the number of registered transactions. */
     public int activeTransactionCount() {
         return activeTransactions.size();
@@ -165,7 +155,7 @@ public final class CommitPipeline implements Journal.Listener {
                 requireCurrentEpoch(transaction);
                 transaction.abortSignal().throwIfCancelled();
             }
-            PendingCommit commit = order.add(preparation, clock, deadlines, transaction != null);
+            PendingCommit commit = order.add(preparation, clock, deadlines, transaction);
             if (transaction != null) {
                 transaction.setPendingDdl(List.of());
             }

@@ -218,9 +218,6 @@ final class TableEditor {
             TableAlteration.@Nullable ChangeType changed) {
         TableRewriter.requireNoBuild(table);
         schema.requireNoPendingEvents(table);
-        if (changed != null && table.primaryKey().contains(changed.ordinal())) {
-            schema.forgetKeys(table);
-        }
         TableAlteration.Using using = changed == null ? null : changed.using();
         DdlRecorder recorder = statement.recorder();
         JobDef.Environment environment = JobPlanner.environment(
@@ -234,6 +231,9 @@ final class TableEditor {
                 using == null ? null : using.sql(),
                 changed == null ? environment : environment.withZone(changed.zone()),
                 rows == null && using != null && using.fill() ? schema.nextId() : 0);
+        if (step.changesRowKey()) {
+            schema.forgetKeys(table);
+        }
         if (rows == null) {
             transaction.setDeferred(transaction.deferred().withRewrite(step));
         } else {

@@ -15,12 +15,12 @@ import org.tarndb.txn.lock.LockKey;
  * version of a row. It takes the place of PostgreSQL's update chains, because a row has no identity apart from its key.
  * Thread-safe.
  *
- * <p>The log is a linked list. Only running statements and read snapshots refer to its confirmed part, and only softly, so that an open
- * cursor cannot fill the heap. A statement that has lost the list cannot continue if a key has changed meanwhile, and
+ * <p>The log is a linked list. Statements, cursors and read snapshots refer to its confirmed part only softly, so that
+ * they cannot fill the heap. A statement that has lost the list cannot continue if a key has changed meanwhile, and
  * otherwise takes a row with the same key for the newest version.
  *
  * <p>A transaction that has locked a whole table records the table's lock key instead of each row. So do TRUNCATE and
- * a rewrite.
+ * a statement that rewrites the keys.
  */
 public final class KeyMoves {
     /** The new key of a deleted row, which must not be confused with a later row that reuses its key. */
@@ -53,7 +53,7 @@ public final class KeyMoves {
         return start;
     }
 
-    /** Appends the moves of a prepared commit. The caller must still hold the row locks. */
+    /** Appends the moves of a prepared commit. Its version must not be visible yet. */
     synchronized void append(List<Map<LockKey, byte[]>> batches, PendingCommit commit) {
         for (Map<LockKey, byte[]> newKeys : batches) {
             for (byte[] newKey : newKeys.values()) {
@@ -108,11 +108,6 @@ public final class KeyMoves {
         boolean mayHaveMoved(LockKey row) {
             Index index = index();
             return index == null || hasMoved(index, row) || hasMoved(index, LockKey.table(row.objectId()));
-        }
-
-        boolean isKnownToHaveMoved(LockKey key) {
-            Index index = index();
-            return index != null && hasMoved(index, key);
         }
 
         private boolean hasMoved(Index index, LockKey key) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RowConversion.Step;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -15,9 +16,9 @@ import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
- * The means of finding the rows of a cursor after their primary keys have changed, and of not confusing a deleted row
- * with a later one that has its key. It follows the {@link KeyMoves} of other transactions, and then those of its own.
- * Not thread-safe.
+ * A tracker that finds the rows of a cursor after their primary keys have changed, and distinguishes a deleted row from
+ * a later one with the same key. It follows the {@link KeyMoves} of other transactions, and then those of the cursor's
+ * transaction. Not thread-safe.
  */
 public final class RowTracker {
     /** The number of moves that a statement records for cursors, although it has locked their whole table. */
@@ -58,7 +59,7 @@ public final class RowTracker {
     /**
      * Returns the key that a row of the cursor has in a later view, or null if the row has been deleted.
      *
-     * @throws TarnException SERIALIZATION_FAILURE or FEATURE_NOT_SUPPORTED if a bulk change has obscured the answer
+     * @throws TarnException SERIALIZATION_FAILURE or FEATURE_NOT_SUPPORTED if the row cannot be followed
      */
     public byte @Nullable [] follow(TableDef table, byte[] readKey, ReadView view) {
         byte[] key = commits == null ? readKey : followCommits(commits, table, readKey, view);
@@ -84,12 +85,7 @@ public final class RowTracker {
 
     private byte[] followCommits(KeyMoves.Reader log, TableDef table, byte[] readKey, ReadView view) {
         KeyMoves.Chain chain = log.chainOf(LockKey.row(table.id(), readKey));
-        LockKey whole = LockKey.table(table.id());
-        TableDef before = readCatalog.table(table.id());
-        TableDef after = ((VersionReadView) view).version().catalog().table(table.id());
-        if (chain == null
-                || log.isKnownToHaveMoved(whole)
-                || (before != null && after != null && !keyOf(before).equals(keyOf(after)))) {
+        if (chain == null || log.mayHaveMoved(LockKey.table(table.id())) || mayBeRekeyedByJob(table, view)) {
             throw new TarnException(
                             ErrorCode.SERIALIZATION_FAILURE,
                             "could not find the row of the cursor because of a concurrent change to "
@@ -104,12 +100,16 @@ public final class RowTracker {
         return key;
     }
 
-    private static List<?> keyOf(TableDef table) {
-        return table.primaryKey().stream()
-                .map(ordinal -> List.of(
-                        table.columnNumber(ordinal),
-                        table.columns().get(ordinal).type()))
-                .toList();
+    /** Checks the jobs that started before the cursor. Only the start of a job is a key move, not its cut-over. */
+    private boolean mayBeRekeyedByJob(TableDef table, ReadView view) {
+        TableDef before = readCatalog.table(table.id());
+        TableDef after = ((VersionReadView) view).version().catalog().table(table.id());
+        return before != null
+                && after != null
+                && before.jobs().stream()
+                        .filter(job -> after.job(job.id()) == null)
+                        .flatMap(job -> job.conversion().steps().stream())
+                        .anyMatch(Step::changesRowKey);
     }
 
     private static boolean isIncomplete(Map<LockKey, byte[]> batch) {

@@ -351,12 +351,12 @@ public final class TransactionState extends ActiveTransaction {
         if (!exclusiveTables.isEmpty()) {
             context.exclusiveCommits.add(exclusiveTables, commit.csn());
         }
-        if (keyMoves.isEmpty()) {
-            return;
-        }
-        if (commit.isConfirmed() && context.pipeline.isOnlyActive(this)) {
-            keyMoves.clear(); // Any other transaction starts later, and reads this commit.
-        } else {
+    }
+
+    /** Logs the key moves. A cursor follows rows without locking them, and needs all moves that its view includes. */
+    @Override
+    protected void beforeVisible(PendingCommit commit) {
+        if (!keyMoves.isEmpty()) {
             context.keyMoves.append(keyMoves, commit);
         }
     }
