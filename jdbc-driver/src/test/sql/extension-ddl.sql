@@ -234,3 +234,18 @@ SELECT pg_operator_is_visible(min(oid)) FROM pg_operator;
 SELECT pg_collation_is_visible(0), pg_conversion_is_visible(0), pg_ts_template_is_visible(0),
     pg_statistics_obj_is_visible(0);
 --> NULL|NULL|NULL|NULL
+
+-- A definition prints an operator that was written with its schema.
+CREATE SCHEMA operators;
+DROP EXTENSION IF EXISTS citext CASCADE;
+CREATE EXTENSION citext SCHEMA operators;
+CREATE TABLE public.mail (a operators.citext CHECK (a OPERATOR(operators.~) '@'));
+CREATE VIEW public.matching AS
+SELECT a FROM public.mail WHERE a OPERATOR(operators.=) ANY (SELECT 'x'::operators.citext AS b);
+SET search_path = public;
+SELECT pg_get_constraintdef(oid), pg_get_viewdef('matching') ~ 'OPERATOR\(operators.=\) ANY'
+FROM pg_constraint WHERE conrelid = 'mail'::regclass;
+--> CHECK ((a OPERATOR(operators.~) '@'::operators.citext))|true
+SET search_path = public, operators;
+SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'mail'::regclass;
+--> CHECK ((a ~ '@'::citext))

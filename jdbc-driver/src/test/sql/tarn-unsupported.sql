@@ -87,3 +87,7 @@ INSERT INTO with_xmax VALUES (1) RETURNING (SELECT xmax FROM with_xmax);
 --> ERROR 0A000
 SELECT * FROM generate_series(1, 3) g, LATERAL ROWS FROM (random(), generate_series(1, g)) x;
 --> ERROR 0A000
+ALTER DEFAULT PRIVILEGES GRANT USAGE ON TYPES TO PUBLIC;
+--> ERROR 0A000
+CREATE TABLE zones (area public.geometry(Polygon, 4326));
+--> ERROR 0A000

@@ -250,14 +250,22 @@ alterTableAction
     | ALTER COLUMN? identifier identityChange+                    # alterIdentity
     | ALTER COLUMN? identifier DROP (IDENTITY | EXPRESSION) ifExists? # dropGeneration
     | ALTER COLUMN? identifier SET EXPRESSION AS expression       # setExpression
+    | ALTER COLUMN? identifier columnTuning                       # tuneColumn
+    | SET (UNLOGGED | IDENTIFIER)                                 # setLogged
     | VALIDATE CONSTRAINT identifier                              # validateConstraint
     | ALTER CONSTRAINT identifier deferrability? ENFORCED?        # alterConstraint
     | ((ENABLE | DISABLE) TRIGGER (identifier | ALL | USER)
         | ENABLE (REPLICA | ALWAYS) TRIGGER identifier)           # setTriggerMode
     | SET optionList                                              # setOptions
-    | RESET identifierList                                        # resetOptions
+    | RESET optionList                                            # resetOptions
     | RENAME CONSTRAINT identifier TO identifier                  # renameConstraint
     | RENAME COLUMN? identifier TO identifier                     # renameColumn
+    ;
+
+// STATISTICS, STORAGE and COMPRESSION are not keywords.
+columnTuning
+    : SET IDENTIFIER (signedInteger | identifier | DEFAULT)
+    | (SET | RESET) optionList
     ;
 
 createTrigger
@@ -318,11 +326,12 @@ optionList
     ;
 
 option
-    : identifier (EQUAL (value | DEFAULT | ON))?
+    : (IDENTIFIER DOT)? identifier (EQUAL (value | DEFAULT | ON))?
     ;
 
 alterIndex
-    : ALTER INDEX ifExists? qualifiedName (SET optionList | RESET identifierList)
+    : ALTER INDEX ifExists? qualifiedName
+        (SET optionList | RESET identifierList | ALTER COLUMN? EXACT_NUMBER columnTuning)
     ;
 
 alterJob

@@ -71,6 +71,25 @@ changePrivileges
     | REVOKE (GRANT OPTION FOR)? privileges ON grantTarget FROM userNames dropBehavior?
     ;
 
+alterDefaultPrivileges
+    : ALTER DEFAULT PRIVILEGES (creators inSchemas? | inSchemas creators?)?
+        (GRANT privileges ON futureObjects TO userNames (WITH GRANT OPTION)?
+        | REVOKE (GRANT OPTION FOR)? privileges ON futureObjects FROM userNames dropBehavior?)
+    ;
+
+creators
+    : FOR (ROLE | USER) userNames
+    ;
+
+inSchemas
+    : IN SCHEMA identifier (COMMA identifier)*
+    ;
+
+// SCHEMAS and TYPES are not keywords.
+futureObjects
+    : TABLES | SEQUENCES | FUNCTIONS | ROUTINES | LARGE? IDENTIFIER
+    ;
+
 privileges
     : ALL PRIVILEGES?
     | privilege (COMMA privilege)*

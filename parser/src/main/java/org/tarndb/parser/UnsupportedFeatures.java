@@ -16,7 +16,7 @@ final class UnsupportedFeatures {
     /** The number of tokens to examine on each side of the error. */
     private static final int CONTEXT_TOKENS = 12;
 
-    private static final String OBJECTS = "(ACCESS METHOD|CAST|COLLATION|CONVERSION|DEFAULT PRIVILEGES|EVENT TRIGGER"
+    private static final String OBJECTS = "(ACCESS METHOD|CAST|COLLATION|CONVERSION|EVENT TRIGGER"
             + "|FOREIGN DATA WRAPPER|FOREIGN TABLE|GROUP|LANGUAGE|LARGE OBJECT"
             + "|OPERATOR|POLICY|RULE|SERVER|STATISTICS"
             + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|USER MAPPING)";
@@ -47,7 +47,8 @@ final class UnsupportedFeatures {
             new Feature("WITH \\( (FILLFACTOR|AUTOVACUUM_\\w+)", "storage parameter $1 in this clause"),
             new Feature("STORAGE (PLAIN|EXTERNAL|EXTENDED|MAIN)|COMPRESSION (PGLZ|LZ4)", "a column storage option"),
             new Feature("(NOT ENFORCED|USING HEAP|USING INDEX|AUTHORIZATION)", "$1"),
-            new Feature("(SET (?:STATISTICS|STORAGE|COMPRESSION|LOGGED|UNLOGGED)|RECURSIVE VIEW)", "$1"),
+            new Feature("(SET (?:LOGGED|UNLOGGED)|RECURSIVE VIEW)", "$1"),
+            new Feature("(GEOMETRY|GEOGRAPHY) \\( \\w+", "the PostGIS type $1"),
             new Feature("\\) INCLUDE \\(", "INCLUDE in a constraint"),
             new Feature("DELETE SET (NULL|DEFAULT) \\(", "a column list for SET $1"),
             new Feature("EXCLUDE (USING|\\()", "an exclusion constraint"),

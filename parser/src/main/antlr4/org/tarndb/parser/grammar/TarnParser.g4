@@ -60,6 +60,7 @@ statement
     | reassignOwned
     | dropOwned
     | changePrivileges
+    | alterDefaultPrivileges
     | changeMembership
     | databaseStatement
     | setRole

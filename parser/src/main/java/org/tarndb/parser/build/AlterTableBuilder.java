@@ -2,6 +2,7 @@ package org.tarndb.parser.build;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.statement.AlterCompositeType;
@@ -10,6 +11,7 @@ import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.AlterTableAction.SetTriggerMode.Mode;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.Option;
+import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.AlterTableContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierContext;
@@ -174,10 +176,61 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     @Override
     public AlterTableAction visitResetOptions(TarnParser.ResetOptionsContext context) {
         return new AlterTableAction.SetOptions(
-                DdlBuilder.storageOptions(builders.names.list(context.identifierList()).stream()
-                        .map(name -> new Option(name, new DefaultValue(name.position()), name.position()))
-                        .toList()),
-                source.position(context));
+                DdlBuilder.storageOptions(resetOptions(context.optionList())), source.position(context));
+    }
+
+    private List<Option> resetOptions(TarnParser.OptionListContext context) {
+        if (context.option().stream().anyMatch(option -> option.EQUAL() != null)) {
+            throw source.error(context, "RESET must not include values for parameters", null);
+        }
+        return builders.statements.options(context).stream()
+                .map(option -> new Option(option.name(), new DefaultValue(option.position()), option.position()))
+                .toList();
+    }
+
+    /** Every table is logged, which satisfies both clauses. */
+    @Override
+    public AlterTableAction visitSetLogged(TarnParser.SetLoggedContext context) {
+        String word = context.getStop().getText();
+        if (!word.matches("(?i)(un)?logged")) {
+            throw source.error(context, "syntax error at or near \"" + word + "\"", null);
+        }
+        return new AlterTableAction.SetOptions(List.of(), source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitTuneColumn(TarnParser.TuneColumnContext context) {
+        checkTuning(context.columnTuning());
+        return new AlterTableAction.TuneColumn(name(context.identifier()), source.position(context));
+    }
+
+    /** Rejects a clause other than those that tune PostgreSQL's statistics and storage, and thus affect no result. */
+    void checkTuning(TarnParser.ColumnTuningContext context) {
+        if (context.optionList() != null) {
+            for (Option option : context.RESET() == null
+                    ? builders.statements.options(context.optionList())
+                    : resetOptions(context.optionList())) {
+                if (context.RESET() == null && !option.name().text().matches("n_distinct(_inherited)?")) {
+                    throw ParseException.of(
+                            "22023", option.position(), "unrecognized parameter \"" + option.name() + "\"");
+                }
+            }
+            return;
+        }
+        String setting = context.IDENTIFIER().getText().toLowerCase(Locale.ROOT);
+        String values = switch (setting) {
+            case "statistics" -> "\\+?\\d+|-[01]";
+            case "storage" -> "plain|external|extended|main";
+            case "compression" -> "pglz|lz4";
+            default -> throw source.error(context, "syntax error at or near \"" + setting + "\"", null);
+        };
+        String value = context.identifier() == null
+                ? context.getChild(2).getText()
+                : name(context.identifier()).text();
+        if (!value.matches("(?i)default|" + values)) {
+            throw ParseException.of(
+                    "22023", source.position(context), "invalid value for " + setting + ": \"" + value + "\"");
+        }
     }
 
     @Override

@@ -146,7 +146,12 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     static List<Option> storageOptions(List<Option> options) {
         return options.stream()
-                .filter(option -> !option.name().text().matches("fillfactor|deduplicate_items|autovacuum_.*"))
+                .filter(
+                        option -> !option.name()
+                                .text()
+                                .matches(
+                                        "fillfactor|deduplicate_items|parallel_workers|toast_tuple_target"
+                                                + "|(toast\\.)?(autovacuum_.*|log_autovacuum_min_duration|vacuum_truncate|vacuum_index_cleanup)"))
                 .filter(option -> !(option.name().text().equals("oids")
                         && option.value() instanceof Literal.BooleanLiteral oids
                         && !oids.value()))
@@ -558,6 +563,9 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitAlterIndex(TarnParser.AlterIndexContext context) {
+        if (context.columnTuning() != null) {
+            builders.alterTable.checkTuning(context.columnTuning());
+        }
         return new AlterIndex(
                 name(context.qualifiedName()),
                 context.ifExists() != null,

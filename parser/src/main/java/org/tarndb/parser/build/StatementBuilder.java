@@ -431,7 +431,14 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
         } else {
             value = new Literal.BooleanLiteral(true, source.position(context));
         }
-        return new Option(builders.names.identifier(context.identifier()), value, source.position(context));
+        Identifier name = builders.names.identifier(context.identifier());
+        if (context.DOT() != null) {
+            name = new Identifier(
+                    builders.names.identifier(context.getStart()).text() + "." + name.text(),
+                    false,
+                    source.position(context));
+        }
+        return new Option(name, value, source.position(context));
     }
 
     @Nullable

@@ -14,6 +14,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.statement.AlterDefaultPrivileges;
 import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.AlterUser;
 import org.tarndb.parser.ast.statement.ChangeMembership;
@@ -234,6 +235,38 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
                 words(context.userNames().userName()),
                 context.OPTION() != null,
                 StatementBuilder.behavior(context.dropBehavior()),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitAlterDefaultPrivileges(TarnParser.AlterDefaultPrivilegesContext context) {
+        TarnParser.FutureObjectsContext objects = context.futureObjects();
+        ObjectType type = switch (objects.getText().toUpperCase(Locale.ROOT)) {
+            case "TABLES" -> ObjectType.TABLE;
+            case "SEQUENCES" -> ObjectType.SEQUENCE;
+            case "FUNCTIONS", "ROUTINES" -> ObjectType.FUNCTION;
+            case "SCHEMAS" -> ObjectType.SCHEMA;
+            case "TYPES", "LARGEOBJECTS" -> throw source.unsupported(objects, "a privilege on types or large objects");
+            default -> throw source.error(objects, "syntax error at or near \"" + objects.getText() + "\"", null);
+        };
+        return new AlterDefaultPrivileges(
+                context.creators() == null
+                        ? List.of()
+                        : words(context.creators().userNames().userName()),
+                new ChangePrivileges(
+                        context.REVOKE() != null,
+                        words(context.privileges().privilege()),
+                        type,
+                        true,
+                        context.inSchemas() == null
+                                ? List.of()
+                                : words(context.inSchemas().identifier()).stream()
+                                        .map(QualifiedName::of)
+                                        .toList(),
+                        words(context.userNames().userName()),
+                        context.OPTION() != null,
+                        StatementBuilder.behavior(context.dropBehavior()),
+                        source.position(context)),
                 source.position(context));
     }
 

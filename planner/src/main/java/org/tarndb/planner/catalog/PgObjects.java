@@ -64,6 +64,7 @@ public final class PgObjects {
     public static final long INTERNAL_OID = 2281;
 
     public static final long PG_CATALOG_OID = 11;
+    private static final long PG_DEFAULT_ACL_OID = 826;
     public static final long PG_CLASS_OID = 1259;
     public static final long PG_AUTHID_OID = 1260;
     public static final long PG_DATABASE_OID = 1262;
@@ -462,6 +463,7 @@ public final class PgObjects {
                         : indexOid;
                 yield constraint(constraint) != null ? new Location(PG_CONSTRAINT_OID, constraint, 0) : null;
             }
+            case DEFAULT_PRIVILEGES -> new Location(PG_DEFAULT_ACL_OID, hashedOid(address.part(), address.name()), 0);
             case TRIGGER -> new Location(PG_TRIGGER_OID, TypeOids.ofObject(address.part()), 0);
             case COLUMN -> new Location(PG_CLASS_OID, oid, address.part());
             default -> address.kind().isRelation() ? new Location(PG_CLASS_OID, oid, 0) : null;

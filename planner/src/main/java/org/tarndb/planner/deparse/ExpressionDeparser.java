@@ -395,6 +395,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Returns an operator, with the schema of its extension unless that is in the search path. */
     private String operatorName(String symbol, List<Term> operands) {
+        if (symbol.contains(".")) {
+            return qualifiedOperator(symbol);
+        }
         String extension = operands.get(0).base() instanceof ExtensionType type && COMPARISONS.contains(symbol)
                 ? type.name().extension()
                 : COMPARISONS.contains(symbol)
@@ -405,7 +408,14 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                                 .extension();
         ExtensionDef installed =
                 extension == null ? null : names.objects().catalog().extension(extension);
-        String prefix = installed == null ? "" : names.prefix(installed.name().schema());
+        return installed == null ? symbol : qualifiedOperator(installed.name().schema() + "." + symbol);
+    }
+
+    /** Returns the SQL for an operator of the form {@code [schema.]symbol}. */
+    private String qualifiedOperator(String operator) {
+        int dot = operator.lastIndexOf('.');
+        String symbol = operator.substring(dot + 1);
+        String prefix = dot < 0 ? "" : names.prefix(operator.substring(0, dot));
         return prefix.isEmpty() ? symbol : "OPERATOR(" + prefix + symbol + ")";
     }
 
@@ -782,7 +792,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitQuantifiedComparison(QuantifiedComparison node) {
-        String words = " " + node.operator() + " " + node.quantifier() + " ";
+        String words = " " + qualifiedOperator(node.operator()) + " " + node.quantifier() + " ";
         return withSubquery(node.left(), node.operator(), words.equals(" = ANY ") ? " IN " : words, node.query());
     }
 

@@ -9,6 +9,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.AlterCompositeType;
+import org.tarndb.parser.ast.statement.AlterDefaultPrivileges;
 import org.tarndb.parser.ast.statement.AlterDomain;
 import org.tarndb.parser.ast.statement.AlterIndex;
 import org.tarndb.parser.ast.statement.AlterJob;
@@ -345,6 +346,11 @@ final class StatementTable {
                 node -> node.revoke() ? "REVOKE" : "GRANT",
                 CHECKED_WHEN_RUN,
                 ddl((ddl, node) -> new GrantExecutor(ddl, node).run()));
+        define(
+                AlterDefaultPrivileges.class,
+                "ALTER DEFAULT PRIVILEGES",
+                CHECKED_WHEN_RUN,
+                ddl((ddl, node) -> new GrantExecutor(ddl, node.change()).runForFutureObjects(node.roles())));
         define(
                 ChangeMembership.class,
                 node -> node.revoke() ? "REVOKE ROLE" : "GRANT ROLE",

@@ -53,6 +53,7 @@ final class PgCatalog {
                                 timeZones(),
                                 timeZoneAbbreviations(),
                                 sharedDependencies(),
+                                defaultPrivileges(),
                                 accessMethods(),
                                 settings(),
                                 descriptions(),
@@ -88,6 +89,24 @@ final class PgCatalog {
                         (schema, scan) -> PgObjects.userOid(
                                 scan.objects().catalog().access().acl(schema).owner()))
                 .column("nspacl", (schema, scan) -> scan.objects().aclItems(schema));
+    }
+
+    private static ViewBuilder<?> defaultPrivileges() {
+        return view("pg_default_acl", scan -> scan.catalog().access().defaultPrivileges().stream())
+                .column(
+                        "oid",
+                        (scope, scan) -> Objects.requireNonNull(scan.objects().locate(scope.address()))
+                                .oid())
+                .column("defaclrole", scope -> PgObjects.userOid(scope.role()))
+                .column(
+                        "defaclnamespace",
+                        (scope, scan) -> scan.objects().schemas().getOrDefault(scope.schema(), 0L))
+                .column(
+                        "defaclobjtype",
+                        scope -> scope.kind().isRelation()
+                                ? scope.kind().relkind()
+                                : scope.kind().isRoutine() ? 'f' : 'n')
+                .column("defaclacl", (scope, scan) -> scan.objects().aclItems(scope.address()));
     }
 
     private static ViewBuilder<?> database() {

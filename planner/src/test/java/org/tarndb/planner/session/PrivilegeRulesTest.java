@@ -155,6 +155,7 @@ class PrivilegeRulesTest {
             DROP OWNED BY other
             REASSIGN OWNED BY other TO eve
             GRANT ALL ON t TO eve
+            ALTER DEFAULT PRIVILEGES FOR ROLE other GRANT ALL ON TABLES TO eve
             SET DATABASE retention '1 hour'
             CHECKPOINT
             BACKUP TO 'target/denied'
@@ -473,6 +474,8 @@ class PrivilegeRulesTest {
     void dumpAndCheckpointKeepUsersAndPrivileges(String password, @TempDir Path directory) {
         run(admin, "ALTER USER eve PASSWORD '" + password + "'; ALTER VIEW v OWNER TO eve; REVOKE ALL ON v FROM eve");
         run(admin, "GRANT USAGE ON s TO other WITH GRANT OPTION; REVOKE ALL ON SCHEMA public FROM PUBLIC");
+        run(admin, "ALTER DEFAULT PRIVILEGES IN SCHEMA public GRANT ALL ON TABLES TO eve WITH GRANT OPTION");
+        run(admin, "ALTER DEFAULT PRIVILEGES FOR ROLE eve REVOKE ALL ON FUNCTIONS FROM PUBLIC, eve");
         List<String> script = run(admin, "SHOW CREATE DATABASE");
         assertFalse(script.toString().contains(password));
         try (Session copy = SessionFactory.load().open(ConnectionSettings.of(directory.toString()))) {
@@ -483,6 +486,8 @@ class PrivilegeRulesTest {
             String acls = "SELECT (relname, relowner::regrole, relacl, nspacl)::text FROM pg_class"
                     + " JOIN pg_namespace n ON n.oid = relnamespace WHERE nspname = 'public' ORDER BY 1";
             assertEquals(run(admin, acls), run(copy, acls));
+            String defaults = "SELECT (defaclrole::regrole, defaclobjtype, defaclacl)::text FROM pg_default_acl";
+            assertEquals(run(admin, defaults), run(copy, defaults));
             ScramVerifier restored = Objects.requireNonNull(copy.passwordVerifier("eve"));
             assertEquals(ScramVerifier.of(password, restored.salt()).toString(), restored.toString());
         }

@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +102,21 @@ public final class AccessControl {
     public Acl acl(ObjectAddress address) {
         DatabaseDef database = address.kind() == ObjectKind.DATABASE ? database(address) : null;
         Acl acl = database == null ? acls.get(address) : database.acl();
-        return acl == null ? Acl.initial(address.kind()) : acl;
+        if (acl != null) {
+            return acl;
+        }
+        return address.kind() == ObjectKind.DEFAULT_PRIVILEGES
+                ? DefaultPrivileges.of(address).initial()
+                : Acl.initial(address.kind());
+    }
+
+    /** Returns the scopes whose default privileges have been changed. */
+    public List<DefaultPrivileges> defaultPrivileges() {
+        return acls.entriesOf(0).keySet().stream()
+                .filter(address -> address.kind() == ObjectKind.DEFAULT_PRIVILEGES)
+                .sorted(Comparator.comparingLong(ObjectAddress::part).thenComparing(ObjectAddress::name))
+                .map(DefaultPrivileges::of)
+                .toList();
     }
 
     /** Returns the objects that a user, other than the built-in administrator, owns or has privileges on. */
@@ -150,6 +165,10 @@ public final class AccessControl {
 
     /** Returns a copy with another list for an object or for {@link ObjectAddress#DATABASE}. */
     public AccessControl withAcl(ObjectAddress address, Acl acl) {
+        if (address.kind() == ObjectKind.DEFAULT_PRIVILEGES) {
+            Acl normal = DefaultPrivileges.of(address).normalize(acl);
+            return new AccessControl(shared, databaseOid, acls.with(address, normal.explicit() ? normal : null));
+        }
         return address.kind() == ObjectKind.DATABASE
                 ? withShared(shared.withDatabase(database().oid(), database().withAcl(acl)))
                 : new AccessControl(shared, databaseOid, acls.with(address, acl));

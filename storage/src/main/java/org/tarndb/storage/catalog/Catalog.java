@@ -227,7 +227,7 @@ public final class Catalog {
             return access.database().name();
         }
         if (address.id() == 0) {
-            return address.kind() != ObjectKind.SCHEMA || schemas.contains(address.name()) ? address.name() : null;
+            return !address.namesSchema() || schemas.contains(address.name()) ? address.name() : null;
         }
         Outline outline = graph.outlines().get(address.id());
         return outline == null ? null : outline.parts.get(address);

@@ -9,7 +9,7 @@ import org.tarndb.storage.format.Stored;
  *
  * @param id the ID of a schema object or of the object that contains a part; otherwise 0
  * @param part the number of a column, the ID of an index or constraint, the ID of a published table, or the OID of a
- *     database; otherwise 0
+ *     database; otherwise 0, except for {@link DefaultPrivileges}
  * @param name the name of a schema, publication or database; otherwise empty, except for {@link #inRowValue}
  */
 public record ObjectAddress(
@@ -61,8 +61,16 @@ public record ObjectAddress(
         return new ObjectAddress(kind, id, part, "row");
     }
 
+    /** Returns whether this address contains the name of a schema, and exists only as long as that schema. */
+    public boolean namesSchema() {
+        return kind == ObjectKind.SCHEMA || (kind == ObjectKind.DEFAULT_PRIVILEGES && !name.isEmpty());
+    }
+
     /** Returns the kind and the unqualified name for messages, such as {@code table orders}. */
     public String describe(Catalog catalog) {
+        if (kind == ObjectKind.DEFAULT_PRIVILEGES) {
+            return DefaultPrivileges.of(this).describe(catalog.access());
+        }
         return kind.label() + " " + Objects.requireNonNullElse(catalog.nameOf(this), name);
     }
 }

@@ -30,7 +30,9 @@ public enum ObjectKind {
     /** The default or the generation expression of a column. */
     DEFAULT(Level.PART, List.of()),
     /** The membership of a table in a publication. */
-    PUBLISHED_TABLE(Level.DATABASE, List.of());
+    PUBLISHED_TABLE(Level.DATABASE, List.of()),
+    /** The privileges for future objects; see {@link DefaultPrivileges}. */
+    DEFAULT_PRIVILEGES(Level.DATABASE, List.of());
 
     /** The container of an object: the database, a schema, or the definition of a {@link SchemaObject}. */
     private enum Level {

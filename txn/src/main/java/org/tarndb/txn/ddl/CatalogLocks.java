@@ -59,7 +59,8 @@ public final class CatalogLocks {
     public static LockKey ofAcl(ObjectAddress address) {
         return LockKey.name(
                 DEFINITIONS,
-                "privileges on " + address.kind().label() + " " + (address.id() == 0 ? address.name() : address.id()));
+                "privileges on " + address.kind().label() + " " + (address.id() == 0 ? address.name() : address.id())
+                        + (address.part() == 0 ? "" : " " + address.part()));
     }
 
     /**

@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.DefaultPrivileges;
 import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -189,13 +190,21 @@ public final class AccessEditor {
         }
     }
 
+    /** Gives a new object its owner and the owner's default privileges. The schema is empty for a new schema. */
+    public void initialize(ObjectAddress address, String schema, long userId) {
+        Acl acl = DefaultPrivileges.forNewObject(latest(), userId, address.kind(), schema);
+        if (!latest().acl(address).equals(acl)) {
+            update(address, unused -> acl);
+        }
+    }
+
     /** Locks an object's access control list and changes its newest version. */
     public void update(ObjectAddress address, UnaryOperator<Acl> change) {
         if (address.kind() == ObjectKind.DATABASE) {
             alterDatabase(address.name(), database -> database.withAcl(change.apply(database.acl())));
             return;
         }
-        if (address.kind() == ObjectKind.SCHEMA) {
+        if (address.namesSchema()) {
             // Schemas have no IDs, so the name must keep its meaning.
             lock(CatalogLocks.ofSchema(address.name()), LockMode.SHARE);
         }

@@ -16,6 +16,7 @@ import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.DefaultPrivileges;
 import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -60,6 +61,7 @@ final class AccessScript {
                 .map(ObjectAddress::schema)
                 .forEach(script::addAcl);
         script.statements.addAll(ofObjects(catalog, catalog.objects()));
+        catalog.access().defaultPrivileges().forEach(script::addDefaults);
         return script.statements;
     }
 
@@ -110,6 +112,14 @@ final class AccessScript {
         Acl initial = AccessControl.INITIAL.acl(address).withOwner(acl.owner());
         addDifference(initial, acl, "REVOKE ", " ON " + object + " FROM ");
         addDifference(acl, initial, "GRANT ", " ON " + object + " TO ");
+    }
+
+    private void addDefaults(DefaultPrivileges scope) {
+        Acl acl = catalog.access().acl(scope.address());
+        String command = "ALTER DEFAULT PRIVILEGES FOR ROLE " + name(scope.role())
+                + (scope.schema().isEmpty() ? "" : " IN SCHEMA " + quote(scope.schema()));
+        addDifference(scope.initial(), acl, command + " REVOKE ", " ON " + scope.kind() + "S FROM ");
+        addDifference(acl, scope.initial(), command + " GRANT ", " ON " + scope.kind() + "S TO ");
     }
 
     private void addDifference(Acl acl, Acl excluded, String command, String clause) {

@@ -117,7 +117,9 @@ final class AlterTableExecutor {
             if (action instanceof AlterTableAction.RenameColumn rename) {
                 renameColumn(ddl, current, rename);
             } else if (current instanceof TableDef table
-                    && (table.query() == null || action instanceof AlterTableAction.SetOptions)) {
+                    && (table.query() == null
+                            || action instanceof AlterTableAction.SetOptions
+                            || action instanceof AlterTableAction.TuneColumn)) {
                 new AlterTableExecutor(ddl, table, pending, usedSequences).run(action);
             } else if (!(current instanceof ViewDef view && ViewHandler.alter(ddl, view, action))) {
                 throw errorAt(

@@ -180,7 +180,11 @@ final class ColumnDefinitions {
         sequences.forEach((column, sequence) ->
                 ddl.schema().replaceObject(sequence.withOwner(ObjectAddress.column(ddl.current(owner), column))));
         long user = ddl.catalog().access().acl(ObjectAddress.of(owner)).owner();
-        sequences.values().forEach(sequence -> ddl.schema().access().setOwner(ObjectAddress.of(sequence), user));
+        sequences
+                .values()
+                .forEach(sequence -> ddl.schema()
+                        .access()
+                        .initialize(ObjectAddress.of(sequence), sequence.name().schema(), user));
         sequences.clear();
     }
 

@@ -73,7 +73,10 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         // The schema may have been replaced while the statement waited for its lock.
         latestAuthorizer().requireOnSchema(object.name().schema(), Privilege.CREATE);
         schema().access()
-                .setOwner(ObjectAddress.of(object), session.authorizer().userId());
+                .initialize(
+                        ObjectAddress.of(object),
+                        object.name().schema(),
+                        session.authorizer().userId());
     }
 
     /** Returns the current user's privileges in the newest catalog, for checks after a lock wait. */

@@ -15,6 +15,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DefaultPrivileges;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
@@ -24,7 +25,7 @@ import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Executor of GRANT and REVOKE. */
+/** Executor of GRANT, REVOKE and ALTER DEFAULT PRIVILEGES. */
 public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
     public void run() {
         List<ObjectAddress> objects =
@@ -34,6 +35,30 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
             ddl.session().cancellation().throwIfCancelled();
             ddl.session().authorizer().requireVisible(object);
             ddl.schema().access().update(object, acl -> apply(acl, object, grantees));
+        }
+    }
+
+    /** Applies the statement to the future objects of some roles or, if there are none, of the current user. */
+    public void runForFutureObjects(List<Identifier> roles) {
+        List<Long> grantees = node.grantees().stream().map(this::grantee).toList();
+        ObjectKind kind = ObjectKind.valueOf(node.type().name());
+        if (kind == ObjectKind.SCHEMA && !node.names().isEmpty()) {
+            throw errorAt(
+                    node,
+                    ErrorCode.INVALID_GRANT_OPERATION,
+                    "cannot use IN SCHEMA clause when using GRANT/REVOKE ON SCHEMAS");
+        }
+        List<Long> creators = roles.isEmpty()
+                ? List.of(ddl.session().authorizer().userId())
+                : roles.stream().map(role -> UserCommands.inherited(ddl, role)).toList();
+        List<String> schemas = node.names().isEmpty()
+                ? List.of("")
+                : node.names().stream().map(this::schema).toList();
+        for (long creator : creators) {
+            for (String schema : schemas) {
+                ObjectAddress scope = new DefaultPrivileges(creator, kind, schema).address();
+                ddl.schema().access().update(scope, acl -> change(acl, requested(kind), creator, grantees));
+            }
         }
     }
 
@@ -108,16 +133,10 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
                 ? acl.owner()
                 : Collections.max(
                         user.inheritedRoles(),
-                        Comparator.comparingLong(role -> requested(object).stream()
+                        Comparator.comparingLong(role -> requested(object.kind()).stream()
                                 .filter(privilege -> acl.canGrant(role, privilege))
                                 .count()));
-        Acl changed = acl;
-        for (Privilege privilege : grantable(acl, object, grantor)) {
-            for (long grantee : grantees) {
-                Acl.Entry entry = new Acl.Entry(grantee, grantor, privilege, node.grantOption());
-                changed = node.revoke() ? changed.revoke(entry) : changed.grant(entry);
-            }
-        }
+        Acl changed = change(acl, grantable(acl, object, grantor), grantor, grantees);
         Acl supported = changed.withoutAbandoned();
         if (!supported.equals(changed) && node.behavior() != DropBehavior.CASCADE) {
             throw new TarnException(ErrorCode.DEPENDENT_OBJECTS, "dependent privileges exist")
@@ -126,9 +145,20 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
         return supported;
     }
 
+    private Acl change(Acl acl, List<Privilege> privileges, long grantor, List<Long> grantees) {
+        Acl changed = acl;
+        for (Privilege privilege : privileges) {
+            for (long grantee : grantees) {
+                Acl.Entry entry = new Acl.Entry(grantee, grantor, privilege, node.grantOption());
+                changed = node.revoke() ? changed.revoke(entry) : changed.grant(entry);
+            }
+        }
+        return changed;
+    }
+
     /** Returns the requested privileges for which the grantor has the grant option, and warns about the others. */
     private List<Privilege> grantable(Acl acl, ObjectAddress object, long grantor) {
-        List<Privilege> allowed = requested(object).stream()
+        List<Privilege> allowed = requested(object.kind()).stream()
                 .filter(privilege -> acl.canGrant(grantor, privilege))
                 .toList();
         if (allowed.isEmpty() || allowed.size() < node.privileges().size()) {
@@ -141,11 +171,9 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
         return allowed;
     }
 
-    private List<Privilege> requested(ObjectAddress object) {
+    private List<Privilege> requested(ObjectKind kind) {
         return node.privileges().isEmpty()
-                ? object.kind().privileges()
-                : node.privileges().stream()
-                        .map(name -> privilege(name, object.kind()))
-                        .toList();
+                ? kind.privileges()
+                : node.privileges().stream().map(name -> privilege(name, kind)).toList();
     }
 }

@@ -20,6 +20,7 @@ import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CompositeTypeDef;
+import org.tarndb.storage.catalog.DefaultPrivileges;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.Namespace;
@@ -41,7 +42,7 @@ public final class ObjectCommands {
     public static void createSchema(DdlContext ddl, CreateSchema node) {
         long owner = node.owner() == null ? ddl.session().authorizer().userId() : UserCommands.actAs(ddl, node.owner());
         if (createSchema(ddl, node.name().text(), node.ifNotExists())) {
-            ddl.schema().access().setOwner(ObjectAddress.schema(node.name().text()), owner);
+            ddl.schema().access().initialize(ObjectAddress.schema(node.name().text()), "", owner);
         }
     }
 
@@ -192,6 +193,15 @@ public final class ObjectCommands {
                 .update(
                         ObjectAddress.schema(newName),
                         unused -> ddl.catalog().access().acl(ObjectAddress.schema(name)));
+        for (DefaultPrivileges scope : ddl.catalog().access().defaultPrivileges()) {
+            if (scope.schema().equals(name)) {
+                ddl.schema()
+                        .access()
+                        .update(
+                                new DefaultPrivileges(scope.role(), scope.kind(), newName).address(),
+                                unused -> ddl.catalog().access().acl(scope.address()));
+            }
+        }
         objects.forEach(object -> moveIfNeeded(ddl, object, newName));
         ddl.schema().setComment(ObjectAddress.schema(newName), ddl.catalog().comment(ObjectAddress.schema(name)));
         ddl.drop(List.of(ObjectAddress.schema(name)), false);

@@ -7,7 +7,9 @@ import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.DropOwned;
 import org.tarndb.parser.ast.statement.ReassignOwned;
 import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.DefaultPrivileges;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
@@ -79,9 +81,18 @@ public final class OwnerCommands {
                 node.behavior() == DropBehavior.CASCADE);
         for (long user : users) {
             for (ObjectAddress address : ddl.catalog().access().dependentsOf(user)) {
-                ddl.schema().access().update(address, acl -> acl.owner() == user ? acl : acl.withoutGrantee(user));
+                ddl.schema().access().update(address, acl -> without(user, address, acl));
             }
         }
+    }
+
+    private static Acl without(long user, ObjectAddress address, Acl acl) {
+        if (acl.owner() != user) {
+            return acl.withoutGrantee(user);
+        }
+        return address.kind() == ObjectKind.DEFAULT_PRIVILEGES
+                ? DefaultPrivileges.of(address).initial()
+                : acl;
     }
 
     private static List<Long> resolve(DdlContext ddl, List<Identifier> names) {
@@ -112,6 +123,7 @@ public final class OwnerCommands {
         AccessControl access = ddl.catalog().access();
         return users.stream()
                 .flatMap(user -> access.dependentsOf(user).stream()
+                        .filter(address -> address.kind() != ObjectKind.DEFAULT_PRIVILEGES)
                         .filter(address -> access.acl(address).owner() == user))
                 .toList();
     }

@@ -1,0 +1,36 @@
+-- Clauses that only tune PostgreSQL's statistics and storage.
+CREATE TABLE t (id int PRIMARY KEY, body text) WITH (toast.autovacuum_enabled = false, parallel_workers = 2);
+INSERT INTO t VALUES (1, 'a');
+--> COUNT 1
+CREATE INDEX t_lower ON t (lower(body));
+CREATE MATERIALIZED VIEW m AS TABLE t;
+--> COUNT 1
+CREATE VIEW v AS TABLE t;
+ALTER TABLE ONLY t ALTER COLUMN id SET STATISTICS 1000, ALTER body SET STATISTICS -1, ALTER id SET STATISTICS DEFAULT;
+ALTER TABLE t ALTER id SET (n_distinct = -0.5, n_distinct_inherited = 3), ALTER body RESET (n_distinct);
+ALTER TABLE t ALTER body SET STORAGE EXTERNAL, ALTER body SET COMPRESSION pglz, ADD x int, ALTER x SET STATISTICS 0;
+ALTER TABLE t SET (toast.vacuum_truncate = off), RESET (toast.autovacuum_enabled, fillfactor);
+ALTER TABLE t SET UNLOGGED;
+ALTER TABLE t SET LOGGED;
+ALTER MATERIALIZED VIEW m ALTER body SET STORAGE main;
+ALTER INDEX t_lower ALTER COLUMN 1 SET STATISTICS 3000;
+TABLE t;
+--> 1|a|NULL
+ALTER TABLE t ALTER missing SET STATISTICS 10;
+--> ERROR 42703
+ALTER TABLE t ALTER id SET STATISTICS -2;
+--> ERROR 22023
+ALTER TABLE t ALTER body SET STORAGE elsewhere;
+--> ERROR 22023
+ALTER TABLE t ALTER body SET COMPRESSION zip;
+--> ERROR 22023
+ALTER TABLE t ALTER body SET (colour = 1);
+--> ERROR 22023
+ALTER TABLE t ALTER body SET colour red;
+--> ERROR 42601
+ALTER TABLE t SET colour;
+--> ERROR 42601
+ALTER TABLE t RESET (fillfactor = 50);
+--> ERROR 42601
+ALTER VIEW v ALTER id SET STATISTICS 10;
+--> ERROR 42809
