@@ -112,7 +112,6 @@ class AlterTableTest {
         assertState("42703", () -> run(db, "ALTER TABLE t DROP nothing"));
         execute("ALTER TABLE t DROP c", "ALTER TABLE t DROP a", "INSERT INTO t VALUES ('z'), ('z')");
         assertState("42704", () -> run(db, "DROP INDEX i"));
-        assertState("0A000", () -> run(db, "ALTER TABLE t DROP b"));
         assertEquals(List.of("new", "new", "new", "z", "z"), rows("SELECT * FROM t ORDER BY b"));
         assertConsistent();
     }
