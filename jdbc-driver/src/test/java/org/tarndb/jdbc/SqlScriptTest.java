@@ -30,13 +30,13 @@ import org.tarndb.storage.testkit.Sweep;
 /**
  * Runs the scripts in {@code src/test/sql} on Tarn and, in the extended tier, on PostgreSQL.
  *
- * <p>A statement ends at a line that ends with a semicolon. The lines after it that start with {@code -->} hold its rows,
- * its nonzero update count or its SQLSTATE. Rows are sorted unless the statement contains {@code ORDER BY}. The line
- * {@code -- @reopen} closes and reopens the database.
+ * <p>A statement ends at a line that ends with a semicolon. The lines after it that start with {@code -->} hold its
+ * rows, its nonzero update count or its SQLSTATE. Rows are sorted unless the statement contains {@code ORDER BY}. The
+ * line {@code -- @reopen} closes and reopens the database.
  *
- * <p>{@code -Dscripts=REGEX} selects scripts by name, and {@code -Dwork_mem=100B} makes every operator spill. In the extended tier, {@code -Drecord=true} replaces the expected
- * results with PostgreSQL's. Scripts named {@code tarn-*} cover extensions and deliberate differences; they run only on
- * Tarn, and their results are written by hand.
+ * <p>{@code -Dscripts=REGEX} selects scripts by name, and {@code -Dwork_mem=100B} makes every operator spill. In the
+ * extended tier, {@code -Drecord=true} replaces the expected results with PostgreSQL's. Scripts named {@code tarn-*}
+ * cover extensions and deliberate differences; they run only on Tarn, and their results are written by hand.
  */
 @Tag("both-tiers")
 public class SqlScriptTest {
@@ -77,8 +77,8 @@ public class SqlScriptTest {
     }
 
     /**
-     * Dumps and compacts constantly, and stores most strings outside their rows. An in-memory database dumps before each
-     * commit returns.
+     * Dumps and compacts constantly, and stores most strings outside their rows. An in-memory database dumps before
+     * each commit returns.
      */
     @ParameterizedTest
     @MethodSource("sampledScripts")

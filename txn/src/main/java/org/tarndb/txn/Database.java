@@ -127,7 +127,8 @@ public final class Database implements AutoCloseable {
     /**
      * Opens a database as a node of a cluster, initially as a follower.
      *
-     * @throws TarnException CLUSTER_MISMATCH, INVALID_PROPERTY, or an error of {@link #open(Path, Env, DatabaseOptions)}
+     * @throws TarnException CLUSTER_MISMATCH, INVALID_PROPERTY, or an error of
+     *     {@link #open(Path, Env, DatabaseOptions)}
      */
     public static Database openReplicated(Path directory, DatabaseOptions options, ClusterOptions cluster) {
         return open(directory, Env.system(), options, JobOptions.DEFAULT, ReplicatedLog.create(directory, cluster));

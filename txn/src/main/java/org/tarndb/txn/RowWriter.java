@@ -422,7 +422,9 @@ public final class RowWriter {
         return skipModified(table, key, mode);
     }
 
-    /** Returns true if the view's row is certainly the newest committed one, which saves reading it from a run again. */
+    /**
+     * Returns true if the view's row is certainly the newest committed one, which saves reading it from a run again.
+     */
     private boolean isUnchangedInTip(TableDef table, byte[] key) {
         SortedStore newest = transaction
                 .changes()
@@ -649,7 +651,9 @@ public final class RowWriter {
         return enforcer;
     }
 
-    /** Completes primary key updates, runs referential actions, checks the immediate constraints, and fires triggers. */
+    /**
+     * Completes primary key updates, runs referential actions, checks the immediate constraints, and fires triggers.
+     */
     void finish() {
         endBulkInsert();
         reinsertMovedRows();

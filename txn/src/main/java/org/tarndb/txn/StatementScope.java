@@ -37,7 +37,9 @@ public final class StatementScope {
         return rows;
     }
 
-    /** Waits until the commits that the statement has read are confirmed, so that their data can be shown to a client. */
+    /**
+     * Waits until the commits that the statement has read are confirmed, so that their data can be shown to a client.
+     */
     public void awaitReadsConfirmed() {
         statement.transaction().advanceReadVersion(view.version());
         DatabaseVersion prepared = statement.transaction().minimumVersion();

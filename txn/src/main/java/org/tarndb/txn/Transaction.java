@@ -48,8 +48,9 @@ import org.tarndb.txn.view.WriteSet;
  * A transaction. An error of SQLSTATE class 40 rolls back the whole transaction; any other statement error undoes only
  * that statement. Not thread-safe.
  *
- * <p>The body of a statement may call {@link #execute}, {@link #queryView} and {@link #savepoint} for nested statements.
- * These methods first complete the rows that the outer statement has written, which can fail like that statement.
+ * <p>The body of a statement may call {@link #execute}, {@link #queryView} and {@link #savepoint} for nested
+ * statements. These methods first complete the rows that the outer statement has written, which can fail like that
+ * statement.
  */
 public final class Transaction {
     private final TransactionContext context;
@@ -103,8 +104,8 @@ public final class Transaction {
     }
 
     /**
-     * Registers the transaction and returns its ID for a client that may ask for the outcome. The commit is then journaled
-     * even without changes, unless the transaction is read-only or began on a follower.
+     * Registers the transaction and returns its ID for a client that may ask for the outcome. The commit is then
+     * journaled even without changes, unless the transaction is read-only or began on a follower.
      */
     public TransactionId discloseId() {
         register();
@@ -291,7 +292,9 @@ public final class Transaction {
         cutOver(cancellation, false);
     }
 
-    /** Cuts over directly before the commit. The read snapshot may be old, because no statement will read the tables. */
+    /**
+     * Cuts over directly before the commit. The read snapshot may be old, because no statement will read the tables.
+     */
     public void cutOverToCommit(Cancellation cancellation) {
         cutOver(cancellation, true);
     }

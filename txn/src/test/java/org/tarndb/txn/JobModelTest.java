@@ -51,8 +51,8 @@ import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.VersionReadView;
 
 /**
- * Runs random {@linkplain Alteration changes} as online and provisional jobs against three writers, on the deterministic
- * scheduler. Each writer owns its rows, so a model knows every row in the old and in the new definition.
+ * Runs random {@linkplain Alteration changes} as online and provisional jobs against three writers, on the
+ * deterministic scheduler. Each writer owns its rows, so a model knows every row in the old and in the new definition.
  *
  * <p>Writers must always read what they wrote, and may fail only for a bad row or a duplicate. A job may fail only for
  * a bad row, and takes effect completely or not at all.

@@ -23,7 +23,8 @@ import org.tarndb.server.protocol.MessageWriter;
 /**
  * A client's socket, with its message reader and writer.
  *
- * <p>Reads and writes block without a timeout, so each is a single system call. The watchdog thread detects stalls from {@link #progress} instead.
+ * <p>Reads and writes block without a timeout, so each is a single system call. The watchdog thread detects stalls from
+ * {@link #progress} instead.
  */
 final class Transport implements AutoCloseable {
     private static final int READ_AHEAD_BYTES = 32 << 10;

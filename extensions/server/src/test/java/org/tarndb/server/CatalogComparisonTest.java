@@ -272,7 +272,10 @@ class CatalogComparisonTest {
         assertEquals("", report.toString());
     }
 
-    /** The restored database must dump like the original in Tarn, and like one that PostgreSQL restored from its own dump. */
+    /**
+     * The restored database must dump like the original in Tarn, and like one that PostgreSQL restored from its own
+     * dump.
+     */
     @ParameterizedTest
     @ValueSource(strings = {"plain", "custom"})
     void dumpRestoresIntoPostgres(String format, @TempDir Path directory) throws IOException, SQLException {

@@ -19,9 +19,9 @@ import org.tarndb.jdbc.TarnDriver;
 /**
  * A post-processor that fills in the properties that Spring Boot derives from its fixed list of databases.
  *
- * <p>Properties are accessed by name, because most of their modules are optional, and Spring Boot 4 moved their classes.
- * The decisions depend on the actual data sources, which a test or a service connection may have replaced. All of them
- * must be Tarn databases, because some initialization scripts drop tables.
+ * <p>Properties are accessed by name, because most of their modules are optional, and Spring Boot 4 moved their
+ * classes. The decisions depend on the actual data sources, which a test or a service connection may have replaced. All
+ * of them must be Tarn databases, because some initialization scripts drop tables.
  */
 final class PropertyDefaults implements BeanPostProcessor {
     private static final String DRIVER = TarnDriver.class.getName();

@@ -35,7 +35,9 @@ public final class AggregateBinder {
         return context.withPolymorphicTypes(pseudo -> actualType(call, pseudo), () -> bindBody(call, last, context));
     }
 
-    /** Returns a call of an aggregate with a sample type for its polymorphic parameters, for checking its definition. */
+    /**
+     * Returns a call of an aggregate with a sample type for its polymorphic parameters, for checking its definition.
+     */
     public static Routine sample(RoutineDef aggregate, SqlType element) {
         return Routine.instantiate(
                 aggregate, (parameter, position) -> typeFor(Objects.requireNonNull(parameter.pseudo()), element));

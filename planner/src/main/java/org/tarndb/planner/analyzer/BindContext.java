@@ -202,7 +202,9 @@ public final class BindContext {
         return schemas == null ? sessionPath : sessionPath.withSchemas(schemas);
     }
 
-    /** Resolves names as the body of a new routine will: with its own search path, and with the routine in the catalog. */
+    /**
+     * Resolves names as the body of a new routine will: with its own search path, and with the routine in the catalog.
+     */
     public void enterRoutine(RoutineDef routine) {
         sessionPath = pathOf(routine);
         if (routine.name().isTemporary()) {

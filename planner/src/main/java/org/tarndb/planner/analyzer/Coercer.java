@@ -190,7 +190,9 @@ public final class Coercer {
         return fixedLiterals.getOrDefault(literal, literal);
     }
 
-    /** Returns the expression for a literal such as {@code 'today'}, or null if the text does not depend on the clock. */
+    /**
+     * Returns the expression for a literal such as {@code 'today'}, or null if the text does not depend on the clock.
+     */
     private @Nullable Expr relativeTime(String text, SqlType type) {
         if (!type.kind().isDateTime() && !type.kind().isTimeOfDay()) {
             return null;
@@ -305,8 +307,8 @@ public final class Coercer {
     }
 
     /**
-     * Checks the conversion of a record to a named row type, and returns the value. As in PostgreSQL, the record must be
-     * a row constructor or a whole row, and each field must convert. Otherwise throws CANNOT_COERCE.
+     * Checks the conversion of a record to a named row type, and returns the value. As in PostgreSQL, the record must
+     * be a row constructor or a whole row, and each field must convert. Otherwise throws CANNOT_COERCE.
      */
     Expr requireConstructor(Expr value, SqlType type, Coercions.Context context) {
         SqlType record = value.type();

@@ -83,7 +83,9 @@ public final class ExpressionBinder {
                 : coercer.assign(bindFor(node, target.type()), target, node);
     }
 
-    /** Binds an expression. A literal or parameter may remain untyped, so the caller must pass it to {@link Coercer}. */
+    /**
+     * Binds an expression. A literal or parameter may remain untyped, so the caller must pass it to {@link Coercer}.
+     */
     public Expr bindOperand(Expression node) {
         context.enter();
         try {

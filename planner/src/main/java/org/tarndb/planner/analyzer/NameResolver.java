@@ -31,7 +31,9 @@ import org.tarndb.storage.type.SqlType;
 
 /** The resolver of object names, which looks them up in a catalog along a search path. */
 public record NameResolver(Catalog catalog, SearchPath path) {
-    /** Returns a resolver that knows only the types of some columns, for expressions that are bound without a catalog. */
+    /**
+     * Returns a resolver that knows only the types of some columns, for expressions that are bound without a catalog.
+     */
     public static NameResolver ofTypes(List<ColumnDef> columns) {
         Catalog types = Catalog.empty();
         for (TypeDef type : TypeDef.usedBy(columns.stream().map(ColumnDef::type).toList())) {

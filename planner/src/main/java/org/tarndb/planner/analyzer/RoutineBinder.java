@@ -342,7 +342,9 @@ public final class RoutineBinder {
         }
     }
 
-    /** Returns the only statement of an SQL body, or the query of a PL/pgSQL body that only returns it. Otherwise null. */
+    /**
+     * Returns the only statement of an SQL body, or the query of a PL/pgSQL body that only returns it. Otherwise null.
+     */
     private static @Nullable Statement soleStatement(RoutineDef definition) {
         String text = definition.body().text();
         if (definition.language().equals(RoutineDef.SQL)) {

@@ -10,7 +10,8 @@ import org.tarndb.storage.error.TarnException;
  * A session with the semantics of PostgreSQL's query protocol: named statements, portals, implicit transactions, and
  * transaction blocks that fail as a whole. See "Message Flow" in the PostgreSQL manual.
  *
- * <p>The caller must pass every error to {@link #abort}. The empty name denotes the unnamed statement or portal. Not thread-safe, except for {@link #cancel}.
+ * <p>The caller must pass every error to {@link #abort}. The empty name denotes the unnamed statement or portal. Not
+ * thread-safe, except for {@link #cancel}.
  */
 public interface RemoteSession extends AutoCloseable {
     /** The transaction state between queries. */

@@ -537,7 +537,9 @@ public final class PgObjects {
                 : catalog.access().acl(ObjectAddress.of(object)).owner();
     }
 
-    /** Returns an object's privileges in the form {@code grantee=letters/grantor}, or null if it has the default ones. */
+    /**
+     * Returns an object's privileges in the form {@code grantee=letters/grantor}, or null if it has the default ones.
+     */
     public @Nullable List<String> aclItems(ObjectAddress address) {
         Acl acl = catalog.access().acl(address);
         Map<List<Long>, Map<Privilege, String>> items = new LinkedHashMap<>();

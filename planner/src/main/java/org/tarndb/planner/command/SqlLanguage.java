@@ -164,7 +164,10 @@ public final class SqlLanguage implements RoutineLanguage {
             }
         }
 
-        /** Rejects a record that differs from the output parameters or column definitions. Only separate columns are converted. */
+        /**
+         * Rejects a record that differs from the output parameters or column definitions. Only separate columns are
+         * converted.
+         */
         private void requireSameFields(SqlType actual) {
             SqlType expected = routine.result().type();
             if (actual.kind() != TypeKind.ROW

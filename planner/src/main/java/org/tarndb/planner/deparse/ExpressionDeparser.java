@@ -83,8 +83,9 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
 /**
- * The printer of expressions. It converts each node to the operation that PostgreSQL would store: IN becomes a comparison
- * with an array, BETWEEN becomes two comparisons, and operands get casts to the types of PostgreSQL's operators.
+ * The printer of expressions. It converts each node to the operation that PostgreSQL would store: IN becomes a
+ * comparison with an array, BETWEEN becomes two comparisons, and operands get casts to the types of PostgreSQL's
+ * operators.
  */
 final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.Term> {
     private static final ColumnDef BOOLEAN = of(SqlType.BOOLEAN);

@@ -11,7 +11,9 @@ final class Output {
 
     final boolean pretty;
 
-    /** The width at which select and FROM lists wrap. 0 puts each item on its own line, and a negative one never wraps. */
+    /**
+     * The width at which select and FROM lists wrap. 0 puts each item on its own line, and a negative one never wraps.
+     */
     int wrap;
 
     private boolean lastItemHadLines;
@@ -51,7 +53,9 @@ final class Output {
         return this;
     }
 
-    /** Starts a line. The level changes by {@code before} and {@code after}; {@code extra} applies to this line only. */
+    /**
+     * Starts a line. The level changes by {@code before} and {@code after}; {@code extra} applies to this line only.
+     */
     Output line(String keyword, int before, int after, int extra) {
         if (!indents) {
             boolean separate = keyword.matches("WHEN |ELSE |END") || (keyword.isEmpty() && after == 0 && before < 0);

@@ -24,8 +24,8 @@ public interface NestedStatements {
     long ON_DEMAND = -1;
 
     /**
-     * Executes one statement that sees all changes of the transaction so far, as in a volatile function. The caller must
-     * close the rows. It may catch an error only through {@link #atomically}.
+     * Executes one statement that sees all changes of the transaction so far, as in a volatile function. The caller
+     * must close the rows. It may catch an error only through {@link #atomically}.
      *
      * @throws TarnException the statement's error, or STATEMENT_TOO_COMPLEX if it is nested too deeply
      */
@@ -50,7 +50,8 @@ public interface NestedStatements {
     Result execute(PreparedSql statement, Parameters values, boolean readOnly, long maxRows);
 
     /**
-     * Calls a stored routine with its privileges and settings. See {@link RoutineLanguage.Invocation} for the parameters.
+     * Calls a stored routine with its privileges and settings. See {@link RoutineLanguage.Invocation} for the
+     * parameters.
      *
      * @throws TarnException INSUFFICIENT_PRIVILEGE unless the user may execute the routine, or it is a trigger's
      */
@@ -72,7 +73,8 @@ public interface NestedStatements {
      * Commits or rolls back. Later nested statements run in a new transaction.
      *
      * @param chain whether the new transaction has the same modes
-     * @throws TarnException INVALID_TRANSACTION_TERMINATION inside a transaction block, a function or {@link #atomically}
+     * @throws TarnException INVALID_TRANSACTION_TERMINATION inside a transaction block, a function or
+     *     {@link #atomically}
      */
     void endTransaction(boolean commit, boolean chain);
 

@@ -18,13 +18,18 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.Databases;
 
-/** The engines of a server's databases, and the state that they share. An embedded database has one too. Thread-safe. */
+/**
+ * The engines of a server's databases, and the state that they share. An embedded database has one too. Thread-safe.
+ */
 final class DatabaseServer {
     final Databases databases;
     final RetainedMemory retainedMemory =
             new RetainedMemory(Runtime.getRuntime().maxMemory() / 4);
     final Map<Integer, ClientConnection> connections = new ConcurrentHashMap<>();
-    /** The OIDs of the databases that DROP DATABASE with FORCE is disconnecting, until they are {@linkplain #settle settled}. */
+    /**
+     * The OIDs of the databases that DROP DATABASE with FORCE is disconnecting, until they are
+     * {@linkplain #settle settled}.
+     */
     final Set<Long> dropping = ConcurrentHashMap.newKeySet();
 
     final AtomicInteger lastProcessId = new AtomicInteger();

@@ -76,7 +76,9 @@ final class DefaultPreparedSql implements PreparedSql {
         return prepared;
     }
 
-    /** Prepares a statement whose parameter types do not depend on the values, and whose result type must not change. */
+    /**
+     * Prepares a statement whose parameter types do not depend on the values, and whose result type must not change.
+     */
     static DefaultPreparedSql withFixedTypes(
             DefaultSession session,
             ParsedStatement parsed,

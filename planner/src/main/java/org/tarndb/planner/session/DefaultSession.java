@@ -56,7 +56,9 @@ import org.tarndb.txn.job.RefreshJob;
 import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.view.ReadView;
 
-/** The implementation of {@link Session}. It owns the parts of a session, and coordinates them when a transaction ends. */
+/**
+ * The implementation of {@link Session}. It owns the parts of a session, and coordinates them when a transaction ends.
+ */
 public final class DefaultSession implements Session {
     private final SqlEngine engine;
     private int processId;

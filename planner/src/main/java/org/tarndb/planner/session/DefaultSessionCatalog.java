@@ -108,7 +108,9 @@ final class DefaultSessionCatalog implements SessionCatalog {
                 () -> PlanContext.forAnalysis(confirmed(), session.engine()::systemViews));
     }
 
-    /** Prints the key columns in the detail of a unique violation as {@code pg_get_indexdef} does. Clients parse them. */
+    /**
+     * Prints the key columns in the detail of a unique violation as {@code pg_get_indexdef} does. Clients parse them.
+     */
     TarnException printKeyColumns(TarnException error) {
         TarnException.Subject subject = error.subject();
         String detail = error.detail();

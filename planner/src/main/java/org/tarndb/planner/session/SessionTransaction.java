@@ -223,7 +223,9 @@ final class SessionTransaction {
         }
     }
 
-    /** Aborts the block, as PostgreSQL does after any error. Its locks are released unless a savepoint can revive it. */
+    /**
+     * Aborts the block, as PostgreSQL does after any error. Its locks are released unless a savepoint can revive it.
+     */
     void failBlock(TarnException error) {
         inBlock = true;
         if (blockFailure == null) {

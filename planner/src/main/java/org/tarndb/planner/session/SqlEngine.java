@@ -181,7 +181,9 @@ public final class SqlEngine implements AutoCloseable {
         return database;
     }
 
-    /** Stops all sessions and closes the server's other databases. This database stays open until the caller closes it. */
+    /**
+     * Stops all sessions and closes the server's other databases. This database stays open until the caller closes it.
+     */
     @Override
     public void close() {
         closed = true;

@@ -34,8 +34,8 @@ import org.tarndb.storage.type.DateTimes;
  * of PostgreSQL's views, and the builder computes those of them that it names. A column of another view is added by its
  * name and its type, as in {@code "position int4"}.
  *
- * <p>A view whose stream starts from {@link Scan#selected} can declare {@linkplain #key keys}. A search for a key's value
- * then runs the same stream on only the schema objects that can have such a row.
+ * <p>A view whose stream starts from {@link Scan#selected} can declare {@linkplain #key keys}. A search for a key's
+ * value then runs the same stream on only the schema objects that can have such a row.
  */
 final class ViewBuilder<T> {
     /** The ways to find the schema objects whose rows can have a value in a column. */

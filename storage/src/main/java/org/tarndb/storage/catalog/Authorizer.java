@@ -67,7 +67,9 @@ public record Authorizer(Catalog catalog, long userId) {
         return has(ObjectAddress.of(object), privilege);
     }
 
-    /** Tests a privilege on any schema. Name resolution already keeps a session out of the temporary schemas of others. */
+    /**
+     * Tests a privilege on any schema. Name resolution already keeps a session out of the temporary schemas of others.
+     */
     public boolean hasOnSchema(String schema, Privilege privilege) {
         return isAdministrator()
                 || (privilege == Privilege.USAGE && Catalog.isSystemSchema(schema))

@@ -205,7 +205,9 @@ public final class Catalog {
                 .toList();
     }
 
-    /** Returns the object that has an ID, or that has an index or constraint with that ID. Returns null if none does. */
+    /**
+     * Returns the object that has an ID, or that has an index or constraint with that ID. Returns null if none does.
+     */
     public @Nullable SchemaObject containerOf(long id) {
         SchemaObject object = object(id);
         List<Long> containers = object == null ? graph.containers().get(id) : List.of();

@@ -54,7 +54,9 @@ public record DatabaseDef(
         return oid == MAIN.oid;
     }
 
-    /** Returns whether this is {@code postgres} or an initial template. These are empty until their first connection. */
+    /**
+     * Returns whether this is {@code postgres} or an initial template. These are empty until their first connection.
+     */
     public boolean isCreatedOnDemand() {
         return oid < MAIN.oid;
     }

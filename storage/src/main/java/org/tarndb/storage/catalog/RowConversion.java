@@ -140,7 +140,9 @@ public final class RowConversion {
             return (row, original) -> converter.apply(row, row);
         }
 
-        /** Returns the ordinals of the columns whose values the step needs. It keeps the others without reading them. */
+        /**
+         * Returns the ordinals of the columns whose values the step needs. It keeps the others without reading them.
+         */
         private List<Integer> inputs() {
             if (ordinal == NO_COLUMN || isFill()) {
                 return List.of();

@@ -144,7 +144,9 @@ public final class StoreSpace {
         return dumped;
     }
 
-    /** Returns a copy of a store that lies entirely in this space. Verifies the checksums of the blocks that it reads. */
+    /**
+     * Returns a copy of a store that lies entirely in this space. Verifies the checksums of the blocks that it reads.
+     */
     public SortedStore copy(SortedStore store, Runnable cancellationCheck) {
         return copy(store, UnaryOperator.identity(), cancellationCheck);
     }
@@ -163,8 +165,8 @@ public final class StoreSpace {
     }
 
     /**
-     * Returns a store that a manifest can describe. It shares the runs of the original, and has its memtables as new runs
-     * in this space unless they are small.
+     * Returns a store that a manifest can describe. It shares the runs of the original, and has its memtables as new
+     * runs in this space unless they are small.
      */
     public SortedStore export(SortedStore store, long maxInlineBytes, Runnable cancellationCheck) {
         Representation current = store.representation;
@@ -175,8 +177,8 @@ public final class StoreSpace {
     }
 
     /**
-     * Behaves like {@link #copy}, but skips unreadable blocks and reports their key ranges. Within such a range, the copy
-     * may lack entries or have those that the block replaced or deleted.
+     * Behaves like {@link #copy}, but skips unreadable blocks and reports their key ranges. Within such a range, the
+     * copy may lack entries or have those that the block replaced or deleted.
      */
     public SortedStore salvage(SortedStore store, Consumer<KeyRange> lost) {
         List<Layer> readable = new ArrayList<>();

@@ -53,8 +53,8 @@ public final class Numbers {
     }
 
     /**
-     * Rounds half away from zero to the scale of a NUMERIC type, and checks its precision. An unconstrained NUMERIC keeps
-     * any scale from 0 to {@link #MAX_SCALE}.
+     * Rounds half away from zero to the scale of a NUMERIC type, and checks its precision. An unconstrained NUMERIC
+     * keeps any scale from 0 to {@link #MAX_SCALE}.
      */
     public static BigDecimal round(BigDecimal value, SqlType type) {
         boolean constrained = type.precision() != SqlType.UNSPECIFIED;

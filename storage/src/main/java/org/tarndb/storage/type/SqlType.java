@@ -64,7 +64,9 @@ public abstract class SqlType {
 
     public static final SqlType OIDVECTOR = ArrayType.vector(OID);
 
-    /** The type of the column lists in {@code pg_index}: an array that starts at subscript 0 and prints without braces. */
+    /**
+     * The type of the column lists in {@code pg_index}: an array that starts at subscript 0 and prints without braces.
+     */
     public static final SqlType INT2VECTOR = ArrayType.vector(SMALLINT);
 
     /** The approximate heap size of a small object. */

@@ -44,7 +44,9 @@ public final class TimeZones {
             Map.entry("Europe/Dublin", table("+01 ist")),
             Map.entry("Europe/Moscow", table("+03:31:19 mst")));
 
-    /** The abbreviations that had another meaning in a region, before 1970 or while its standard offset was different. */
+    /**
+     * The abbreviations that had another meaning in a region, before 1970 or while its standard offset was different.
+     */
     private static final Map<String, List<String>> REDEFINED_ABBREVIATIONS = Map.of(
             "Africa/Johannesburg", List.of("sast"),
             "America/St_Johns", List.of("nst", "ndt"),

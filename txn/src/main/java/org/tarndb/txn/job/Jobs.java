@@ -183,9 +183,9 @@ public final class Jobs implements AutoCloseable {
      * later commits maintain the index. Waits for earlier prepared commits but not for in-progress transactions.
      *
      * @throws TarnException {@code DUPLICATE_TABLE} if the name is taken; {@code OBJECT_IN_USE} if another transaction
-     *     has locked the name or has conflicting DDL; {@code SCHEMA_CHANGED} if {@code table} is stale, in which case the caller should
-     *     resolve it again and retry; {@code UNDEFINED_TABLE}, {@code DATABASE_READ_ONLY}, {@code DATABASE_CLOSED} or
-     *     {@code COMMIT_ROLLED_BACK}
+     *     has locked the name or has conflicting DDL; {@code SCHEMA_CHANGED} if {@code table} is stale, in which case
+     *     the caller should resolve it again and retry; {@code UNDEFINED_TABLE}, {@code DATABASE_READ_ONLY},
+     *     {@code DATABASE_CLOSED} or {@code COMMIT_ROLLED_BACK}
      */
     public Job start(TableDef table, IndexSpec spec) {
         return start(table, spec, Cancellation.never());

@@ -168,8 +168,8 @@ public final class ConstraintEditor {
     }
 
     /**
-     * Validates a NOT VALID constraint without blocking writers. They cannot add a violation, so it is enough to scan the
-     * tip.
+     * Validates a NOT VALID constraint without blocking writers. They cannot add a violation, so it is enough to scan
+     * the tip.
      *
      * @throws TarnException SQLSTATE class 23 for a violation, WRONG_OBJECT_TYPE for a unique or primary key, or
      *     OBJECT_IN_USE during an online build

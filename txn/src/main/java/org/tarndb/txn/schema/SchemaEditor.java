@@ -161,8 +161,8 @@ public final class SchemaEditor {
     }
 
     /**
-     * Excludes other refreshes and DDL from a materialized view, but not its readers, and returns its newest definition.
-     * At READ COMMITTED, the statement then reads a version that includes the previous refresh.
+     * Excludes other refreshes and DDL from a materialized view, but not its readers, and returns its newest
+     * definition. At READ COMMITTED, the statement then reads a version that includes the previous refresh.
      */
     public TableDef lockToRefresh(TableDef view) {
         statement.requireUnused(view.id());
@@ -297,13 +297,17 @@ public final class SchemaEditor {
         putObject(object);
     }
 
-    /** Locks the name of an extension, waiting for a transaction that creates or drops it. Returns whether it is free. */
+    /**
+     * Locks the name of an extension, waiting for a transaction that creates or drops it. Returns whether it is free.
+     */
     public boolean tryReserveExtension(String name) {
         statement.lock(CatalogLocks.ofExtension(name), LockMode.EXCLUSIVE);
         return statement.catalog(candidate -> candidate.extension(name) == null).extension(name) == null;
     }
 
-    /** Creates, moves or updates an extension whose name or definition is locked, and reserves the names of its types. */
+    /**
+     * Creates, moves or updates an extension whose name or definition is locked, and reserves the names of its types.
+     */
     public void putExtension(ExtensionDef extension) {
         String schema = extension.name().schema();
         if (!schema.equals(Catalog.PG_CATALOG)) {
@@ -338,7 +342,9 @@ public final class SchemaEditor {
         }
     }
 
-    /** Locks the objects that may embed a domain or row type, and returns them. This excludes the tables' writers (S1). */
+    /**
+     * Locks the objects that may embed a domain or row type, and returns them. This excludes the tables' writers (S1).
+     */
     public Set<SchemaObject> lockUsersOf(SchemaObject type) {
         Set<SchemaObject> users = new LinkedHashSet<>();
         lockUsersOf(type, users);
@@ -410,7 +416,10 @@ public final class SchemaEditor {
                 disabledKeyIds));
     }
 
-    /** Throws OBJECT_IN_USE if an enclosing statement or a cursor uses a table, or deferred triggers or checks are pending for it. */
+    /**
+     * Throws OBJECT_IN_USE if an enclosing statement or a cursor uses a table, or deferred triggers or checks are
+     * pending for it.
+     */
     public void requireNoPendingEvents(SchemaObject table) {
         statement.requireUnused(table.id());
         new DeferredTriggers(statement).requireNone(table);
@@ -422,7 +431,9 @@ public final class SchemaEditor {
         transaction.evaluator().runAsOwner(owner, action);
     }
 
-    /** Locks a table or view to change only its triggers. An enclosing statement keeps the ones that it started with. */
+    /**
+     * Locks a table or view to change only its triggers. An enclosing statement keeps the ones that it started with.
+     */
     public void lockTriggers(SchemaObject relation, LockMode mode) {
         statement.despiteOuterUse(() -> lock(relation, mode));
     }
@@ -503,8 +514,8 @@ public final class SchemaEditor {
     }
 
     /**
-     * Removes all rows of tables in constant time, blocking their writers. As in PostgreSQL, this includes rows that the
-     * read snapshot does not show. Referential actions do not run.
+     * Removes all rows of tables in constant time, blocking their writers. As in PostgreSQL, this includes rows that
+     * the read snapshot does not show. Referential actions do not run.
      *
      * @throws TarnException FEATURE_NOT_SUPPORTED if another table references one of the tables
      */

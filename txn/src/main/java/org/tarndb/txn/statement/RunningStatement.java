@@ -199,7 +199,9 @@ public final class RunningStatement {
         return true;
     }
 
-    /** Locks a table or view that the statement only reads. Restarts or fails like {@link #lockForWriting(TableDef)}. */
+    /**
+     * Locks a table or view that the statement only reads. Restarts or fails like {@link #lockForWriting(TableDef)}.
+     */
     public void lockForReading(SchemaObject planned) {
         boolean isCurrent = lockBeforeReading(planned.id(), LockMode.ACCESS_SHARE);
         SchemaObject current = catalog().object(planned.id());

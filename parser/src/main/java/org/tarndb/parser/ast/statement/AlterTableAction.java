@@ -58,7 +58,9 @@ public sealed interface AlterTableAction extends Node {
     /** {@code ALTER [COLUMN] column SET EXPRESSION AS (value)}. */
     record SetExpression(Identifier column, Expression value, Position position) implements AlterColumn {}
 
-    /** {@code ALTER [COLUMN] column SET STATISTICS ...}, or another clause that only tunes PostgreSQL's implementation. */
+    /**
+     * {@code ALTER [COLUMN] column SET STATISTICS ...}, or another clause that only tunes PostgreSQL's implementation.
+     */
     record TuneColumn(Identifier column, Position position) implements AlterColumn {}
 
     /** {@code SET (name = value, ...)}. */

@@ -29,8 +29,8 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
 
 /**
- * The analyzer for one SELECT and the clauses that apply to its result. It binds all clauses against the row of the FROM
- * clause, and then builds the nodes in SQL's order of evaluation.
+ * The analyzer for one SELECT and the clauses that apply to its result. It binds all clauses against the row of the
+ * FROM clause, and then builds the nodes in SQL's order of evaluation.
  */
 final class SelectAnalyzer {
     private final Environment environment;

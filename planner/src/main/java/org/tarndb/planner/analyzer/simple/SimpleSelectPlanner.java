@@ -47,8 +47,8 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The planner for a SELECT that leaves the optimizer nothing to choose: a unique key lookup, a primary key range scan, a
- * full scan of one table, or a select list without FROM. Its methods return null for any other query.
+ * The planner for a SELECT that leaves the optimizer nothing to choose: a unique key lookup, a primary key range scan,
+ * a full scan of one table, or a select list without FROM. Its methods return null for any other query.
  */
 public final class SimpleSelectPlanner {
     // These estimates appear only in EXPLAIN output.

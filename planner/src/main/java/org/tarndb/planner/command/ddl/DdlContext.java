@@ -214,7 +214,9 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         return sql;
     }
 
-    /** Keeps the type of a new column of an object from being dropped or altered concurrently, and returns the column. */
+    /**
+     * Keeps the type of a new column of an object from being dropped or altered concurrently, and returns the column.
+     */
     ColumnDef lockType(ColumnDef column, ObjectName object) {
         column.checkTypeSize();
         for (long id : column.embeddedTypeIds().distinct().toList()) {

@@ -44,9 +44,9 @@ import org.tarndb.txn.job.RefreshJob;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * One execution of CREATE or REFRESH MATERIALIZED VIEW. A refresh truncates the view's table and inserts the rows of its
- * query in the session's transaction, so readers see the old rows until that commits. With CONCURRENTLY, it
- * writes only the rows that differ, and is a job. A background job executes the statement again in a session of its own.
+ * One execution of CREATE or REFRESH MATERIALIZED VIEW. A refresh truncates the view's table and inserts the rows of
+ * its query in the session's transaction, so readers see the old rows until that commits. With CONCURRENTLY, it writes
+ * only the rows that differ, and is a job. A background job executes the statement again in a session of its own.
  */
 public final class MaterializedViews {
     private static final String REFRESH = "REFRESH MATERIALIZED VIEW";

@@ -76,7 +76,9 @@ final class StoredExpressions {
     /** A source of rewriters that depend on the expression. */
     @FunctionalInterface
     private interface Rewriters {
-        /** Returns the rewriter for an expression. {@code column} is the ordinal that it is assigned to, or negative. */
+        /**
+         * Returns the rewriter for an expression. {@code column} is the ordinal that it is assigned to, or negative.
+         */
         SqlRewriter of(Expression expression, int column);
 
         default String rewrite(String sql, int column) {

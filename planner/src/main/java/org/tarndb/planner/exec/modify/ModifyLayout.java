@@ -2,8 +2,8 @@ package org.tarndb.planner.exec.modify;
 
 /**
  * The numbering of the values that the expressions of a {@link TableModify} can read: three images of the target row,
- * the name of the action, the key of the returned row, and the output of the source plan. Each image ends with a marker that is NULL if the image
- * does not exist.
+ * the name of the action, the key of the returned row, and the output of the source plan. Each image ends with a marker
+ * that is NULL if the image does not exist.
  */
 public record ModifyLayout(int columnCount) {
     /** The image before the change. */

@@ -23,7 +23,9 @@ import org.tarndb.storage.type.TypeKind;
  * thread-safe.
  */
 public final class RowAssembler {
-    /** The size limit of a row. It leaves room in the heap for the copies made while the row is encoded and committed. */
+    /**
+     * The size limit of a row. It leaves room in the heap for the copies made while the row is encoded and committed.
+     */
     private static final long MAX_ROW_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     private final TableDef table;

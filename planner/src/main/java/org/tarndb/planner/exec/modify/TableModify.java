@@ -65,7 +65,9 @@ public record TableModify(
             NOTHING
         }
 
-        /** Chooses the row lock from the assigned columns, as PostgreSQL does, because a later upgrade could deadlock. */
+        /**
+         * Chooses the row lock from the assigned columns, as PostgreSQL does, because a later upgrade could deadlock.
+         */
         public LockMode updateMode(TableDef table) {
             return values.stream().anyMatch(value -> isKey(table, value.ordinal()))
                     ? LockMode.KEY_WRITE

@@ -18,7 +18,8 @@ import org.tarndb.txn.view.TableView;
 /**
  * A lookup of at most one row by primary key.
  *
- * @param key one expression per key column, with no column references and a type that {@link KeyBounds#isSearchable} accepts
+ * @param key one expression per key column, with no column references and a type that {@link KeyBounds#isSearchable}
+ *     accepts
  * @param columns the output columns, numbered as in {@link TableColumns}
  */
 public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> columns) implements Plan {

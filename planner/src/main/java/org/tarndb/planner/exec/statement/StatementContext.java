@@ -116,7 +116,9 @@ public final class StatementContext implements PooledContext, VersionResolver {
         return session.get();
     }
 
-    /** Stops following the session's settings, so that later statements do not affect the rows that are still unread. */
+    /**
+     * Stops following the session's settings, so that later statements do not affect the rows that are still unread.
+     */
     public void freezeSession() {
         SessionInfo last = session.get();
         session = () -> last;
@@ -353,7 +355,9 @@ public final class StatementContext implements PooledContext, VersionResolver {
         }
     }
 
-    /** The table snapshots opened by one execution. Each source resolves to a single version for the whole execution. */
+    /**
+     * The table snapshots opened by one execution. Each source resolves to a single version for the whole execution.
+     */
     private static final class OpenSnapshots {
         private final SnapshotCall call;
         private final ZoneId zone;

@@ -15,7 +15,10 @@ import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.RegconfigType;
 
-/** A text search dictionary, which converts a token to lower case and, unless it is {@code simple}, to its stem. Thread-safe. */
+/**
+ * A text search dictionary, which converts a token to lower case and, unless it is {@code simple}, to its stem.
+ * Thread-safe.
+ */
 public final class Dictionary {
     static final Dictionary SIMPLE = new Dictionary(3765, "simple", null);
 
