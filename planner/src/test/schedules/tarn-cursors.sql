@@ -40,6 +40,21 @@ a: DELETE FROM t WHERE CURRENT OF c RETURNING *
 --> a: error 40001
 a: ROLLBACK
 
+-- A rollback to a savepoint can release the lock of the current row.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2)
+--> a: 2
+a: BEGIN; DECLARE c CURSOR FOR TABLE t FOR UPDATE; SAVEPOINT s; FETCH c; ROLLBACK TO s
+b: UPDATE t SET n = 10 WHERE id = 1
+--> b: 1
+a: UPDATE t SET n = n + 1 WHERE CURRENT OF c RETURNING *
+--> a: [[1, 11]]
+a: FETCH c; ROLLBACK TO s
+b: DELETE FROM t WHERE id = 2; INSERT INTO t VALUES (2, 0)
+--> b: 1
+a: DELETE FROM t WHERE CURRENT OF c RETURNING *
+--> a: error 40001
+a: ROLLBACK
+
 -- A ctid stands for a key, and therefore outlasts an update and passes to the next row with that key.
 a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2)
 --> a: 2

@@ -193,12 +193,20 @@ final class DefaultPortal implements Portal {
     public @Nullable Rows nextRow() {
         current = null;
         current = readRow();
+        RowTracker tracker = tracker();
+        if (tracker != null) {
+            tracker.afterFetch();
+        }
         return current == null ? null : withoutKeys(current);
     }
 
-    private Rows withoutKeys(Rows row) {
+    private @Nullable RowTracker tracker() {
         DefaultPreparedSql prepared = statement.prepared();
-        if (prepared == null || prepared.tracker() == null) {
+        return prepared == null ? null : prepared.tracker();
+    }
+
+    private Rows withoutKeys(Rows row) {
+        if (tracker() == null) {
             return row;
         }
         if (visible == null) {

@@ -465,7 +465,7 @@ final class StatementExecutor {
         context.setView(view);
         RowTracker tracker = prepared.tracker();
         if (tracker != null) {
-            tracker.setView(view);
+            tracker.setView(view, false);
         }
         boolean eager = plan instanceof EagerQueryPlan;
         Plan operators = plan.operators();
@@ -487,8 +487,8 @@ final class StatementExecutor {
         Rows rows = write(prepared, context.cancellation(), scope -> {
             StatementPlan plan = lockedPlan(prepared, scope, context);
             RowTracker tracker = prepared.tracker();
-            if (tracker != null && !CursorKeys.locks(prepared.parsed().statement())) {
-                tracker.setView(scope.view());
+            if (tracker != null) {
+                tracker.setView(scope.view(), CursorKeys.locks(prepared.parsed().statement()));
             }
             Rows locked = plan instanceof LockingPlan locking
                     ? open(locking, prepared.sql(), scope, context, mode, limit)

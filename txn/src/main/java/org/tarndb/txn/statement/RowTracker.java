@@ -29,10 +29,12 @@ public final class RowTracker {
     private final List<Map<LockKey, byte[]>> ownMoves;
     private final int firstOwnMove;
 
-    /** The commits since the cursor's read version. Null if it locks its rows or has the transaction's snapshot. */
+    /** The commits since the cursor's read version. Null if it has the transaction's read snapshot. */
     private KeyMoves.@Nullable Reader commits;
 
     private Catalog readCatalog = Catalog.empty();
+    private boolean locksRows;
+    private long lockReleasesAtFetch;
 
     /** The first batch of own moves with each key, so that a loop does not search all earlier batches for each row. */
     private final Map<LockKey, Integer> firstBatches = new HashMap<>();
@@ -48,12 +50,18 @@ public final class RowTracker {
         this.indexedEnd = firstOwnMove;
     }
 
-    /** Sets the data of a cursor that does not lock its rows. */
-    public void setView(ReadView view) {
+    /** Sets the cursor's view. A cursor that locks its rows returns their newest keys instead of those in the view. */
+    public void setView(ReadView view, boolean locksRows) {
+        this.locksRows = locksRows;
         if (transaction.isolation() == IsolationLevel.READ_COMMITTED) {
             commits = transaction.context().keyMoves.new Reader(start, view.csn());
             readCatalog = ((VersionReadView) view).version().catalog();
         }
+    }
+
+    /** Notes that the cursor has moved to another row. */
+    public void afterFetch() {
+        lockReleasesAtFetch = transaction.lockReleases();
     }
 
     /**
@@ -84,13 +92,16 @@ public final class RowTracker {
     }
 
     private byte[] followCommits(KeyMoves.Reader log, TableDef table, byte[] readKey, ReadView view) {
+        if (locksRows) {
+            boolean mayBeUnlocked = transaction.lockReleases() != lockReleasesAtFetch;
+            if (mayBeUnlocked && log.mayHaveMoved(LockKey.row(table.id(), readKey))) {
+                throw rowLost(table);
+            }
+            return readKey;
+        }
         KeyMoves.Chain chain = log.chainOf(LockKey.row(table.id(), readKey));
         if (chain == null || log.mayHaveMoved(LockKey.table(table.id())) || mayBeRekeyedByJob(table, view)) {
-            throw new TarnException(
-                            ErrorCode.SERIALIZATION_FAILURE,
-                            "could not find the row of the cursor because of a concurrent change to "
-                                    + table.describe())
-                    .withHint("Declare the cursor FOR UPDATE.");
+            throw rowLost(table).withHint("Declare the cursor FOR UPDATE.");
         }
         byte[] key = readKey;
         for (byte[] next;
@@ -98,6 +109,12 @@ public final class RowTracker {
             key = next;
         }
         return key;
+    }
+
+    private static TarnException rowLost(TableDef table) {
+        return new TarnException(
+                ErrorCode.SERIALIZATION_FAILURE,
+                "could not find the row of the cursor because of a concurrent change to " + table.describe());
     }
 
     /** Checks the jobs that started before the cursor. Only the start of a job is a key move, not its cut-over. */

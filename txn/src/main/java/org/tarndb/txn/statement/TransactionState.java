@@ -91,6 +91,7 @@ public final class TransactionState extends ActiveTransaction {
     private NotificationQueue.@Nullable Batch notifications;
     private long keyMoveBytes;
     private boolean tracksRows;
+    private long lockReleases;
     private long sideEffects;
     private long lastEventNumber;
 
@@ -342,6 +343,11 @@ public final class TransactionState extends ActiveTransaction {
         return new RowTracker(this, keyMoves);
     }
 
+    /** Returns how often a rollback to a savepoint or a restart has released locks. */
+    long lockReleases() {
+        return lockReleases;
+    }
+
     public boolean tracksRows() {
         return tracksRows;
     }
@@ -540,6 +546,7 @@ public final class TransactionState extends ActiveTransaction {
             escalation.forgetAfter(count);
             context.locks.releaseAfter(owner, count);
             context.group.unlockReleased(this);
+            lockReleases++;
         }
     }
 
