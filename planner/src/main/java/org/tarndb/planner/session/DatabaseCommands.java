@@ -77,10 +77,10 @@ final class DatabaseCommands {
         }
         Map<String, String> locales = new HashMap<>();
         for (String category : List.of("lc_collate", "lc_ctype")) {
-            locales.compute(
-                    category,
-                    (key, none) ->
-                            node.options().getOrDefault(key, node.options().get("locale")));
+            String locale = node.options().getOrDefault(category, node.options().get("locale"));
+            if (locale != null) {
+                locales.put(category, locale);
+            }
         }
         options.entrySet().removeIf(option -> isFixed(option.getKey(), option.getValue()));
         changeFiles("CREATE DATABASE", (scope, pending) -> {
@@ -281,12 +281,13 @@ final class DatabaseCommands {
         while (server.connectionsTo(database).stream()
                 .anyMatch(connection -> connection.processId() != session.processId())) {
             control.cancellation().throwIfCancelled();
-            // Each round also finds the clients that were still logging in.
-            for (ClientConnection connection :
-                    terminate ? server.connectionsTo(database) : List.<ClientConnection>of()) {
-                connection.requireSignalableBy(user());
-                connection.terminate(new TarnException(
-                        ErrorCode.ADMIN_SHUTDOWN, "terminating connection due to administrator command"));
+            if (terminate) {
+                // Each round also finds the clients that were still logging in.
+                for (ClientConnection connection : server.connectionsTo(database)) {
+                    connection.requireSignalableBy(user());
+                    connection.terminate(new TarnException(
+                            ErrorCode.ADMIN_SHUTDOWN, "terminating connection due to administrator command"));
+                }
             }
             if (env.clock().nanoTime() - startNanos > DISCONNECT_NANOS) {
                 throw new TarnException(

@@ -120,15 +120,15 @@ final class StoredSettings {
 
     private static final Map<String, Extension.Setting> SETTINGS = new HashMap<>();
 
-    private static final Map<String, String[]> TYPES = new HashMap<>();
+    private static final Map<String, String> TYPES = new HashMap<>();
 
     static {
         for (String line : TABLE.split("\n", -1)) {
             String[] words = line.split(" ", -1);
-            String[] type = (words[0] + ":::").split(":", -1);
+            String[] type = splitType(words[0]);
             for (int i = 1; i < words.length; i++) {
                 String[] entry = words[i].split("=", -1);
-                TYPES.put(entry[0], type);
+                TYPES.put(entry[0], words[0]);
                 SETTINGS.put(entry[0], new Extension.Setting(entry[0], entry[1], text -> parse(entry[0], type, text)));
             }
         }
@@ -142,25 +142,36 @@ final class StoredSettings {
 
     /** Describes any parameter, given its value as SHOW prints it. */
     static SessionServices.SettingInfo describe(String name, String value) {
-        String[] type = name.matches("\\w*_timeout|log_min_duration_statement")
-                ? new String[] {"int", "", "", "ms"}
-                : name.equals("work_mem") ? new String[] {"int", "", "", "kB"} : TYPES.get(name);
-        if (type != null && type[0].matches("int|real") && !type[3].isEmpty()) {
-            return new SessionServices.SettingInfo(
-                    parseNumber(value, type[0].equals("int"), "-1", "", type[3])
-                            .stripTrailingZeros()
-                            .toPlainString(),
-                    type[3],
-                    type[0].replace("int", "integer"));
+        String[] type = splitType(typeOf(name, value));
+        String kind = type[0].equals("int") ? "integer" : type[0];
+        String unit = type[3];
+        if (unit.isEmpty()) {
+            return new SessionServices.SettingInfo(value, null, kind);
         }
-        String kind = type != null && !type[0].equals("only")
-                ? type[0].replace("int", "integer")
-                : name.matches("(default_)?transaction_isolation|intervalstyle|bytea_output|session_replication_role")
-                        ? "enum"
-                        : name.matches(".*\\..*|application_name|search_path|timezone|role")
-                                ? "string"
-                                : value.matches("on|off") ? "bool" : value.matches("-?\\d+") ? "integer" : "string";
-        return new SessionServices.SettingInfo(value, null, kind);
+        BigDecimal number = parseNumber(value, type[0].equals("int"), "-1", "", unit);
+        return new SessionServices.SettingInfo(number.stripTrailingZeros().toPlainString(), unit, kind);
+    }
+
+    /** Returns a type in the notation of {@link #TABLE}. It is inferred for parameters that have none there. */
+    private static String typeOf(String name, String value) {
+        String declared = TYPES.get(name);
+        if (declared != null && !declared.startsWith("only:")) {
+            return declared;
+        } else if (name.matches("\\w*_timeout|log_min_duration_statement")) {
+            return "int:::ms";
+        } else if (name.equals("work_mem")) {
+            return "int:::kB";
+        } else if (name.matches("(default_)?transaction_isolation|intervalstyle|bytea_output|session_replication_role"
+                + "|backslash_quote|log_statement|password_encryption|track_functions")) {
+            return "enum";
+        } else if (name.matches(".*\\..*|application_name|search_path|timezone|role")) {
+            return "string";
+        }
+        return value.matches("on|off") ? "bool" : value.matches("-?\\d+") ? "int" : "string";
+    }
+
+    private static String[] splitType(String type) {
+        return (type + ":::").split(":", -1);
     }
 
     static Set<String> names() {
