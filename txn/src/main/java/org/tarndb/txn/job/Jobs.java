@@ -464,12 +464,12 @@ public final class Jobs implements AutoCloseable {
             Job other = null;
             for (Job job : jobs.values()) {
                 if (!job.isEnded() && job.name().equals(name) && job.mayExistIn(pipeline.confirmed())) {
-                    // A refresh releases its lock just before it ends, so the next one may already be listed.
                     if (job.kind() != JobKind.FOREIGN_KEY
                             && job.kind() != JobKind.ALTER_TABLE
                             && job.kind() != JobKind.REFRESH) {
                         return job;
                     }
+                    // Prefer the newest job, because a refresh is still listed just after it has released its lock.
                     other = job;
                 }
             }

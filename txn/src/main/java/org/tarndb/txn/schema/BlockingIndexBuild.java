@@ -34,7 +34,7 @@ final class BlockingIndexBuild {
      * @param sortBytes the memory budget of the sort
      */
     BlockingIndexBuild(RunningStatement statement, DatabaseVersion tip, TableDef table, long sortBytes) {
-        statement.requireUnusedByOuter(table.id());
+        statement.requireNotWrittenByOuter(table.id());
         this.sortBytes = sortBytes;
         this.transaction = statement.transaction();
         this.statement = statement;

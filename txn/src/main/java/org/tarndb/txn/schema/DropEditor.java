@@ -72,7 +72,7 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
                             : CatalogLocks.ofName(object.name()),
                     LockMode.EXCLUSIVE);
         } else if (object != null && address.kind() == ObjectKind.INDEX) {
-            statement.requireUnusedByOuter(object.id());
+            statement.requireNotWrittenByOuter(object.id());
             statement.lockDependents(object.id(), LockMode.SHARE);
             statement.lock(LockKey.table(object.id()), LockMode.ROW_EXCLUSIVE);
             String name = statement.catalog().nameOf(address);

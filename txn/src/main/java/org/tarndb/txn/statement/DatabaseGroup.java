@@ -198,7 +198,7 @@ public final class DatabaseGroup {
 
     /** The locks of a transaction in the main database. */
     static final class ServerLocks extends LockOwner {
-        /** The number of these locks before the transaction extended its own lock at each position. */
+        /** Maps a number of locks in the transaction's own database to the number held here before it was reached. */
         private final NavigableMap<Integer, Integer> counts = new TreeMap<>();
 
         ServerLocks(TransactionState transaction) {

@@ -50,7 +50,7 @@ public final class DdlRecorder {
         if (!mode.excludesWriters() || !canDefer(id)) {
             return explains;
         }
-        statement.requireUnusedByOuter(id);
+        statement.requireNotWrittenByOuter(id);
         statement.lock(key, LockMode.SHARE_UPDATE_EXCLUSIVE);
         statement.lockDependents(id, LockMode.EXCLUSIVE);
         transaction.setDeferred(transaction.deferred().withLock(id, mode));

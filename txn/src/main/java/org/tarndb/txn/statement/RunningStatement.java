@@ -405,7 +405,7 @@ public final class RunningStatement {
      */
     private boolean excludeWriters(LockKey key, LockMode mode, LockWait wait) {
         if (mode == LockMode.ACCESS_EXCLUSIVE) {
-            requireUnusedByOuter(key.objectId());
+            requireNotWrittenByOuter(key.objectId());
         }
         if (transaction.context().locks.holds(transaction.owner(), key, mode)) {
             return true;
@@ -436,7 +436,7 @@ public final class RunningStatement {
     public void lockTables(SortedMap<Long, LockMode> modes) {
         modes.forEach((id, mode) -> {
             if (mode == LockMode.ACCESS_EXCLUSIVE) {
-                requireUnusedByOuter(id);
+                requireNotWrittenByOuter(id);
             }
         });
         Cancellation combined = transaction.abortSignal().newChild();
@@ -451,13 +451,13 @@ public final class RunningStatement {
     }
 
     /** Throws OBJECT_IN_USE if an enclosing statement is writing to a table or has checks pending for it (rule N6). */
-    public void requireUnusedByOuter(long tableId) {
+    public void requireNotWrittenByOuter(long tableId) {
         if (!allowsOuterUse && isWrittenByOuter(tableId)) {
             throw tableInUse();
         }
     }
 
-    /** Acts like {@link #requireUnusedByOuter}, and also rejects a table that the session is reading. */
+    /** Acts like {@link #requireNotWrittenByOuter}, and also rejects a table that the session is reading. */
     public void requireUnused(long tableId) {
         if (isInUse(tableId)) {
             throw tableInUse();

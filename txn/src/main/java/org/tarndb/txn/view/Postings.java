@@ -148,17 +148,19 @@ final class Postings {
         @Override
         boolean advance(byte @Nullable [] target) {
             step();
-            boolean started = current.length > 0;
-            if (target != null && !started) {
-                entries.seek(IndexEntries.join(key, target));
-            }
-            if (!(target != null && started
-                    ? entries.skipTo(IndexEntries.join(key, target), descending)
-                    : entries.next())) {
+            if (!(target == null ? entries.next() : moveTo(IndexEntries.join(key, target)))) {
                 return false;
             }
             current = Arrays.copyOfRange(entries.keyBytes(), entries.keyStart() + key.length, entries.keyEnd());
             return true;
+        }
+
+        private boolean moveTo(byte[] entry) {
+            if (current.length > 0) {
+                return entries.skipTo(entry, descending);
+            }
+            entries.seek(entry);
+            return entries.next();
         }
     }
 
