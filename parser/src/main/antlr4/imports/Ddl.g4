@@ -238,6 +238,8 @@ alterTable
 alterTableAction
     : ADD COLUMN? ifNotExists? columnDefinition                   # addColumn
     | ADD tableConstraint                                         # addConstraint
+    | ADD (CONSTRAINT name=identifier)? (UNIQUE | PRIMARY KEY)
+        USING INDEX index=identifier deferrability?               # addKeyUsingIndex
     | DROP COLUMN? ifExists? identifier dropBehavior?             # dropColumn
     | DROP CONSTRAINT ifExists? identifier dropBehavior?          # dropConstraint
     | ALTER COLUMN? identifier SET DEFAULT expression             # setDefault

@@ -57,6 +57,16 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     }
 
     @Override
+    public AlterTableAction visitAddKeyUsingIndex(TarnParser.AddKeyUsingIndexContext context) {
+        return new AlterTableAction.AddKeyUsingIndex(
+                name(context.name == null ? context.index : context.name),
+                context.PRIMARY() != null,
+                name(context.index),
+                builders.constraints.deferrability(context.deferrability()),
+                source.position(context));
+    }
+
+    @Override
     public AlterTableAction visitDropColumn(TarnParser.DropColumnContext context) {
         return new AlterTableAction.DropColumn(
                 name(context.identifier()),

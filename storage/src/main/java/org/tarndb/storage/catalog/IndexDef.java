@@ -72,6 +72,10 @@ public record IndexDef(
         return new IndexDef(id, changed, tableId, shape, constraint, state, options, replaces);
     }
 
+    public IndexDef asConstraint() {
+        return new IndexDef(id, name, tableId, shape, true, state, options, replaces);
+    }
+
     public IndexDef withShape(IndexShape changed) {
         return new IndexDef(id, name, tableId, changed, constraint, state, options, replaces);
     }

@@ -163,6 +163,18 @@ public sealed interface TableChange {
         }
     }
 
+    /** Turns a unique index, and any replacement being built for it, into a constraint of the same name. */
+    @Stored(79)
+    record AdoptIndex(@Stored(1) long indexId) implements TableChange {
+        @Override
+        public TableDef applyTo(TableDef table) {
+            if (table.index(indexId) == null) {
+                throw conflict(table, "The index of the new constraint was dropped.");
+            }
+            return TableAlterations.withChangedIndex(table, indexId, IndexDef::asConstraint);
+        }
+    }
+
     /** Renames the primary key, a CHECK constraint or a foreign key. */
     @Stored(5)
     record RenameConstraint(

@@ -117,6 +117,15 @@ public final class ConstraintEditor {
         schema.indexes().createIndex(planned, spec);
     }
 
+    /** Turns a unique index of a locked table into a constraint, without reading rows. Throws DUPLICATE_OBJECT. */
+    public void adoptIndex(TableDef table, IndexDef index, String name) {
+        if (!name.equals(index.name())) {
+            schema.indexes().renameIndex(index, new ObjectName(table.name().schema(), index.name()), name);
+        }
+        reserveConstraintName(table, name);
+        schema.changeTable(table.id(), new TableChange.AdoptIndex(index.id()));
+    }
+
     /**
      * Adds and validates a foreign key, blocking writers of both tables. Creates an index on the referencing columns if
      * there is none.

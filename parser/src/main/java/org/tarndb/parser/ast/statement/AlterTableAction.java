@@ -76,6 +76,15 @@ public sealed interface AlterTableAction extends Node {
     /** {@code ADD [CONSTRAINT name] ...}. */
     record AddConstraint(TableConstraint constraint, boolean notValid, Position position) implements AlterTableAction {}
 
+    /** {@code ADD [CONSTRAINT name] {UNIQUE | PRIMARY KEY} USING INDEX index}. The name defaults to that of the index. */
+    record AddKeyUsingIndex(
+            Identifier name,
+            boolean primary,
+            Identifier index,
+            TableConstraint.Deferrability deferrability,
+            Position position)
+            implements AlterTableAction {}
+
     /** {@code RENAME CONSTRAINT constraint TO newName}. */
     record RenameConstraint(Identifier constraint, Identifier newName, Position position) implements AlterTableAction {}
 

@@ -44,8 +44,10 @@ import org.tarndb.storage.catalog.ColumnDef.Generation;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -144,6 +146,7 @@ final class AlterTableExecutor {
             return 3;
         }
         return action instanceof AlterTableAction.SetNotNull
+                        || action instanceof AlterTableAction.AddKeyUsingIndex
                         || (action instanceof AlterTableAction.AddConstraint add
                                 && !(add.constraint() instanceof TableConstraint.ForeignKey))
                 ? 4
@@ -222,6 +225,8 @@ final class AlterTableExecutor {
             addColumn(add);
         } else if (action instanceof AlterTableAction.AddConstraint add) {
             addConstraints(List.of(add.constraint()), add.notValid());
+        } else if (action instanceof AlterTableAction.AddKeyUsingIndex add) {
+            addKey(add);
         } else if (action instanceof AlterTableAction.DropColumn drop) {
             if (!drop.ifExists() || table.ordinalOf(drop.column().text()) >= 0) {
                 ddl.drop(
@@ -607,6 +612,68 @@ final class AlterTableExecutor {
     }
 
     /** Adds constraints. Unless they are NOT VALID, the existing rows must satisfy them. */
+    private void addKey(AlterTableAction.AddKeyUsingIndex add) {
+        IndexDef index = lockKeyIndex(add);
+        if (!add.primary() && add.deferrability() == TableConstraint.Deferrability.NOT_DEFERRABLE) {
+            ddl.schema().constraints().adoptIndex(table, index, add.name().text());
+            return;
+        }
+        // A primary key orders the rows, and a deferrable key has another kind of index.
+        ObjectAddress address = ObjectAddress.index(index);
+        if (!ddl.catalog().dependentsOf(address).isEmpty()) {
+            throw StatementErrors.unsupported("a primary or deferrable key on an index that a foreign key uses", add);
+        }
+        List<Identifier> names = index.columns().stream()
+                .map(part -> Identifiers.of(table.columns().get(part.ordinal()).name()))
+                .toList();
+        ddl.drop(List.of(address), false);
+        addConstraints(
+                List.of(
+                        add.primary()
+                                ? new TableConstraint.PrimaryKey(add.name(), names, add.deferrability(), add.position())
+                                : new TableConstraint.Unique(
+                                        add.name(),
+                                        names,
+                                        index.shape().nullsDistinct(),
+                                        add.deferrability(),
+                                        add.position())),
+                false);
+    }
+
+    /** Locks the index of USING INDEX, and checks that a key on its columns would have the same index. */
+    private IndexDef lockKeyIndex(AlterTableAction.AddKeyUsingIndex add) {
+        ObjectName name = new ObjectName(table.name().schema(), add.index().text());
+        String subject = "index \"" + add.index() + "\" ";
+        if (ddl.catalog().tableOfConstraint(name) != null
+                && ddl.catalog().isNameInUse(name)
+                && (ddl.catalog().index(name) == null
+                        || Objects.requireNonNull(ddl.catalog().index(name)).constraint())) {
+            throw errorAt(add, ErrorCode.OBJECT_NOT_IN_STATE, subject + "is already associated with a constraint");
+        }
+        IndexDef index = ddl.schema().indexes().lockIndex(name, LockMode.SHARE_UPDATE_EXCLUSIVE);
+        if (index.tableId() != table.id() || !index.isActive()) {
+            throw errorAt(add, ErrorCode.OBJECT_NOT_IN_STATE, subject + "is not a valid index of " + table.describe());
+        }
+        if (!index.unique()
+                || !index.coversAllRows()
+                || index.columns().stream()
+                        .anyMatch(part -> part.isExpression()
+                                || part.descending()
+                                || part.nullsFirst()
+                                || part.operatorClass() != null)) {
+            throw errorAt(add, ErrorCode.WRONG_OBJECT_TYPE, subject + "cannot be used for a constraint")
+                    .withDetail("It must be a unique index on columns in the default order, without a predicate.");
+        }
+        if (add.primary() && !index.shape().nullsDistinct()) {
+            throw errorAt(
+                    add, ErrorCode.INVALID_TABLE_DEFINITION, "primary keys cannot use NULLS NOT DISTINCT indexes");
+        }
+        if (!index.shape().included().isEmpty()) {
+            throw StatementErrors.unsupported("INCLUDE in a constraint", add);
+        }
+        return index;
+    }
+
     private void addConstraints(List<TableConstraint> constraints, boolean notValid) {
         ConstraintSpecs specs = new ConstraintSpecs(ddl.current(table), ddl.catalog());
         // The primary key comes first, because it rewrites the rows that the other constraints are checked against.
