@@ -132,3 +132,5 @@ DELETE FROM pair WHERE ctid IN (SELECT ctid FROM pair WHERE a = 0 LIMIT 10);
 --> COUNT 10
 SELECT count(*) FROM pair;
 --> 491
+SELECT 'x'::bytea::tid;
+--> ERROR 42846

@@ -64,6 +64,12 @@ b: UPDATE t SET n = 10 WHERE id = 1; SELECT n FROM t, seen WHERE t.ctid = addres
 --> b: [[10]]
 b: DELETE FROM t WHERE id = 1; UPDATE t SET id = 1; SELECT n FROM t, seen WHERE t.ctid = address::tid
 --> b: [[2]]
+a: BEGIN; UPDATE t SET id = 5; INSERT INTO t VALUES (1, 0)
+--> a: 1
+b: DELETE FROM t WHERE ctid = (SELECT address::tid FROM seen)
+--> b waits
+a: COMMIT
+--> b: 0
 
 -- Rows can exchange their keys while the table has no primary key.
 a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2)
