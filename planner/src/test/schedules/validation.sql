@@ -62,3 +62,10 @@ a: COMMIT
 --> b: 0
 b: INSERT INTO t VALUES (0)
 --> b: 1
+
+-- Tuning the statistics of a column neither waits for writers nor blocks them.
+a: CREATE TABLE t (x int); BEGIN; INSERT INTO t VALUES (1)
+--> a: 1
+b: BEGIN; ALTER TABLE t ALTER x SET STATISTICS 500, ALTER x SET (n_distinct = -1)
+c: INSERT INTO t VALUES (2)
+--> c: 1

@@ -135,7 +135,7 @@ class TransactionStatusTest {
         try (Connection connection = Sql.connect()) {
             assertState("22023", () -> run(connection, "SET DATABASE RETENTION maybe"));
             assertState("42704", () -> run(connection, "SET DATABASE nothing TRUE"));
-            assertState("42704", () -> run(connection, "CREATE TABLE t (a INT) WITH (nothing = 1)"));
+            assertState("22023", () -> run(connection, "CREATE TABLE t (a INT) WITH (nothing = 1)"));
             assertState("22023", () -> run(connection, "CREATE TABLE t (a INT) WITH (engine = 7)"));
             run(connection, "CREATE TABLE t (a INT) WITH (engine = 'memory')");
             assertState("22023", () -> run(connection, "ALTER TABLE t SET (engine = 'x')"));

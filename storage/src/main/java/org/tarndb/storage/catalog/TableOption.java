@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** An option of {@code CREATE TABLE ... WITH (name = value)}. */
@@ -22,9 +23,9 @@ public enum TableOption {
     /**
      * Looks up an option, ignoring case.
      *
-     * @throws TarnException UNDEFINED_OBJECT if the name is unknown
+     * @throws TarnException INVALID_PARAMETER_VALUE if the name is unknown
      */
     public static TableOption forName(String name) {
-        return OptionValues.find(values(), name, "table option");
+        return OptionValues.find(values(), name, "table option", ErrorCode.INVALID_PARAMETER_VALUE);
     }
 }

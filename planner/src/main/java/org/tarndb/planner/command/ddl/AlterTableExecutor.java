@@ -90,8 +90,9 @@ final class AlterTableExecutor {
     /** Runs all actions of a statement. */
     static void execute(DdlContext ddl, AlterTable node) {
         // With ONLINE, the stronger lock leaves a validation to a job, which can be paced and paused.
-        LockMode mode = node.online() == null
-                        && node.actions().stream().allMatch(AlterTableAction.ValidateConstraint.class::isInstance)
+        LockMode mode = node.actions().stream()
+                        .allMatch(action -> action instanceof AlterTableAction.TuneColumn
+                                || (node.online() == null && action instanceof AlterTableAction.ValidateConstraint))
                 ? LockMode.SHARE_UPDATE_EXCLUSIVE
                 : node.actions().stream().allMatch(AlterTableAction.SetTriggerMode.class::isInstance)
                         ? LockMode.SHARE_ROW_EXCLUSIVE
