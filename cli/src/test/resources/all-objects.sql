@@ -68,6 +68,11 @@ COMMENT ON COLUMN parent.code IS E'it''s;\n\\q';
 COMMENT ON CONSTRAINT parent_pkey ON parent IS 'constraint';
 COMMENT ON INDEX computed IS 'index';
 COMMENT ON VIEW a_view IS 'view';
+CREATE UNLOGGED TABLE volatile_data (
+    id int GENERATED ALWAYS AS IDENTITY (LOGGED) PRIMARY KEY,
+    n serial,
+    up int REFERENCES volatile_data MATCH FULL
+) WITH (fillfactor = 70, autovacuum_enabled = off);
 CREATE TEMPORARY TABLE scratch (n serial);
 
 -- Tarn only

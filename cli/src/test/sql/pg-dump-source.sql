@@ -38,6 +38,11 @@ CREATE TABLE "Sales"."order" (
     note text,
     UNIQUE NULLS NOT DISTINCT (customer, ticket)
 ) WITH (fillfactor = 80);
+CREATE UNLOGGED TABLE volatile_data (
+    id int GENERATED ALWAYS AS IDENTITY (LOGGED) PRIMARY KEY,
+    n serial,
+    up int REFERENCES volatile_data MATCH FULL
+) WITH (fillfactor = 70, autovacuum_enabled = off);
 CREATE UNIQUE INDEX ON customer (lower(email));
 CREATE INDEX ON customer (((profile ->> 'age')::int) DESC NULLS LAST, tier varchar_pattern_ops) INCLUDE (country);
 CREATE INDEX unpaid ON "Sales"."order" (due) WHERE status = 'new';

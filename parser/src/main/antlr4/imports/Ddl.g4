@@ -95,7 +95,7 @@ renameEnumValue
     ;
 
 alterSequence
-    : ALTER SEQUENCE ifExists? qualifiedName sequenceOption+
+    : ALTER SEQUENCE ifExists? qualifiedName (sequenceOption+ | SET (LOGGED | UNLOGGED))
     ;
 
 tableElement
@@ -139,6 +139,8 @@ sequenceOption
     | NO (MINVALUE | MAXVALUE | CYCLE)
     | CYCLE
     | OWNED BY qualifiedName
+    | LOGGED
+    | UNLOGGED
     | SEQUENCE identifier qualifiedName // SEQUENCE NAME; "name" is too common to be a keyword.
     ;
 
@@ -253,12 +255,12 @@ alterTableAction
     | ALTER COLUMN? identifier DROP (IDENTITY | EXPRESSION) ifExists? # dropGeneration
     | ALTER COLUMN? identifier SET EXPRESSION AS expression       # setExpression
     | ALTER COLUMN? identifier columnTuning                       # tuneColumn
-    | SET (UNLOGGED | IDENTIFIER)                                 # setLogged
     | VALIDATE CONSTRAINT identifier                              # validateConstraint
     | ALTER CONSTRAINT identifier deferrability? ENFORCED?        # alterConstraint
     | ((ENABLE | DISABLE) TRIGGER (identifier | ALL | USER)
         | ENABLE (REPLICA | ALWAYS) TRIGGER identifier)           # setTriggerMode
     | SET optionList                                              # setOptions
+    | SET (UNLOGGED | LOGGED)                                     # setLogged
     | RESET optionList                                            # resetOptions
     | RENAME CONSTRAINT identifier TO identifier                  # renameConstraint
     | RENAME COLUMN? identifier TO identifier                     # renameColumn

@@ -263,6 +263,27 @@ class SecurityTest {
     }
 
     @Test
+    void predefinedRolesAllowSignalsAndCheckpoints() throws Exception {
+        try (TestServer server = new TestServer();
+                WireClient admin = server.logIn()) {
+            server.run("CREATE USER ann PASSWORD 'a'; CREATE USER bob PASSWORD 'b'");
+            try (Connection ann = DriverManager.getConnection(server.url(""), "ann", "a");
+                    Connection bob = DriverManager.getConnection(server.url(""), "bob", "b")) {
+                String terminate = "SELECT pg_terminate_backend(" + run(bob, "SELECT pg_backend_pid()") + ")";
+                assertState("42501", () -> run(ann, terminate));
+                assertState("42501", () -> run(ann, "CHECKPOINT"));
+                server.run("GRANT pg_signal_backend, pg_checkpoint TO ann");
+                run(ann, "CHECKPOINT");
+                assertState("42501", () -> run(ann, "SELECT pg_cancel_backend(" + admin.processId() + ")"));
+                assertEquals("t", run(ann, terminate));
+                server.await("", "SELECT pid FROM pg_stat_activity WHERE usename = 'bob'");
+                server.run("REVOKE pg_checkpoint FROM ann");
+                assertState("42501", () -> run(ann, "CHECKPOINT"));
+            }
+        }
+    }
+
+    @Test
     void reusedUserNameGivesNoAccess() throws Exception {
         try (TestServer server = new TestServer();
                 WireClient slow = new WireClient(server.port)) {

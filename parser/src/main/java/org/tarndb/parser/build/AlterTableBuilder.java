@@ -180,13 +180,20 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     @Override
     public AlterTableAction visitSetOptions(TarnParser.SetOptionsContext context) {
         return new AlterTableAction.SetOptions(
-                builders.ddl.storageOptions(context.optionList()), source.position(context));
+                builders.statements.options(context.optionList()), source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitSetLogged(TarnParser.SetLoggedContext context) {
+        return new AlterTableAction.SetOptions(
+                List.of(DdlBuilder.unlogged(context.UNLOGGED() != null, source.position(context))),
+                source.position(context));
     }
 
     @Override
     public AlterTableAction visitResetOptions(TarnParser.ResetOptionsContext context) {
         return new AlterTableAction.SetOptions(
-                DdlBuilder.storageOptions(resetOptions(context.optionList())), source.position(context));
+                resetOptions(context.optionList()), source.position(context));
     }
 
     private List<Option> resetOptions(TarnParser.OptionListContext context) {
@@ -196,16 +203,6 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
         return builders.statements.options(context).stream()
                 .map(option -> new Option(option.name(), new DefaultValue(option.position()), option.position()))
                 .toList();
-    }
-
-    /** Every table is logged, which satisfies both clauses. */
-    @Override
-    public AlterTableAction visitSetLogged(TarnParser.SetLoggedContext context) {
-        String word = context.getStop().getText();
-        if (!word.matches("(?i)(un)?logged")) {
-            throw source.error(context, "syntax error at or near \"" + word + "\"", null);
-        }
-        return new AlterTableAction.SetOptions(List.of(), source.position(context));
     }
 
     @Override

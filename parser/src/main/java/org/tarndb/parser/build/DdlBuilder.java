@@ -9,8 +9,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.antlr.v4.runtime.tree.RuleNode;
+import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
@@ -92,7 +94,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.ifNotExists() != null,
                 columns,
                 constraints,
-                storageOptions(context.optionList()),
+                tableOptions(context.optionList(), context.UNLOGGED()),
                 source.position(context));
     }
 
@@ -120,7 +122,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 null,
                 false,
                 List.of(),
-                List.of(),
+                tableOptions(null, into.UNLOGGED()),
                 query,
                 true,
                 query.position());
@@ -139,23 +141,21 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
         }
     }
 
-    /** Builds an option list without the options that only tune PostgreSQL's storage. */
-    List<Option> storageOptions(TarnParser.@Nullable OptionListContext context) {
-        return storageOptions(builders.statements.options(context));
+    /** Builds the options of a new table, without {@code oids = false}. */
+    private List<Option> tableOptions(TarnParser.@Nullable OptionListContext context, @Nullable TerminalNode unlogged) {
+        return Stream.concat(
+                        builders.statements.options(context).stream()
+                                .filter(option -> !(option.name().text().equals("oids")
+                                        && option.value() instanceof Literal.BooleanLiteral oids
+                                        && !oids.value())),
+                        Stream.ofNullable(unlogged)
+                                .map(keyword -> unlogged(true, source.position(keyword.getSymbol()))))
+                .toList();
     }
 
-    static List<Option> storageOptions(List<Option> options) {
-        return options.stream()
-                .filter(
-                        option -> !option.name()
-                                .text()
-                                .matches(
-                                        "fillfactor|deduplicate_items|parallel_workers|toast_tuple_target"
-                                                + "|(toast\\.)?(autovacuum_.*|log_autovacuum_min_duration|vacuum_truncate|vacuum_index_cleanup)"))
-                .filter(option -> !(option.name().text().equals("oids")
-                        && option.value() instanceof Literal.BooleanLiteral oids
-                        && !oids.value()))
-                .toList();
+    static Option unlogged(boolean value, Position position) {
+        return new Option(
+                new Identifier(Option.UNLOGGED, true, position), new Literal.BooleanLiteral(value, position), position);
     }
 
     @Override
@@ -167,7 +167,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 onCommit(context.onCommit()),
                 context.ifNotExists() != null,
                 builders.names.list(context.identifierList()),
-                storageOptions(context.optionList()),
+                tableOptions(context.optionList(), context.UNLOGGED()),
                 builders.queries.query(context.query()),
                 context.NO() == null,
                 source.position(context));
@@ -213,7 +213,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                         null,
                         context.ifNotExists() != null,
                         builders.names.list(context.identifierList()),
-                        storageOptions(context.optionList()),
+                        tableOptions(context.optionList(), null),
                         builders.queries.query(context.query()),
                         context.NO() == null,
                         source.position(context)),
@@ -236,7 +236,10 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 name(context.qualifiedName()),
                 context.temporary() != null,
                 context.ifNotExists() != null,
-                sequenceOptions(context.sequenceOption()),
+                Stream.concat(
+                                sequenceOptions(context.sequenceOption()).stream(),
+                                Stream.ofNullable(context.UNLOGGED()).map(keyword -> persistence(true, context)))
+                        .toList(),
                 source.position(context));
     }
 
@@ -323,8 +326,14 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
         return new AlterSequence(
                 name(context.qualifiedName()),
                 context.ifExists() != null,
-                sequenceOptions(context.sequenceOption()),
+                context.SET() == null
+                        ? sequenceOptions(context.sequenceOption())
+                        : List.of(persistence(context.UNLOGGED() != null, context)),
                 source.position(context));
+    }
+
+    private SequenceOption persistence(boolean unlogged, ParserRuleContext context) {
+        return new SequenceOption(SequenceOption.Kind.UNLOGGED, !unlogged, null, null, null, source.position(context));
     }
 
     ColumnDefinition.Identity identity(TarnParser.IdentityContext context) {
@@ -337,7 +346,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
         for (TarnParser.SequenceOptionContext context : contexts) {
             SequenceOption option = new SequenceOption(
                     optionKind(context),
-                    context.NO() != null,
+                    context.NO() != null || context.LOGGED() != null,
                     context.signedInteger() == null ? null : integer(context.signedInteger()),
                     context.typeName() == null ? null : builders.types.type(context.typeName()),
                     context.qualifiedName() == null ? null : name(context.qualifiedName()),
@@ -355,6 +364,9 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 throw source.error(context.identifier(), "expected NAME after SEQUENCE", null);
             }
             return SequenceOption.Kind.SEQUENCE_NAME;
+        }
+        if (context.LOGGED() != null) {
+            return SequenceOption.Kind.UNLOGGED;
         }
         return context.OWNED() != null
                 ? SequenceOption.Kind.OWNED_BY

@@ -124,7 +124,8 @@ public record PgConstraint(
         }
         return "FOREIGN KEY " + columns + " REFERENCES "
                 + names.printRelation(index.table().name()) + PgRelation.columnList(index.table(), indexColumns())
-                + action("UPDATE", foreignKey.onUpdate()) + action("DELETE", foreignKey.onDelete());
+                + (foreignKey.matchFull() ? " MATCH FULL" : "") + action("UPDATE", foreignKey.onUpdate())
+                + action("DELETE", foreignKey.onDelete());
     }
 
     private static String action(String event, ReferentialAction action) {

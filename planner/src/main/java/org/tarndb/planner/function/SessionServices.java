@@ -77,7 +77,7 @@ public interface SessionServices {
     }
 
     /** A setting as {@code pg_settings} shows it. A number is in the unit, if there is one. */
-    record SettingInfo(String value, @Nullable String unit, String type) {}
+    record SettingInfo(String value, @Nullable String unit, String type, String context) {}
 
     default SettingInfo describeSetting(String name) {
         throw noSession();

@@ -151,7 +151,8 @@ final class FunctionServices implements SessionServices {
 
     @Override
     public SettingInfo describeSetting(String name) {
-        return StoredSettings.describe(name, Objects.requireNonNull(setting(name)));
+        return StoredSettings.describe(
+                name, Objects.requireNonNull(setting(name)), session.settings().isReadOnly(name));
     }
 
     @Override

@@ -414,6 +414,10 @@ final class SessionSettings {
         replicationRole = role;
     }
 
+    boolean isReadOnly(String name) {
+        return readOnly.contains(name);
+    }
+
     List<String> names() {
         return Stream.concat(parameters.keySet().stream(), StoredSettings.names().stream())
                 .distinct()

@@ -141,15 +141,15 @@ final class StoredSettings {
     }
 
     /** Describes any parameter, given its value as SHOW prints it. */
-    static SessionServices.SettingInfo describe(String name, String value) {
+    static SessionServices.SettingInfo describe(String name, String value, boolean readOnly) {
         String[] type = splitType(typeOf(name, value));
         String kind = type[0].equals("int") ? "integer" : type[0];
         String unit = type[3];
         if (unit.isEmpty()) {
-            return new SessionServices.SettingInfo(value, null, kind);
+            return new SessionServices.SettingInfo(value, null, kind, context(name, readOnly));
         }
         BigDecimal number = parseNumber(value, type[0].equals("int"), "-1", "", unit);
-        return new SessionServices.SettingInfo(number.stripTrailingZeros().toPlainString(), unit, kind);
+        return new SessionServices.SettingInfo(number.stripTrailingZeros().toPlainString(), unit, kind, context(name, readOnly));
     }
 
     /** Returns a type in the notation of {@link #TABLE}. It is inferred for parameters that have none there. */
@@ -172,6 +172,18 @@ final class StoredSettings {
 
     private static String[] splitType(String type) {
         return (type + ":::").split(":", -1);
+    }
+
+    private static String context(String name, boolean readOnly) {
+        if (name.matches("session_replication_role|plpgsql.variable_conflict|lc_messages|track_(counts|functions)"
+                + "|log_(duration|statement|min_duration_statement)")) {
+            return "superuser";
+        }
+        if (name.matches(
+                "server_.*|integer_datetimes|in_hot_standby|is_superuser|max_(identifier_length|index_keys)")) {
+            return "internal";
+        }
+        return readOnly ? "postmaster" : "user";
     }
 
     static Set<String> names() {

@@ -99,6 +99,7 @@ final class ConstraintViews {
                         c -> requireNonNull(c.index()).requireIndex().constraint()
                                 ? c.index().name()
                                 : null)
+                .column("match_option", c -> requireNonNull(c.foreignKey()).matchFull() ? "FULL" : "NONE")
                 .column(
                         "update_rule",
                         c -> requireNonNull(c.foreignKey()).onUpdate().sql())

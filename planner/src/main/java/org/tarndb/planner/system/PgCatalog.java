@@ -285,7 +285,10 @@ final class PgCatalog {
                         (name, scan) -> scan.services().describeSetting(name).unit())
                 .column(
                         "vartype",
-                        (name, scan) -> scan.services().describeSetting(name).type());
+                        (name, scan) -> scan.services().describeSetting(name).type())
+                .column(
+                        "context",
+                        (name, scan) -> scan.services().describeSetting(name).context());
     }
 
     private static ViewBuilder<?> descriptions() {

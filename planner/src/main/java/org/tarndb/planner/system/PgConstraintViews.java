@@ -136,7 +136,7 @@ final class PgConstraintViews {
                 .column("confrelid", ofForeignKey(key -> TypeOids.ofObject(key.referencedTableId()), 0))
                 .column("confupdtype", ofForeignKey(key -> letter(key.onUpdate()), ' '))
                 .column("confdeltype", ofForeignKey(key -> letter(key.onDelete()), ' '))
-                .column("confmatchtype", ofForeignKey(key -> 's', ' '))
+                .column("confmatchtype", ofForeignKey(key -> key.matchFull() ? 'f' : 's', ' '))
                 .column("connoinherit", c -> c.check() == null)
                 .column("conkey", c -> c.onDomain() || c.columns().isEmpty() ? null : numbers(c.table(), c.columns()))
                 .column(

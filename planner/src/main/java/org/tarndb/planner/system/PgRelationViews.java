@@ -6,16 +6,20 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.optimizer.statistics.TableStatistics;
+import org.tarndb.planner.optimizer.statistics.TableStatistics.ColumnSample;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.planner.system.ViewBuilder.Scan;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
@@ -27,6 +31,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.txn.view.TableView;
 
 /** The views of {@code pg_catalog} that describe tables, views, sequences and their columns. */
 final class PgRelationViews {
@@ -58,7 +63,15 @@ final class PgRelationViews {
 
     static List<ViewBuilder<?>> all() {
         return List.of(
-                classes(), attributes(), defaults(), tables(), views(), materializedViews(), sequence(), sequences());
+                statistics(),
+                classes(),
+                attributes(),
+                defaults(),
+                tables(),
+                views(),
+                materializedViews(),
+                sequence(),
+                sequences());
     }
 
     private static ViewBuilder<?> classes() {
@@ -85,7 +98,7 @@ final class PgRelationViews {
                 .column("relhasrules", r -> r.kind() == 'v' || r.kind() == 'm')
                 .column("reltuples", PgRelationViews::rowCount)
                 .column("relhasindex", PgRelationViews::hasIndex)
-                .column("relpersistence", r -> r.name().isTemporary() ? 't' : 'p')
+                .column("relpersistence", r -> r.name().isTemporary() ? 't' : isUnlogged(r) ? 'u' : 'p')
                 .column("relkind", PgRelation::kind)
                 .column(
                         "relnatts",
@@ -116,6 +129,42 @@ final class PgRelationViews {
                 : -1;
     }
 
+    private record ColumnStatistics(TableDef table, String column, double rows, ColumnSample sample) {
+        /** Follows PostgreSQL, where a negative number is a fraction of the rows. */
+        double distinct() {
+            double values = sample.distinctValues();
+            return (float) (values > rows / 10 ? -Math.min(1, values / rows) : Math.rint(values));
+        }
+    }
+
+    private static ViewBuilder<?> statistics() {
+        return view(
+                        "pg_stats",
+                        scan -> scan.selected(TableDef.class)
+                                .filter(table -> scan.services().authorizer().has(table, Privilege.SELECT))
+                                .flatMap(table -> sample(table, scan)))
+                .column("schemaname", s -> s.table.name().schema())
+                .column("tablename", s -> s.table.name().name())
+                .column("attname", s -> s.column)
+                .column("inherited", s -> false)
+                .column("null_frac", s -> (double) (float) s.sample.nullFraction())
+                .column("avg_width", s -> s.sample.width())
+                .column("n_distinct", ColumnStatistics::distinct)
+                .key(Key.NAME, "tablename");
+    }
+
+    private static Stream<ColumnStatistics> sample(TableDef table, Scan scan) {
+        TableView rows = scan.context().view().statistics(table);
+        long count = rows.scan(KeyRange.all(), false).next() ? Math.max(1, rows.estimate()) : 0;
+        return IntStream.range(0, count == 0 ? 0 : table.columns().size())
+                .filter(i -> table.columns().get(i).generation() != ColumnDef.Generation.VIRTUAL)
+                .mapToObj(i -> new ColumnStatistics(
+                        table,
+                        table.columns().get(i).name(),
+                        (double) count,
+                        TableStatistics.sampleColumn(rows, table, i)));
+    }
+
     private static boolean hasIndex(PgRelation relation) {
         return relation.isStored()
                 && (relation.table().hasPrimaryKey()
@@ -130,10 +179,20 @@ final class PgRelationViews {
                         || !scan.catalog().referencesTo(object.id()).isEmpty());
     }
 
-    /** Omits the options of tables, which only Tarn knows, so that PostgreSQL can restore a dump. */
+    private static boolean isUnlogged(PgRelation relation) {
+        return relation.object() instanceof SequenceDef sequence
+                ? sequence.unlogged()
+                : (relation.isStored() || relation.index() != null)
+                        && relation.table().isUnlogged();
+    }
+
+    /** Omits the engine of a table, which only Tarn knows, so that PostgreSQL can restore a dump. */
     private static @Nullable List<String> options(PgRelation relation) {
         if (relation.index() != null && !relation.index().shape().parameters().isEmpty()) {
             return relation.index().shape().parameters();
+        }
+        if (relation.isStored() && !relation.table().parameters().isEmpty()) {
+            return relation.table().parameters();
         }
         Map<String, String> options = relation.object() instanceof ViewDef view ? view.options() : Map.of();
         return options.isEmpty()

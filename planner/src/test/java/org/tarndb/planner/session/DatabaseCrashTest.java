@@ -8,7 +8,11 @@ import static org.tarndb.planner.session.SequenceCrashTest.withDatabase;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -32,6 +36,19 @@ class DatabaseCrashTest {
             new Step("b", "DROP DATABASE a", "b u"),
             new Step("b", "SET transaction_durability = off; REVOKE SELECT ON t FROM u", "b u"),
             new Step("tarn", "DROP USER u", "b"));
+
+    /** Silenced because writes fail on purpose. The strong reference keeps the log level in effect. */
+    private static final Logger LOGGER = Logger.getLogger("org.tarndb");
+
+    @BeforeAll
+    static void silenceWarnings() {
+        LOGGER.setLevel(Level.OFF);
+    }
+
+    @AfterAll
+    static void restoreWarnings() {
+        LOGGER.setLevel(null);
+    }
 
     private static DatabaseServer recover(Client main) {
         DatabaseServer server = main.session().engine().server();

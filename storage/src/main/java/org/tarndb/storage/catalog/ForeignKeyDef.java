@@ -14,6 +14,7 @@ import org.tarndb.storage.format.Stored;
  * @param supportingIndexId the ID of the index used to find referencing rows, or {@link #PRIMARY_KEY}; its leading
  *     columns are the referencing columns, in any order
  * @param state ACTIVE unless the constraint is being added online or was added as NOT VALID
+ * @param matchFull whether MATCH FULL was declared, which has the same semantics on one column
  */
 public record ForeignKeyDef(
         @Stored(1) long id,
@@ -26,7 +27,8 @@ public record ForeignKeyDef(
         @Stored(8) boolean deferrable,
         @Stored(9) boolean initiallyDeferred,
         @Stored(10) long supportingIndexId,
-        @Stored(11) ForeignKeyState state)
+        @Stored(11) ForeignKeyState state,
+        @Stored(12) boolean matchFull)
         implements Deferral.Constraint {
     /** The index ID that denotes the primary key. */
     public static final long PRIMARY_KEY = 0;
@@ -58,7 +60,8 @@ public record ForeignKeyDef(
                 deferrable,
                 initiallyDeferred,
                 supportingIndexId,
-                ForeignKeyState.ACTIVE);
+                ForeignKeyState.ACTIVE,
+                false);
     }
 
     ForeignKeyDef withColumns(List<Integer> ordinals) {
@@ -101,7 +104,8 @@ public record ForeignKeyDef(
                 newDeferral.isDeferrable(),
                 newDeferral.isInitiallyDeferred(),
                 newIndexId,
-                newState);
+                newState,
+                matchFull);
     }
 
     /** Returns false while the constraint is being added online. */

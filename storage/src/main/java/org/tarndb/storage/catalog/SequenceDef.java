@@ -18,8 +18,20 @@ public record SequenceDef(
         @Stored(3) SequenceOptions options,
         @Stored(value = 4, nullable = true) @Nullable ObjectAddress owner,
         @Stored(5) long counterId,
-        @Stored(6) long initialValue)
+        @Stored(6) long initialValue,
+        @Stored(7) boolean unlogged)
         implements SchemaObject {
+    /** Creates a logged sequence. */
+    public SequenceDef(
+            long id,
+            ObjectName name,
+            SequenceOptions options,
+            @Nullable ObjectAddress owner,
+            long counterId,
+            long initialValue) {
+        this(id, name, options, owner, counterId, initialValue, false);
+    }
+
     @Override
     public ObjectKind kind() {
         return ObjectKind.SEQUENCE;
@@ -50,18 +62,23 @@ public record SequenceDef(
 
     @Override
     public SequenceDef withName(ObjectName newName) {
-        return new SequenceDef(id, newName, options, owner, counterId, initialValue);
+        return new SequenceDef(id, newName, options, owner, counterId, initialValue, unlogged);
     }
 
     public SequenceDef withOptions(SequenceOptions newOptions) {
-        return new SequenceDef(id, name, newOptions, owner, counterId, initialValue);
+        return new SequenceDef(id, name, newOptions, owner, counterId, initialValue, unlogged);
     }
 
     public SequenceDef withOwner(@Nullable ObjectAddress newOwner) {
-        return new SequenceDef(id, name, options, newOwner, counterId, initialValue);
+        return new SequenceDef(id, name, options, newOwner, counterId, initialValue, unlogged);
+    }
+
+    /** Records UNLOGGED or LOGGED, which has no effect. */
+    public SequenceDef withUnlogged(boolean changed) {
+        return new SequenceDef(id, name, options, owner, counterId, initialValue, changed);
     }
 
     public SequenceDef withCounter(long newCounterId, long newInitialValue) {
-        return new SequenceDef(id, name, options, owner, newCounterId, newInitialValue);
+        return new SequenceDef(id, name, options, owner, newCounterId, newInitialValue, unlogged);
     }
 }

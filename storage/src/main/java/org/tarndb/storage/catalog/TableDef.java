@@ -274,6 +274,16 @@ public final class TableDef implements SchemaObject {
         return Objects.requireNonNullElse(TableEngine.find(option(TableOption.ENGINE)), TableEngine.LSM);
     }
 
+    public boolean isUnlogged() {
+        return option(TableOption.UNLOGGED) != null;
+    }
+
+    /** Returns PostgreSQL's storage parameters as {@code name=value}, in the order in which they were set. */
+    public List<String> parameters() {
+        String text = option(TableOption.PARAMETERS);
+        return text == null ? List.of() : List.of(text.split(",", -1));
+    }
+
     public TableDef withOptions(SortedMap<String, String> changed) {
         return toBuilder().options(changed).build();
     }

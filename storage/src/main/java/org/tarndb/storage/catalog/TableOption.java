@@ -1,31 +1,16 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
-
-/** An option of {@code CREATE TABLE ... WITH (name = value)}. */
+/** An option of a table, stored as text. */
 public enum TableOption {
     /** The {@link TableEngine}. */
-    ENGINE {
-        @Override
-        public String validate(String text) {
-            return OptionValues.requireEngine(name(), text);
-        }
-    };
+    ENGINE,
+    /** PostgreSQL's storage parameters, which have no effect, as {@code name=value} separated by commas. */
+    PARAMETERS,
+    /** Present if the table was declared UNLOGGED, which has no effect. */
+    UNLOGGED;
 
-    /**
-     * Validates a value and returns its canonical text.
-     *
-     * @throws TarnException INVALID_PARAMETER_VALUE if the value is invalid
-     */
-    public abstract String validate(String text);
-
-    /**
-     * Looks up an option, ignoring case.
-     *
-     * @throws TarnException INVALID_PARAMETER_VALUE if the name is unknown
-     */
-    public static TableOption forName(String name) {
-        return OptionValues.find(values(), name, "table option", ErrorCode.INVALID_PARAMETER_VALUE);
+    /** Returns the canonical text of a value. Throws INVALID_PARAMETER_VALUE for an unknown engine. */
+    public String validate(String text) {
+        return this == ENGINE ? OptionValues.requireEngine(name(), text) : text;
     }
 }

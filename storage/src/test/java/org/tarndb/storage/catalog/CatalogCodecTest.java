@@ -93,7 +93,8 @@ class CatalogCodecTest {
                 random.nextBoolean(),
                 random.nextBoolean(),
                 random.nextInt(3),
-                ForeignKeyState.values()[random.nextInt(3)]);
+                ForeignKeyState.values()[random.nextInt(3)],
+                id % 2 == 0);
     }
 
     @Test

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.List;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -77,7 +78,9 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
                 spec.onUpdate(),
                 spec.deferrable(),
                 spec.initiallyDeferred(),
-                supportingIndexId);
+                supportingIndexId,
+                ForeignKeyState.ACTIVE,
+                spec.matchFull());
     }
 
     private static List<Integer> primaryKey(TableDef table) {

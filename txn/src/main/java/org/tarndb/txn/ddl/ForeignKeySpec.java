@@ -19,9 +19,32 @@ public record ForeignKeySpec(
         ReferentialAction onDelete,
         ReferentialAction onUpdate,
         boolean deferrable,
-        boolean initiallyDeferred) {
+        boolean initiallyDeferred,
+        boolean matchFull) {
     public ForeignKeySpec {
         columns = List.copyOf(columns);
         referencedColumns = List.copyOf(referencedColumns);
+    }
+
+    /** Specifies a MATCH SIMPLE key. */
+    public ForeignKeySpec(
+            String name,
+            List<Integer> columns,
+            ObjectName referencedTable,
+            List<String> referencedColumns,
+            ReferentialAction onDelete,
+            ReferentialAction onUpdate,
+            boolean deferrable,
+            boolean initiallyDeferred) {
+        this(
+                name,
+                columns,
+                referencedTable,
+                referencedColumns,
+                onDelete,
+                onUpdate,
+                deferrable,
+                initiallyDeferred,
+                false);
     }
 }

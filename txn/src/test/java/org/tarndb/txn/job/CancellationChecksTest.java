@@ -71,7 +71,8 @@ class CancellationChecksTest {
             false,
             false,
             ForeignKeyDef.PRIMARY_KEY,
-            ForeignKeyState.VALIDATING);
+            ForeignKeyState.VALIDATING,
+            false);
 
     private final ControlledJournal journal = new ControlledJournal();
     private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, journal);

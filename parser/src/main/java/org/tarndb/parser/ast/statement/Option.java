@@ -6,4 +6,7 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.Expression;
 
 /** A {@code name = value} entry of an option list. An identifier used as the value is parsed as a column reference. */
-public record Option(Identifier name, Expression value, Position position) implements Node {}
+public record Option(Identifier name, Expression value, Position position) implements Node {
+    /** The name of the table option that stands for the keyword UNLOGGED. No identifier can be empty. */
+    public static final String UNLOGGED = "";
+}

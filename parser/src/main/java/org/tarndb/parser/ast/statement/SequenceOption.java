@@ -30,6 +30,8 @@ public record SequenceOption(
         RESTART,
         CYCLE,
         OWNED_BY,
-        SEQUENCE_NAME
+        SEQUENCE_NAME,
+        /** UNLOGGED, or LOGGED if negated. */
+        UNLOGGED
     }
 }

@@ -267,7 +267,7 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.SetTriggerMode set) {
             TriggerCommands.setMode(ddl, table, set);
         } else if (action instanceof AlterTableAction.SetOptions set) {
-            ddl.schema().setTableOptions(table, TableCommands.parseOptions(set.options()));
+            TableCommands.setOptions(ddl, table, set.options());
         } else if (action instanceof AlterTableAction.AlterColumn alter) {
             alterColumn(alter, table.columns().get(NameResolver.requireColumn(table, alter.column())));
         }

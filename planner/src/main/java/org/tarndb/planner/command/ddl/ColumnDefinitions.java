@@ -61,6 +61,8 @@ final class ColumnDefinitions {
     private final ObjectName table;
     /** The new sequences that have no owner yet, by column name. */
     private final Map<String, SequenceDef> sequences = new LinkedHashMap<>();
+    /** The columns whose sequences are LOGGED or UNLOGGED regardless of the table. */
+    private final Set<String> ownPersistence = new HashSet<>();
 
     ColumnDefinitions(DdlContext ddl, ObjectName table) {
         this.ddl = ddl;
@@ -170,6 +172,9 @@ final class ColumnDefinitions {
                 .access()
                 .setOwner(ObjectAddress.of(sequence), ddl.session().authorizer().userId());
         sequences.put(column.name(), sequence);
+        if (options.stream().anyMatch(option -> option.kind() == SequenceOption.Kind.UNLOGGED)) {
+            ownPersistence.add(column.name());
+        }
         return column.withDefault(new StoredSql(
                 "nextval(" + SqlPrinter.print(ObjectReferences.literal(sequence.name())) + ")",
                 List.of(ObjectAddress.of(sequence))));
@@ -177,8 +182,9 @@ final class ColumnDefinitions {
 
     /** Makes the columns the owners of the sequences that were created for them. */
     void assignSequences(TableDef owner) {
-        sequences.forEach((column, sequence) ->
-                ddl.schema().replaceObject(sequence.withOwner(ObjectAddress.column(ddl.current(owner), column))));
+        sequences.forEach((column, sequence) -> ddl.schema()
+                .replaceObject(sequence.withOwner(ObjectAddress.column(ddl.current(owner), column))
+                        .withUnlogged(ownPersistence.contains(column) ? sequence.unlogged() : owner.isUnlogged())));
         long user = ddl.catalog().access().acl(ObjectAddress.of(owner)).owner();
         sequences
                 .values()

@@ -123,6 +123,12 @@ final class ConstraintSpecs {
                 .map(column -> NameResolver.requireColumn(table, column))
                 .toList();
         requireAssignable(node, columns);
+        if (resolver.requireTable(node.table()).isUnlogged()
+                && !table.isUnlogged()
+                && !table.name().isTemporary()) {
+            throw errorAt(
+                    node, ErrorCode.INVALID_TABLE_DEFINITION, "a logged table cannot reference an unlogged table");
+        }
         return new ForeignKeySpec(
                 name(node.name(), texts(node.columns()), "fkey"),
                 columns,
@@ -131,7 +137,8 @@ final class ConstraintSpecs {
                 action(node.onDelete()),
                 action(node.onUpdate()),
                 node.deferrability() != Deferrability.NOT_DEFERRABLE,
-                node.deferrability() == Deferrability.INITIALLY_DEFERRED);
+                node.deferrability() == Deferrability.INITIALLY_DEFERRED,
+                node.match() == MatchType.FULL);
     }
 
     private void requireAssignable(TableConstraint.ForeignKey node, List<Integer> columns) {

@@ -79,7 +79,7 @@ public final class DdlGenerator {
             elements.add(constraint(table.primaryKeyName()) + primaryKey(table));
         }
         checks.forEach(elements::add);
-        return "CREATE TABLE " + name(table) + elements;
+        return (table.isUnlogged() ? "CREATE UNLOGGED TABLE " : "CREATE TABLE ") + name(table) + elements;
     }
 
     private String column(TableDef table, ColumnDef column) {
@@ -91,6 +91,7 @@ public final class DdlGenerator {
         if (column.isIdentity()) {
             SequenceDef sequence = requireNonNull(catalog.sequenceOf(table, column.name()));
             return definition + " " + source + " (SEQUENCE NAME " + name(sequence) + sequenceOptions(sequence.options())
+                    + (sequence.unlogged() == table.isUnlogged() ? "" : sequence.unlogged() ? " UNLOGGED" : " LOGGED")
                     + ")";
         }
         return definition + (column.isGenerated() ? " " + source : defaultClause(source));
@@ -210,7 +211,8 @@ public final class DdlGenerator {
         return addConstraint(table, key.name()) + "FOREIGN KEY " + columns(table, key.columns())
                 + " REFERENCES " + name(parent)
                 + (listSelectsOtherKey ? "" : " " + columns(parent, parent.referencedColumns(key)))
-                + action("DELETE", key.onDelete()) + action("UPDATE", key.onUpdate())
+                + (key.matchFull() ? " MATCH FULL" : "") + action("DELETE", key.onDelete())
+                + action("UPDATE", key.onUpdate())
                 + key.deferral().sql()
                 + (key.isValidated() ? "" : key.isActive() ? " NOT VALID" : " ONLINE NOWAIT");
     }

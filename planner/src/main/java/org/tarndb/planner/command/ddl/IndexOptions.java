@@ -20,12 +20,13 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.job.JobSettings;
 
-/** Parser for the options of an index build, and for PostgreSQL's parameters of methods and operator classes. */
+/** Parser for the options of an index build, and for PostgreSQL's parameters of tables, methods and operator classes. */
 final class IndexOptions {
     /**
      * A parameter that is validated and stored, but has no effect.
      *
      * @param owners a pattern for the methods and operator classes that have the parameter
+     * @param name a pattern for the name
      * @param type the type of the value, or null for {@code on}, {@code off} or {@code auto}
      */
     private record Parameter(
@@ -33,7 +34,7 @@ final class IndexOptions {
 
         boolean accepts(String text) {
             if (type == null) {
-                return text.matches("(?i)on|off|auto");
+                return text.matches("(?i)on|off|auto|true|false");
             }
             try {
                 return !(type.parse(text, ZoneOffset.UTC) instanceof Number number)
@@ -45,7 +46,30 @@ final class IndexOptions {
     }
 
     private static final List<Parameter> PARAMETERS = List.of(
-            new Parameter("btree|hash|gist|spgist", "fillfactor", SqlType.DOUBLE, 10, 100),
+            new Parameter("btree|hash|gist|spgist|table", "fillfactor", SqlType.DOUBLE, 10, 100),
+            new Parameter("table", "autovacuum_enabled|vacuum_truncate|user_catalog_table", SqlType.BOOLEAN, 0, 0),
+            new Parameter("table", "vacuum_index_cleanup", null, 0, 0),
+            new Parameter("table", "toast_tuple_target", SqlType.DOUBLE, 128, 8160),
+            new Parameter("table", "parallel_workers", SqlType.DOUBLE, 0, 1024),
+            new Parameter("table", "autovacuum_(vacuum|analyze)_threshold", SqlType.DOUBLE, 0, Integer.MAX_VALUE),
+            new Parameter(
+                    "table",
+                    "autovacuum_vacuum_(insert|max)_threshold|log_autovacuum_min_duration",
+                    SqlType.DOUBLE,
+                    -1,
+                    Integer.MAX_VALUE),
+            new Parameter(
+                    "table",
+                    "autovacuum_((vacuum|vacuum_insert|analyze)_scale_factor|vacuum_cost_delay)",
+                    SqlType.DOUBLE,
+                    0,
+                    100),
+            new Parameter("table", "autovacuum_vacuum_cost_limit", SqlType.DOUBLE, 1, 10_000),
+            new Parameter("table", "autovacuum_(multixact_)?freeze_min_age", SqlType.DOUBLE, 0, 1e9),
+            new Parameter("table", "autovacuum_(multixact_)?freeze_table_age", SqlType.DOUBLE, 0, 2e9),
+            new Parameter("table", "autovacuum_freeze_max_age", SqlType.DOUBLE, 1e5, 2e9),
+            new Parameter("table", "autovacuum_multixact_freeze_max_age", SqlType.DOUBLE, 1e4, 2e9),
+            new Parameter("table", "vacuum_max_eager_freeze_failure_rate", SqlType.DOUBLE, 0, 1),
             new Parameter("btree", "deduplicate_items", SqlType.BOOLEAN, 0, 0),
             new Parameter("gist", "buffering", null, 0, 0),
             new Parameter("gin", "fastupdate", SqlType.BOOLEAN, 0, 0),
@@ -71,7 +95,7 @@ final class IndexOptions {
     /**
      * Validates parameters and returns them as {@code name=value}.
      *
-     * @param owner the name of a method, optionally followed by a space and that of an operator class
+     * @param owner {@code table}, or the name of a method, optionally followed by a space and that of an operator class
      * @throws TarnException INVALID_PARAMETER_VALUE
      */
     static List<String> parameters(String owner, List<Option> options) {
@@ -79,7 +103,7 @@ final class IndexOptions {
         for (Option option : options) {
             String name = option.name().text();
             Parameter parameter = PARAMETERS.stream()
-                    .filter(known -> known.name.equals(name) && owner.matches(known.owners))
+                    .filter(known -> name.matches(known.name) && owner.matches(known.owners))
                     .findFirst()
                     .orElseThrow(() -> errorAt(
                             option, ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized parameter \"" + name + "\""));

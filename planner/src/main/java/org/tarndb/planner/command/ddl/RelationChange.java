@@ -24,6 +24,34 @@ import org.tarndb.storage.error.TarnException;
  * preserve the names that the rest of the query uses: {@code t} becomes {@code renamed AS t (old_column)}.
  */
 record RelationChange(SchemaObject before, SchemaObject after, String viewSql) implements SqlRewriter {
+    /**
+     * Returns a rewriter that renames the qualifiers of columns instead of adding an alias. Falls back on the alias
+     * if the view mentions the new name, or the old name in any other role.
+     */
+    SqlRewriter withoutAlias() {
+        String oldName = before.name().name();
+        if (oldName.equals(after.name().name()) || isMentioned(after.name().name())) {
+            return this;
+        }
+        SqlRewriter renamer = new SqlRewriter() {
+            @Override
+            public NamedTable table(NamedTable table) {
+                NamedTable renamed = RelationChange.this.table(table);
+                return table.alias() == null
+                        ? new NamedTable(renamed.name(), renamed.asOf(), null, renamed.position())
+                        : renamed;
+            }
+
+            @Override
+            public QualifiedName column(QualifiedName name) {
+                return name.parts().size() == 2 && name.texts().get(0).equals(oldName)
+                        ? new QualifiedName(List.of(Identifiers.of(after.name().name()), name.last()), name.position())
+                        : name;
+            }
+        };
+        return mentions(SqlPrinter.rewrite(new SqlParser().parse(viewSql), renamer), oldName) ? this : renamer;
+    }
+
     @Override
     public NamedTable table(NamedTable table) {
         if (!table.name()
@@ -95,8 +123,12 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
     }
 
     private boolean isMentioned(String name) {
+        return mentions(viewSql, name);
+    }
+
+    private static boolean mentions(String sql, String name) {
         return Pattern.compile("(?<!\\w)" + Pattern.quote(name.replace("\"", "\"\"")) + "(?!\\w)")
-                .matcher(viewSql)
+                .matcher(sql)
                 .find();
     }
 

@@ -80,9 +80,10 @@ record Renames(DdlContext ddl) {
                     ddl,
                     view,
                     new RelationChange(
-                            before,
-                            ddl.current(before),
-                            Objects.requireNonNull(view.query()).text()));
+                                    before,
+                                    ddl.current(before),
+                                    Objects.requireNonNull(view.query()).text())
+                            .withoutAlias());
         }
         for (SchemaObject user : ddl.catalog().usersOf(ObjectAddress.of(before))) {
             if (user instanceof RoutineDef routine && routine.body().uses().contains(ObjectAddress.of(before))) {

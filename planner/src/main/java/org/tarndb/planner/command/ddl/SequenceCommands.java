@@ -88,13 +88,19 @@ public final class SequenceCommands {
         SequenceOptions resolved = resolve(null, defaultType);
         long first = requireInRange("RESTART", value(Kind.RESTART, null, resolved.start()), resolved);
         ObjectAddress owner = owner(name);
-        return ddl.schema().createObject(id -> new SequenceDef(id, name, resolved, owner, id, first));
+        return ddl.schema()
+                .createObject(id -> new SequenceDef(id, name, resolved, owner, id, first, isUnlogged(false)));
+    }
+
+    private boolean isUnlogged(boolean otherwise) {
+        SequenceOption option = options.get(Kind.UNLOGGED);
+        return option == null ? otherwise : !option.negated();
     }
 
     void alter(SequenceDef sequence, SqlType defaultType) {
         ddl.schema().lock(sequence);
         SequenceOptions resolved = resolve(sequence.options(), defaultType);
-        SequenceDef changed = sequence.withOptions(resolved);
+        SequenceDef changed = sequence.withOptions(resolved).withUnlogged(isUnlogged(sequence.unlogged()));
         if (options.containsKey(Kind.OWNED_BY)) {
             changed = changed.withOwner(owner(sequence.name()));
             if (sequence.isIdentityIn(ddl.catalog())) {

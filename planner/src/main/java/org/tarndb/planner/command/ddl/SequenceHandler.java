@@ -18,8 +18,8 @@ final class SequenceHandler extends ObjectHandler<SequenceDef> {
         if (!sequence.isIdentityIn(script.catalog)) {
             script.create(
                     sequence,
-                    "CREATE SEQUENCE " + name + " AS " + sequence.options().type()
-                            + DdlGenerator.sequenceOptions(sequence.options()));
+                    (sequence.unlogged() ? "CREATE UNLOGGED SEQUENCE " : "CREATE SEQUENCE ") + name + " AS "
+                            + sequence.options().type() + DdlGenerator.sequenceOptions(sequence.options()));
             if (sequence.owner() != null) {
                 script.add(
                         DdlScript.Section.OWNED_BY,

@@ -7,9 +7,11 @@ import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
@@ -27,6 +29,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -80,7 +83,9 @@ public final class TableCommands {
                 .map(column -> definitions.define(
                         column, key != null && key.columns().stream().anyMatch(column.name()::sameName)))
                 .collect(Collectors.toCollection(ArrayList::new));
-        TableDef row = TableDef.builder(0, name).columns(columns).build();
+        SortedMap<String, String> options = validateOptions(node.options());
+        TableDef row =
+                TableDef.builder(0, name).columns(columns).options(options).build();
         for (int i = 0; i < columns.size(); i++) {
             Expression generated = nodes.get(i).generatedAs();
             if (generated != null) {
@@ -109,7 +114,7 @@ public final class TableCommands {
                                 .map(check -> specs.check(check, ddl))
                                 .toList(),
                         List.of(),
-                        validateOptions(node.options())));
+                        options));
         ddl.own(table);
         definitions.assignSequences(table);
         for (TableConstraint.NotNull notNull : ofType(TableConstraint.NotNull.class, constraints)) {
@@ -229,23 +234,71 @@ public final class TableCommands {
         }
     }
 
-    /** Returns the unvalidated value of each table option, with null for DEFAULT. */
-    static Map<TableOption, @Nullable String> parseOptions(List<Option> nodes) {
+    /** Returns the new value of each changed option, with null for DEFAULT, given the current storage parameters. */
+    private static Map<TableOption, @Nullable String> parseOptions(List<Option> nodes, List<String> current) {
         Map<TableOption, @Nullable String> options = new EnumMap<>(TableOption.class);
+        List<String> parameters = new ArrayList<>(current);
+        List<Option> added = new ArrayList<>();
         for (Option node : nodes) {
-            TableOption option = TableOption.forName(node.name().text());
-            if (options.containsKey(option)) {
+            String name = node.name().text();
+            String value = SettingValues.of(name, node.value());
+            if (name.equals(Option.UNLOGGED)) {
+                options.put(TableOption.UNLOGGED, Boolean.parseBoolean(value) ? value : null);
+            } else if (name.matches("toast\\.(autovacuum_.*|log_autovacuum_min_duration|vacuum_(truncate|index_cleanup))")) {
+                continue; // These belong to a TOAST table, which Tarn does not have.
+            } else if (!name.equalsIgnoreCase(TableOption.ENGINE.name())) {
+                parameters.removeIf(parameter -> parameter.startsWith(name + "="));
+                if (value != null) {
+                    added.add(node);
+                }
+            } else if (options.containsKey(TableOption.ENGINE)) {
                 throw errorAt(
                         node, ErrorCode.INVALID_DEFINITION, "option \"" + node.name() + "\" specified more than once");
+            } else {
+                options.put(TableOption.ENGINE, value);
             }
-            options.put(option, SettingValues.of(node.name().text(), node.value()));
         }
+        parameters.addAll(IndexOptions.parameters("table", added));
+        options.put(TableOption.PARAMETERS, parameters.isEmpty() ? null : String.join(",", parameters));
         return options;
+    }
+
+    /** Runs SET or RESET on a locked table. */
+    static void setOptions(DdlContext ddl, TableDef table, List<Option> nodes) {
+        Map<TableOption, @Nullable String> options = parseOptions(nodes, table.parameters());
+        if (options.containsKey(TableOption.UNLOGGED)) {
+            boolean unlogged = options.get(TableOption.UNLOGGED) != null;
+            requirePersistenceChange(ddl.catalog(), table, unlogged);
+            for (SequenceDef sequence : ddl.catalog().sequencesOf(table)) {
+                ddl.schema().lock(sequence);
+                ddl.schema().replaceObject(ddl.current(sequence).withUnlogged(unlogged));
+            }
+        }
+        ddl.schema().setTableOptions(table, options);
+    }
+
+    /** Applies PostgreSQL's restrictions, so that PostgreSQL can restore a dump. */
+    private static void requirePersistenceChange(Catalog catalog, TableDef table, boolean unlogged) {
+        String message = "cannot change " + table.describe() + " to " + (unlogged ? "unlogged" : "logged");
+        if (table.query() != null || table.name().isTemporary()) {
+            throw new TarnException(
+                    table.query() != null ? ErrorCode.WRONG_OBJECT_TYPE : ErrorCode.INVALID_TABLE_DEFINITION, message);
+        }
+        Stream<TableDef> related = unlogged
+                ? catalog.referencesTo(table.id()).stream().map(ForeignKeyReference::table)
+                : table.foreignKeys().stream()
+                        .map(key -> Objects.requireNonNull(catalog.table(key.referencedTableId())));
+        if (related.anyMatch(other -> other.id() != table.id()
+                && other.isUnlogged() != unlogged
+                && !other.name().isTemporary())) {
+            throw new TarnException(ErrorCode.INVALID_TABLE_DEFINITION, message)
+                    .withDetail("A logged table cannot reference an unlogged table.");
+        }
     }
 
     static SortedMap<String, String> validateOptions(List<Option> nodes) {
         SortedMap<String, String> options = new TreeMap<>();
-        parseOptions(nodes).forEach((option, value) -> {
+        parseOptions(nodes, List.of()).forEach((option, value) -> {
             if (value != null) {
                 options.put(option.name(), option.validate(value));
             }

@@ -17,6 +17,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.txn.ddl.TableAlteration;
 
 /** The handler of tables and materialized views. */
@@ -84,9 +85,15 @@ final class TableHandler extends ObjectHandler<TableDef> {
             script.create(
                     table, DdlGenerator.addConstraint(table, table.primaryKeyName()) + DdlGenerator.primaryKey(table));
         }
-        if (!table.options().isEmpty()) {
+        List<String> options = new ArrayList<>(table.parameters());
+        if (table.option(TableOption.ENGINE) != null) {
+            options.add("engine=" + table.engine().sqlName());
+        }
+        if (!options.isEmpty()) {
             script.add(
-                    DdlScript.Section.OPTIONS, "ALTER TABLE " + name + DdlGenerator.options(" SET ", table.options()));
+                    DdlScript.Section.OPTIONS,
+                    "ALTER TABLE " + name + " SET "
+                            + DdlGenerator.list(options.stream().map(option -> option.replace("=", " = '") + "'")));
         }
         List<ColumnDef> stored =
                 columns.stream().filter(column -> !column.isGenerated()).toList();

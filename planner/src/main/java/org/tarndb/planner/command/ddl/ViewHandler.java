@@ -42,7 +42,8 @@ final class ViewHandler extends ObjectHandler<ViewDef> {
 
     /** Runs an action of ALTER VIEW on a locked view. Returns false if the action does not apply to views. */
     static boolean alter(DdlContext ddl, ViewDef view, AlterTableAction action) {
-        if (action instanceof AlterTableAction.SetOptions set) {
+        if (action instanceof AlterTableAction.SetOptions set
+                && !set.options().get(0).name().text().equals(Option.UNLOGGED)) {
             ddl.schema().replaceObject(withOptions(view, set.options()));
             return true;
         }

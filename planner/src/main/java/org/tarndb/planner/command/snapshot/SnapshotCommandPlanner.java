@@ -99,11 +99,11 @@ public final class SnapshotCommandPlanner {
     }
 
     private static boolean isTakeover(@Nullable String value) {
-        if (value != null && !value.equalsIgnoreCase("true") && !value.equalsIgnoreCase("false")) {
+        if (value != null && !value.matches("(?i)true|false|on|off")) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE, "option \"" + TAKEOVER + "\" must be true or false");
         }
-        return Boolean.parseBoolean(value);
+        return value != null && value.matches("(?i)true|on");
     }
 
     private static List<PublishedTable> publishLatest(

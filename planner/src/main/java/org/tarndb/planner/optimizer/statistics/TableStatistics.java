@@ -3,10 +3,10 @@ package org.tarndb.planner.optimizer.statistics;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -45,6 +45,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeOids;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -56,6 +57,7 @@ import org.tarndb.txn.view.TableView;
 public final class TableStatistics {
     private static final int SAMPLES = 9;
     private static final int ROWS_PER_SAMPLE = 32;
+    private static final int TOAST_POINTER_BYTES = 18;
 
     /** Fewer values than this are counted, because their frequencies are often too skewed for a sample. */
     private static final int FEW_GROUPS = 64;
@@ -352,46 +354,73 @@ public final class TableStatistics {
         }
         Double estimate = sampledValues.get(Map.entry(table, column));
         if (estimate == null) {
-            estimate = unlessCorrupted(() -> distinctInSample(table, column));
+            estimate = unlessCorrupted(() -> Math.max(1, sampleColumn(view(table), table, column).distinctValues));
             sampledValues.put(Map.entry(table, column), estimate);
         }
         return OptionalDouble.of(estimate);
     }
 
-    private double distinctInSample(TableDef table, int column) {
-        Collection<Integer> frequencies = sampleFrequencies(table, column);
-        double sampled = frequencies.stream().mapToInt(Integer::intValue).sum();
-        double singletons = Collections.frequency(frequencies, 1);
-        return sampled == 0
-                ? 1
-                : sampled
-                        * frequencies.size()
-                        / (sampled - singletons + singletons * sampled / Math.max(sampled, rows(table)));
-    }
+    /**
+     * Estimates for one column.
+     *
+     * @param width the average size in bytes that PostgreSQL would need for a value other than null
+     */
+    public record ColumnSample(double nullFraction, double distinctValues, int width) {}
 
-    /** Returns how often each value occurs in a sample. Hash codes stand in for the values, which may be large. */
-    private Collection<Integer> sampleFrequencies(TableDef table, int column) {
-        byte[] first = firstKey(table, null, KeyRange.all(), false);
-        byte[] last = firstKey(table, null, KeyRange.all(), true);
-        List<byte[]> starts = first == null || last == null ? List.of() : sampleKeys(first, last);
+    /** Samples a column. Hash codes stand in for the values, which may be large. */
+    public static ColumnSample sampleColumn(TableView rows, TableDef table, int column) {
+        RowCursor first = rows.scan(KeyRange.all(), false);
+        RowCursor last = rows.scan(KeyRange.all(), true);
+        List<byte[]> starts = first.next() && last.next() ? sampleKeys(first.key(), last.key()) : List.of();
+        SqlType type = table.columns().get(column).type();
         Map<Integer, Integer> frequencies = new HashMap<>();
+        double nulls = 0;
+        long bytes = 0;
         for (int i = 0; i < starts.size(); i++) {
-            RowCursor cursor = view(table)
-                    .scan(
-                            new KeyRange(starts.get(i), true, i + 1 < starts.size() ? starts.get(i + 1) : null, false),
-                            false);
+            // The first sample key is padded, so it may follow the first row.
+            RowCursor cursor = rows.scan(
+                    new KeyRange(
+                            i == 0 ? null : starts.get(i),
+                            true,
+                            i + 1 < starts.size() ? starts.get(i + 1) : null,
+                            false),
+                    false);
             for (int row = 0; row < ROWS_PER_SAMPLE && cursor.next(); row++) {
                 LargeValue large = table.layout().largeValue(cursor.row(), column);
                 Object value = large == null ? table.layout().get(cursor.row(), column) : null;
                 if (large != null) {
                     frequencies.merge(large.checksum(), 1, Integer::sum);
+                    bytes += TOAST_POINTER_BYTES;
                 } else if (value != null) {
-                    frequencies.merge(
-                            table.columns().get(column).type().hashKey(value).hashCode(), 1, Integer::sum);
+                    frequencies.merge(type.hashKey(value).hashCode(), 1, Integer::sum);
+                    bytes += width(type, value);
+                } else {
+                    nulls++;
                 }
             }
         }
-        return frequencies.values();
+        double sampled =
+                frequencies.values().stream().mapToInt(Integer::intValue).sum();
+        if (sampled == 0) {
+            return new ColumnSample(1, 0, 0);
+        }
+        double singletons = Collections.frequency(frequencies.values(), 1);
+        double nullFraction = nulls / (nulls + sampled);
+        double values = Math.max(sampled, rows.estimate() * (1 - nullFraction));
+        return new ColumnSample(
+                nullFraction,
+                sampled * frequencies.size() / (sampled - singletons + singletons * sampled / values),
+                (int) (bytes / sampled));
+    }
+
+    private static long width(SqlType type, Object value) {
+        if (TypeOids.length(type) > 0) {
+            return TypeOids.length(type);
+        }
+        return 1L
+                + (value instanceof byte[] bytes
+                        ? bytes.length
+                        : value.toString().getBytes(StandardCharsets.UTF_8).length);
     }
 
     /**
