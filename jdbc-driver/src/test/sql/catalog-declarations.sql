@@ -1,5 +1,5 @@
 -- Declarations that have no effect in Tarn, but that the catalogs must report.
-CREATE TABLE tuned (id int PRIMARY KEY, s text) WITH (fillfactor = 70, autovacuum_enabled = off, parallel_workers = 2);
+CREATE TABLE tuned (id int PRIMARY KEY, s text) WITH (fillfactor = 70, autovacuum_enabled = on, parallel_workers = 2);
 ALTER TABLE tuned SET (autovacuum_vacuum_scale_factor = 0.05, fillfactor = 80), RESET (parallel_workers, unknown);
 ALTER TABLE tuned SET (vacuum_truncate), SET (vacuum_index_cleanup = auto, autovacuum_vacuum_insert_threshold = -1);
 ALTER TABLE tuned ALTER id TYPE bigint;
@@ -18,7 +18,7 @@ SELECT relname, reloptions, pg_get_indexdef(oid) FROM pg_class WHERE relnamespac
 --> copied|NULL|NULL
 --> kept|{fillfactor=60}|NULL
 --> sorted|NULL|CREATE INDEX sorted ON public.tuned USING btree (s COLLATE "C")
---> tuned|{autovacuum_enabled=off,autovacuum_vacuum_scale_factor=0.05,fillfactor=80,vacuum_truncate=true,vacuum_index_cleanup=auto,autovacuum_vacuum_insert_threshold=-1}|NULL
+--> tuned|{autovacuum_enabled=on,autovacuum_vacuum_scale_factor=0.05,fillfactor=80,vacuum_truncate=true,vacuum_index_cleanup=auto,autovacuum_vacuum_insert_threshold=-1}|NULL
 --> tuned_pkey|NULL|CREATE UNIQUE INDEX tuned_pkey ON public.tuned USING btree (id)
 
 -- UNLOGGED and MATCH FULL.

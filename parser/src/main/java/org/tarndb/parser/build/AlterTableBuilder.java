@@ -192,8 +192,7 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
 
     @Override
     public AlterTableAction visitResetOptions(TarnParser.ResetOptionsContext context) {
-        return new AlterTableAction.SetOptions(
-                resetOptions(context.optionList()), source.position(context));
+        return new AlterTableAction.SetOptions(resetOptions(context.optionList()), source.position(context));
     }
 
     private List<Option> resetOptions(TarnParser.OptionListContext context) {

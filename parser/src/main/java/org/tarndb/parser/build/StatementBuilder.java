@@ -428,6 +428,8 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
             value = builders.expressions.value(context.value());
         } else if (context.DEFAULT() != null) {
             value = new DefaultValue(source.position(context.DEFAULT().getSymbol()));
+        } else if (context.ON() != null) {
+            value = new Literal.StringLiteral("on", source.position(context));
         } else {
             value = new Literal.BooleanLiteral(true, source.position(context));
         }

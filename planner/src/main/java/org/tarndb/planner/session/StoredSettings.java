@@ -149,7 +149,8 @@ final class StoredSettings {
             return new SessionServices.SettingInfo(value, null, kind, context(name, readOnly));
         }
         BigDecimal number = parseNumber(value, type[0].equals("int"), "-1", "", unit);
-        return new SessionServices.SettingInfo(number.stripTrailingZeros().toPlainString(), unit, kind, context(name, readOnly));
+        return new SessionServices.SettingInfo(
+                number.stripTrailingZeros().toPlainString(), unit, kind, context(name, readOnly));
     }
 
     /** Returns a type in the notation of {@link #TABLE}. It is inferred for parameters that have none there. */

@@ -99,6 +99,10 @@ public final class SequenceCommands {
 
     void alter(SequenceDef sequence, SqlType defaultType) {
         ddl.schema().lock(sequence);
+        if (options.containsKey(Kind.UNLOGGED) && sequence.name().isTemporary()) {
+            throw new TarnException(
+                    ErrorCode.INVALID_TABLE_DEFINITION, "cannot change the logged status of a temporary sequence");
+        }
         SequenceOptions resolved = resolve(sequence.options(), defaultType);
         SequenceDef changed = sequence.withOptions(resolved).withUnlogged(isUnlogged(sequence.unlogged()));
         if (options.containsKey(Kind.OWNED_BY)) {

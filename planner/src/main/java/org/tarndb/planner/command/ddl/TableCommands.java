@@ -244,7 +244,8 @@ public final class TableCommands {
             String value = SettingValues.of(name, node.value());
             if (name.equals(Option.UNLOGGED)) {
                 options.put(TableOption.UNLOGGED, Boolean.parseBoolean(value) ? value : null);
-            } else if (name.matches("toast\\.(autovacuum_.*|log_autovacuum_min_duration|vacuum_(truncate|index_cleanup))")) {
+            } else if (name.matches(
+                    "toast\\.(autovacuum_.*|log_autovacuum_min_duration|vacuum_(truncate|index_cleanup))")) {
                 continue; // These belong to a TOAST table, which Tarn does not have.
             } else if (!name.equalsIgnoreCase(TableOption.ENGINE.name())) {
                 parameters.removeIf(parameter -> parameter.startsWith(name + "="));
