@@ -20,3 +20,10 @@ RESET ROLE;
 DROP INDEX slow;
 SELECT count(*) FROM pg_stat_progress_create_index;
 --> 0
+
+-- An online rewrite keeps the declarations that have no effect.
+CREATE UNLOGGED TABLE u (id int PRIMARY KEY, parent int) WITH (fillfactor = 70, engine = memory);
+ALTER TABLE u ADD FOREIGN KEY (parent) REFERENCES t MATCH FULL ONLINE;
+ALTER TABLE u ALTER id TYPE text, ALTER parent TYPE smallint ONLINE;
+SELECT relpersistence, reloptions, confmatchtype FROM pg_class c JOIN pg_constraint ON conrelid = c.oid AND contype = 'f';
+--> u|{fillfactor=70}|f
