@@ -66,6 +66,7 @@ final class UnsupportedFeatures {
             new Feature("BEGIN ATOMIC (\\S+ )*(CREATE|ALTER|DROP|CALL|SET)", "$2 in BEGIN ATOMIC"),
             new Feature("LANGUAGE \\S+ WINDOW", "a stored window function"),
             new Feature("AS EXECUTE", "CREATE TABLE AS EXECUTE"),
+            new Feature("SET (\\S+ )+FROM CURRENT", "FROM CURRENT outside a routine definition"),
             new Feature("RETURNING WITH", "RETURNING WITH"),
             new Feature("ROWS FROM \\( .*", "this item of ROWS FROM"),
             new Feature("IS (?:NOT )?DOCUMENT( \\S+)?", "IS DOCUMENT"),
