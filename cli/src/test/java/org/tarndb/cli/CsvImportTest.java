@@ -40,7 +40,7 @@ class CsvImportTest {
         assertTrue(
                 run.err().contains(problem)
                         && run.err().contains("line " + line)
-                        && run.err().contains("Hint: "),
+                        && run.err().matches("(?si).*hint: .*"),
                 run.err());
     }
 

@@ -49,7 +49,7 @@ class DocumentationTest {
         assertTrue(readmeBlocks("sh").stream()
                 .flatMap(String::lines)
                 .anyMatch(line -> line.matches("mvn verify( +#.*)?")));
-        assertTrue(Files.readAllLines(script).contains("mvn verify"));
+        assertTrue(Files.readAllLines(script).contains("mvn verify -Pstrict"));
         assertTrue(Files.isExecutable(script));
     }
 
