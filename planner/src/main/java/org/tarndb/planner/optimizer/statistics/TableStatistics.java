@@ -390,7 +390,7 @@ public final class TableStatistics {
                 Object value = large == null ? table.layout().get(cursor.row(), column) : null;
                 if (large != null) {
                     frequencies.merge(large.checksum(), 1, Integer::sum);
-                    bytes += TOAST_POINTER_BYTES;
+                    bytes += Math.min(TOAST_POINTER_BYTES, 1L + large.sizeBytes());
                 } else if (value != null) {
                     frequencies.merge(type.hashKey(value).hashCode(), 1, Integer::sum);
                     bytes += width(type, value);
