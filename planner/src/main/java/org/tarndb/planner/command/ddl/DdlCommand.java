@@ -32,7 +32,7 @@ public abstract class DdlCommand implements CommandPlan {
         DIRECT,
         /** Leaves the rows to provisional jobs, and its locks to the transaction's cut-over. */
         PROVISIONAL,
-        /** Starts a job that cuts over by itself. */
+        /** Starts a job that performs its own cutover. */
         JOB,
         /** Starts index or foreign key builds, which need no lock at all. */
         BUILD

@@ -60,7 +60,7 @@ public interface SessionControl {
     @Nullable
     RefreshJob backgroundJob();
 
-    /** Returns whether the statement is a transaction by itself, and not part of a function or a statement list. */
+    /** Returns whether the statement has its own transaction, outside any function or statement list. */
     boolean runsAlone();
 
     /**

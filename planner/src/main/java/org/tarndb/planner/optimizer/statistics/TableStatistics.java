@@ -367,7 +367,7 @@ public final class TableStatistics {
      */
     public record ColumnSample(double nullFraction, double distinctValues, int width) {}
 
-    /** Samples a column. Hash codes stand in for the values, which may be large. */
+    /** Samples a column. Counts hash codes instead of the values, which may be large. */
     public static ColumnSample sampleColumn(TableView rows, TableDef table, int column) {
         RowCursor first = rows.scan(KeyRange.all(), false);
         RowCursor last = rows.scan(KeyRange.all(), true);
