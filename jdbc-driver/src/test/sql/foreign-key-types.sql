@@ -141,3 +141,26 @@ SELECT * FROM diagonal ORDER BY id;
 SELECT conname, conkey, pg_get_constraintdef(oid) FROM pg_constraint WHERE contype = 'f' AND conrelid = 'diagonal'::regclass;
 --> diagonal_x_x_fkey|{2,2}|FOREIGN KEY (x, x) REFERENCES pairs(a, b) ON DELETE CASCADE
 ALTER TABLE diagonal DROP x;
+
+-- The catalogs keep the declared order of the columns, which migration tools compare with their model.
+CREATE TABLE cube (x int, y int, z int, PRIMARY KEY (x, y, z));
+CREATE TABLE cell (gone int, a int, b int, c int, CONSTRAINT in_cube FOREIGN KEY (a, b, c) REFERENCES cube (y, z, x));
+ALTER TABLE cell DROP COLUMN gone, ADD CONSTRAINT diagonal FOREIGN KEY (a, a, b) REFERENCES cube (z, x, y) NOT VALID;
+SELECT pg_get_constraintdef(oid), conkey::text, confkey::text FROM pg_constraint WHERE conrelid = 'cell'::regclass;
+--> FOREIGN KEY (a, a, b) REFERENCES cube(z, x, y) NOT VALID|{2,2,3}|{3,1,2}
+--> FOREIGN KEY (a, b, c) REFERENCES cube(y, z, x)|{2,3,4}|{2,3,1}
+SELECT constraint_name, column_name, ordinal_position, position_in_unique_constraint
+FROM information_schema.key_column_usage WHERE table_name = 'cell';
+--> diagonal|a|1|3
+--> diagonal|a|2|1
+--> diagonal|b|3|2
+--> in_cube|a|1|2
+--> in_cube|b|2|3
+--> in_cube|c|3|1
+ALTER TABLE cell DROP CONSTRAINT diagonal;
+INSERT INTO cube VALUES (1, 2, 3);
+--> COUNT 1
+INSERT INTO cell VALUES (2, 3, 1);
+--> COUNT 1
+INSERT INTO cell VALUES (1, 2, 3);
+--> ERROR 23503

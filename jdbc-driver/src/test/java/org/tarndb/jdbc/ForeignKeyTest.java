@@ -195,7 +195,7 @@ class ForeignKeyTest {
                 "CREATE TABLE c (id INT PRIMARY KEY, y INT, x INT, CONSTRAINT fk FOREIGN KEY (y, x)"
                         + " REFERENCES s.p (b, a) ON DELETE SET NULL ON UPDATE CASCADE DEFERRABLE INITIALLY DEFERRED,"
                         + " CONSTRAINT ck CHECK (x > y))");
-        List<String> expected = List.of(row("a", "x", 1), row("b", "y", 2));
+        List<String> expected = List.of(row("b", "y", 1), row("a", "x", 2));
         DatabaseMetaData metadata = connection.getMetaData();
         try (ResultSet imported = metadata.getImportedKeys(null, "public", "c");
                 ResultSet exported = metadata.getExportedKeys(null, "s", "p");
@@ -219,7 +219,7 @@ class ForeignKeyTest {
                         "SELECT constraint_name, constraint_type, initially_deferred"
                                 + " FROM information_schema.table_constraints WHERE table_name = 'c' ORDER BY 1"));
         assertEquals(
-                List.of("x 1 1", "y 2 2"),
+                List.of("y 1 2", "x 2 1"),
                 rows(
                         connection,
                         "SELECT column_name, ordinal_position, position_in_unique_constraint"

@@ -472,7 +472,7 @@ public final class MetadataRows {
                             TableInfo.CATALOG,
                             key.referencedSchema(),
                             key.referencedTable(),
-                            key.referencedIndex().key().get(i).text(),
+                            key.referencedColumns().get(i),
                             TableInfo.CATALOG,
                             table.schema(),
                             table.name(),
@@ -481,7 +481,7 @@ public final class MetadataRows {
                             ruleCode(key.onUpdate()),
                             ruleCode(key.onDelete()),
                             key.name(),
-                            key.referencedIndex().name(),
+                            key.referencedKey(),
                             deferrability(key)));
                 }
             }

@@ -61,7 +61,9 @@ public record PgConstraint(
                     .map(column -> table.ordinalOfNumber(column.part()))
                     .toList();
         }
-        return trigger != null ? List.of() : foreignKey == null ? indexColumns() : foreignKey.columns();
+        return trigger != null
+                ? List.of()
+                : foreignKey == null ? indexColumns() : foreignKey.inDeclaredOrder(foreignKey.columns());
     }
 
     public Deferral deferral() {
@@ -70,11 +72,12 @@ public record PgConstraint(
         return own == null ? Deferral.NOT_DEFERRABLE : own.deferral();
     }
 
-    /** Returns the ordinals of the key columns of {@link #index}. */
+    /** Returns the ordinals of the key columns of {@link #index}, in the order of {@link #columns}. */
     public List<Integer> indexColumns() {
-        return Objects.requireNonNull(index).requireIndex().columns().stream()
+        List<Integer> ordinals = Objects.requireNonNull(index).requireIndex().columns().stream()
                 .map(IndexColumn::ordinal)
                 .toList();
+        return foreignKey == null ? ordinals : foreignKey.inDeclaredOrder(ordinals);
     }
 
     public boolean isValidated() {

@@ -149,15 +149,20 @@ final class TableDescriptions {
         IndexDef index = referenced.index(key.referencedIndexId());
         return new TableInfo.ForeignKey(
                 key.name(),
-                key.columns().stream()
-                        .map(ordinal -> table.columns().get(ordinal).name())
-                        .toList(),
+                names(table, key.inDeclaredOrder(key.columns())),
                 referenced.name().schema(),
                 referenced.name().name(),
-                index == null ? describePrimaryKey(referenced) : describeIndex(referenced, index),
-                key.onUpdate().name().replace('_', ' '),
-                key.onDelete().name().replace('_', ' '),
+                index == null ? referenced.primaryKeyName() : index.name(),
+                names(referenced, key.inDeclaredOrder(referenced.referencedColumns(key))),
+                key.onUpdate().sql(),
+                key.onDelete().sql(),
                 key.deferrable(),
                 key.initiallyDeferred());
+    }
+
+    private static List<String> names(TableDef table, List<Integer> ordinals) {
+        return ordinals.stream()
+                .map(ordinal -> table.columns().get(ordinal).name())
+                .toList();
     }
 }

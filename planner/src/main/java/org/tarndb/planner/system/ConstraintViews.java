@@ -6,15 +6,29 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.system.ViewBuilder.Key;
+import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 
 /** The standard views that describe constraints (ISO/IEC 9075-11, subclauses 6.20, 6.41, 6.47 and 6.58). */
 final class ConstraintViews {
-    private record KeyColumn(PgConstraint constraint, int position) {}
+    private record KeyColumn(PgConstraint constraint, int position) {
+        @Nullable
+        Integer positionInReferencedKey() {
+            ForeignKeyDef key = constraint.foreignKey();
+            if (key == null) {
+                return null;
+            }
+            return 1
+                    + (key.declaredOrder().isEmpty()
+                            ? position
+                            : key.declaredOrder().get(position));
+        }
+    }
 
     private record UsedColumn(PgConstraint constraint, TableDef table, int ordinal) {}
 
@@ -69,7 +83,6 @@ final class ConstraintViews {
                 .key(Key.NAME, "table_name", "constraint_name");
     }
 
-    /** A foreign key column references the column at the same position of the referenced key. */
     private static ViewBuilder<?> keyColumnUsage() {
         return view(
                         "key_column_usage",
@@ -87,7 +100,7 @@ final class ConstraintViews {
                                 .get(k.constraint.columns().get(k.position))
                                 .name())
                 .column("ordinal_position", k -> k.position + 1)
-                .column("position_in_unique_constraint", k -> k.constraint.foreignKey() == null ? null : k.position + 1)
+                .column("position_in_unique_constraint", KeyColumn::positionInReferencedKey)
                 .key(Key.NAME, "table_name", "constraint_name");
     }
 

@@ -15,6 +15,7 @@ import org.tarndb.storage.format.Stored;
  *     columns are the referencing columns, in any order
  * @param state ACTIVE unless the constraint is being added online or was added as NOT VALID
  * @param matchFull whether MATCH FULL was declared, which has the same semantics on one column
+ * @param declaredOrder the position in {@code columns} of each column as declared, or empty if the orders are the same
  */
 public record ForeignKeyDef(
         @Stored(1) long id,
@@ -28,13 +29,15 @@ public record ForeignKeyDef(
         @Stored(9) boolean initiallyDeferred,
         @Stored(10) long supportingIndexId,
         @Stored(11) ForeignKeyState state,
-        @Stored(12) boolean matchFull)
+        @Stored(12) boolean matchFull,
+        @Stored(13) List<Integer> declaredOrder)
         implements Deferral.Constraint {
     /** The index ID that denotes the primary key. */
     public static final long PRIMARY_KEY = 0;
 
     public ForeignKeyDef {
         columns = List.copyOf(columns);
+        declaredOrder = List.copyOf(declaredOrder);
     }
 
     /** Creates a foreign key in state {@link ForeignKeyState#ACTIVE}. */
@@ -61,7 +64,15 @@ public record ForeignKeyDef(
                 initiallyDeferred,
                 supportingIndexId,
                 ForeignKeyState.ACTIVE,
-                false);
+                false,
+                List.of());
+    }
+
+    /** Rearranges a list with one item for each column of the referenced key into the order of the declaration. */
+    public <T> List<T> inDeclaredOrder(List<T> items) {
+        return declaredOrder.isEmpty()
+                ? items
+                : declaredOrder.stream().map(items::get).toList();
     }
 
     ForeignKeyDef withColumns(List<Integer> ordinals) {
@@ -105,7 +116,8 @@ public record ForeignKeyDef(
                 newDeferral.isInitiallyDeferred(),
                 newIndexId,
                 newState,
-                matchFull);
+                matchFull,
+                declaredOrder);
     }
 
     /** Returns false while the constraint is being added online. */

@@ -94,7 +94,8 @@ class CatalogCodecTest {
                 random.nextBoolean(),
                 random.nextInt(3),
                 ForeignKeyState.values()[random.nextInt(3)],
-                id % 2 == 0);
+                id % 2 == 0,
+                List.of());
     }
 
     @Test

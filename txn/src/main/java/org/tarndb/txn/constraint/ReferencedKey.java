@@ -20,8 +20,9 @@ import org.tarndb.txn.ddl.ForeignKeySpec;
  *
  * @param indexId the unique index, or {@link ForeignKeyDef#PRIMARY_KEY}
  * @param columns the ordinals of the referencing columns, in the order of the referenced key
+ * @param declaredOrder see {@link ForeignKeyDef#declaredOrder}
  */
-public record ReferencedKey(TableDef table, long indexId, List<Integer> columns) {
+public record ReferencedKey(TableDef table, long indexId, List<Integer> columns, List<Integer> declaredOrder) {
     /**
      * Resolves and validates the target of a foreign key.
      *
@@ -63,7 +64,13 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
             requireCompatible(referencing, column, table, ordinal, spec.name());
             columns.add(column);
         }
-        return new ReferencedKey(table, indexId, columns);
+        return new ReferencedKey(
+                table,
+                indexId,
+                columns,
+                key.equals(referenced)
+                        ? List.of()
+                        : referenced.stream().map(key::indexOf).toList());
     }
 
     /** Returns the definition of a validated foreign key to this key. */
@@ -80,7 +87,8 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns)
                 spec.initiallyDeferred(),
                 supportingIndexId,
                 ForeignKeyState.ACTIVE,
-                spec.matchFull());
+                spec.matchFull(),
+                declaredOrder);
     }
 
     private static List<Integer> primaryKey(TableDef table) {

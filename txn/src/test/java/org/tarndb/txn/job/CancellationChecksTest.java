@@ -72,7 +72,8 @@ class CancellationChecksTest {
             false,
             ForeignKeyDef.PRIMARY_KEY,
             ForeignKeyState.VALIDATING,
-            false);
+            false,
+            List.of());
 
     private final ControlledJournal journal = new ControlledJournal();
     private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, journal);

@@ -208,9 +208,10 @@ public final class DdlGenerator {
         TableDef parent = requireNonNull(catalog.table(key.referencedTableId()));
         boolean listSelectsOtherKey =
                 key.referencesPrimaryKey() && !parent.indexesBeforeKey().isEmpty();
-        return addConstraint(table, key.name()) + "FOREIGN KEY " + columns(table, key.columns())
+        return addConstraint(table, key.name()) + "FOREIGN KEY "
+                + columns(table, listSelectsOtherKey ? key.columns() : key.inDeclaredOrder(key.columns()))
                 + " REFERENCES " + name(parent)
-                + (listSelectsOtherKey ? "" : " " + columns(parent, parent.referencedColumns(key)))
+                + (listSelectsOtherKey ? "" : " " + columns(parent, key.inDeclaredOrder(parent.referencedColumns(key))))
                 + (key.matchFull() ? " MATCH FULL" : "") + action("DELETE", key.onDelete())
                 + action("UPDATE", key.onUpdate())
                 + key.deferral().sql()
