@@ -12,7 +12,6 @@ import java.sql.DriverManager;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
@@ -23,12 +22,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests of the links and commands in the Markdown files. */
+/** Tests of the examples in the Markdown files. {@code packaging/site/build} checks their links. */
 class DocumentationTest {
     /** The repository root. Tests run in their module's directory. */
     private static final Path ROOT = Path.of("..");
-
-    private static final Pattern RELATIVE_LINK = Pattern.compile("\\]\\(([^)#:\\s]+)(#[^)]*)?\\)");
 
     /** Returns the README's fenced code blocks in one language. */
     static List<String> readmeBlocks(String language) throws IOException {
@@ -66,26 +63,6 @@ class DocumentationTest {
                 }
             }
         }
-    }
-
-    @Test
-    void relativeLinksPointToExistingFiles() throws IOException {
-        List<String> brokenLinks = new ArrayList<>();
-        int linkCount = 0;
-        try (Stream<Path> topLevel = Files.list(ROOT);
-                Stream<Path> docs = Files.walk(ROOT.resolve("docs"))) {
-            for (Path page : Stream.concat(topLevel, docs)
-                    .filter(file -> file.toString().endsWith(".md"))
-                    .toList()) {
-                for (Matcher link = RELATIVE_LINK.matcher(Files.readString(page)); link.find(); linkCount++) {
-                    if (!Files.exists(page.resolveSibling(link.group(1)))) {
-                        brokenLinks.add(page + " -> " + link.group(1));
-                    }
-                }
-            }
-        }
-        assertTrue(linkCount > 5);
-        assertEquals(List.of(), brokenLinks);
     }
 
     @ParameterizedTest
