@@ -57,25 +57,27 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <antlr.version>4.13.2</antlr.version>
+    <avro.version>1.12.2</avro.version>
     <big-math.version>2.3.2</big-math.version>
     <commons-codec.version>1.22.1</commons-codec.version>
     <jbcrypt.version>0.4</jbcrypt.version>
     <scram.version>3.4</scram.version>
-    <lz4.version>1.14.1</lz4.version>
+    <lz4.version>1.16.0</lz4.version>
     <caffeine.version>3.2.2</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
-    <commons-text.version>1.11.0</commons-text.version>
+    <commons-lang3.version>3.22.0</commons-lang3.version>
+    <commons-text.version>1.15.0</commons-text.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <guava.version>33.4.8-jre</guava.version>
     <hadoop.version>3.4.1</hadoop.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <iceberg.version>1.10.1</iceberg.version>
-    <jackson-databind.version>2.19.2</jackson-databind.version>
+    <jackson.version>2.21.10</jackson.version>
     <jline.version>4.6.0</jline.version>
     <jspecify.version>1.0.0</jspecify.version>
     <micrometer.version>1.18.0</micrometer.version>
-    <parquet.version>1.16.0</parquet.version>
+    <parquet.version>1.18.2</parquet.version>
     <picocli.version>4.7.7</picocli.version>
     <tpch.version>1.2</tpch.version>
 
@@ -99,7 +101,6 @@
     <errorprone.version>2.42.0</errorprone.version>
     <h2.version>2.5.252</h2.version>
     <hsqldb.version>2.7.4</hsqldb.version>
-    <jackson-annotations.version>2.21</jackson-annotations.version>
     <jmh.version>1.37</jmh.version>
     <junit.version>6.1.3</junit.version>
     <nullaway.version>0.14.3</nullaway.version>
@@ -301,6 +302,22 @@
             <artifactId>*</artifactId>
           </exclusion>
         </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.avro</groupId>
+        <artifactId>avro</artifactId>
+        <version>${avro.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>org.apache.commons</groupId>
+            <artifactId>commons-compress</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>${commons-lang3.version}</version>
       </dependency>
       <dependency>
         <groupId>org.apache.commons</groupId>

@@ -56,6 +56,12 @@
       <artifactId>commons-text</artifactId>
     </dependency>
     <dependency>
+      <!-- Declared directly so that applications do not get Calcite's version (CVE-2025-48924). -->
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-lang3</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>ch.obermuhlner</groupId>
       <artifactId>big-math</artifactId>
     </dependency>
@@ -128,6 +134,11 @@
         <exclusion>
           <groupId>org.apache.commons</groupId>
           <artifactId>commons-math3</artifactId>
+        </exclusion>
+        <exclusion>
+          <!-- Otherwise applications would get this older version instead of the one that tarn-storage declares. -->
+          <groupId>com.fasterxml.jackson.core</groupId>
+          <artifactId>jackson-core</artifactId>
         </exclusion>
         <exclusion>
           <groupId>com.fasterxml.jackson.core</groupId>

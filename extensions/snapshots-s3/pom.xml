@@ -47,13 +47,6 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- S3Proxy declares a version that is too old for its XML parser. -->
-      <groupId>com.fasterxml.jackson.core</groupId>
-      <artifactId>jackson-annotations</artifactId>
-      <version>${jackson-annotations.version}</version>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>org.tarndb</groupId>
       <artifactId>tarn-jdbc</artifactId>
       <scope>test</scope>

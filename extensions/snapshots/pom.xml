@@ -36,10 +36,19 @@
       <artifactId>iceberg-core</artifactId>
     </dependency>
     <dependency>
-      <!-- Declared directly so that applications also get the patched version instead of Iceberg's. -->
+      <!-- These three are declared directly so that applications also get patched versions instead of Iceberg's. -->
       <groupId>io.airlift</groupId>
       <artifactId>aircompressor</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.avro</groupId>
+      <artifactId>avro</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <version>${jackson.version}</version>
     </dependency>
     <dependency>
       <groupId>com.github.ben-manes.caffeine</groupId>

@@ -23,7 +23,7 @@
     <dependency>
       <groupId>org.apache.opennlp</groupId>
       <artifactId>opennlp-tools</artifactId>
-      <version>2.5.5</version>
+      <version>2.5.13</version>
       <exclusions>
         <exclusion>
           <groupId>*</groupId>
