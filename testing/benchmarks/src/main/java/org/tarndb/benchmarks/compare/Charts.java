@@ -2,9 +2,11 @@ package org.tarndb.benchmarks.compare;
 
 import java.awt.Color;
 import java.awt.Font;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import javax.imageio.ImageIO;
 import org.knowm.xchart.BitmapEncoder;
@@ -43,5 +45,16 @@ public final class Charts {
     /** Writes a chart as a PNG image. */
     public static void write(XYChart chart, Path file) throws IOException {
         ImageIO.write(BitmapEncoder.getBufferedImage(chart), "png", file.toFile());
+    }
+
+    /** Writes charts of equal size one above the other as a PNG image. */
+    public static void write(List<XYChart> charts, Path file) throws IOException {
+        int height = charts.get(0).getHeight();
+        BufferedImage image =
+                new BufferedImage(charts.get(0).getWidth(), height * charts.size(), BufferedImage.TYPE_INT_RGB);
+        for (int i = 0; i < charts.size(); i++) {
+            image.getGraphics().drawImage(BitmapEncoder.getBufferedImage(charts.get(i)), 0, i * height, null);
+        }
+        ImageIO.write(image, "png", file.toFile());
     }
 }

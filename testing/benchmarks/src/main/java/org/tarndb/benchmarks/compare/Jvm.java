@@ -7,12 +7,12 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Starts child JVMs that inherit none of this JVM's tuning options. */
-final class Jvm {
-    static final String CLASS_PATH = System.getProperty("java.class.path");
+public final class Jvm {
+    public static final String CLASS_PATH = System.getProperty("java.class.path");
 
     private Jvm() {}
 
-    static Process start(List<String> options, String classPath, Class<?> mainClass, Object... args)
+    public static Process start(List<String> options, String classPath, Class<?> mainClass, Object... args)
             throws IOException {
         return start(options, classPath, mainClass.getName(), args);
     }

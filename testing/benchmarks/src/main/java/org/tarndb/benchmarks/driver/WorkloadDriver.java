@@ -17,6 +17,7 @@ import org.tarndb.benchmarks.compare.ReplicationCommand;
 import org.tarndb.benchmarks.compare.ScaleCommand;
 import org.tarndb.benchmarks.compare.ServerBenchmarkCommand;
 import org.tarndb.benchmarks.compare.SpringBootCommand;
+import org.tarndb.benchmarks.soak.SoakCommand;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.TemporaryDirectory;
@@ -42,6 +43,7 @@ import picocli.CommandLine.Option;
             ReplicationCommand.class,
             ScaleCommand.class,
             ServerBenchmarkCommand.class,
+            SoakCommand.class,
             SpringBootCommand.class
         },
         description = "Measure write latency during an index build, a migration, a checkpoint or a publication.%n")
