@@ -13,6 +13,7 @@ import java.util.function.Consumer;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.apache.iceberg.ManifestFile;
+import org.apache.iceberg.MetadataUpdate;
 import org.apache.iceberg.PartitionSpec;
 import org.apache.iceberg.Snapshot;
 import org.apache.iceberg.SnapshotRef;
@@ -38,7 +39,7 @@ import org.tarndb.txn.snapshot.SnapshotCall;
  * The implementation of EXPIRE SNAPSHOTS, which can be interrupted at any point.
  *
  * <ol>
- *   <li>Commit metadata without the expired snapshots.
+ *   <li>Commit metadata without the expired snapshots and the schemas that only they use.
  *   <li>Delete the files that only those snapshots use.
  *   <li>Delete the old metadata versions. Until then, they let a later run find the remaining files.
  *   <li>Delete orphan files.
@@ -105,8 +106,16 @@ final class SnapshotExpiry {
         Set<Long> ids = expiredEntries.stream()
                 .map(entry -> entry.snapshot().snapshotId())
                 .collect(Collectors.toSet());
-        history.commit(
-                TableMetadata.buildFrom(history.metadata()).removeSnapshots(ids).build());
+        TableMetadata base = history.metadata();
+        TableMetadata.Builder builder = TableMetadata.buildFrom(base).removeSnapshots(ids);
+        // Otherwise, every change of the table's columns would enlarge all later metadata files.
+        Set<Integer> unusedSchemas = new HashSet<>(base.schemasById().keySet());
+        unusedSchemas.remove(base.currentSchemaId());
+        base.snapshots().stream()
+                .filter(snapshot -> !ids.contains(snapshot.snapshotId()))
+                .forEach(snapshot -> unusedSchemas.remove(snapshot.schemaId()));
+        new MetadataUpdate.RemoveSchemas(unusedSchemas).applyTo(builder);
+        history.commit(builder.build());
     }
 
     private List<TableHistory.Entry> expiredEntries(TableHistory history, RetentionPolicy policy) {

@@ -14,6 +14,7 @@ import java.sql.SQLWarning;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.apache.iceberg.TableMetadataParser;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -82,6 +83,29 @@ class PublishedTablesSqlTest {
                         .size());
         assertEquals(List.of("version 1"), sql.query("SELECT DISTINCT name FROM snapshot(" + at("t") + ", 'first')"));
         sql.fails("42704", "SELECT * FROM snapshot(" + at("t") + ", 2)");
+    }
+
+    @Test
+    void expiryRemovesUnusedSchemas() throws Exception {
+        sql.run("PUBLISH TABLE t TO " + at("t") + " WITH (partition_by = 'name')");
+        sql.run("CREATE TAG first ON " + at("t"));
+        List<String> first = sql.query("SELECT * FROM t ORDER BY id");
+        sql.run("ALTER TABLE t DROP name");
+        for (int round = 1; round <= 4; round++) {
+            // Later versions share the data files that were written under the removed schemas.
+            sql.run("ALTER TABLE t ADD c" + round + " int");
+            sql.run("INSERT INTO t (id, c" + round + ") VALUES (" + (10 + round) + ", 1)");
+            publish(at("t"));
+            sql.query("EXPIRE SNAPSHOTS FROM " + at("t") + " RETAIN 1 VERSIONS");
+        }
+        Path metadata = directory.resolve("t/metadata");
+        String version = Files.readString(metadata.resolve("version-hint.text")).strip();
+        String json = Files.readString(metadata.resolve("v" + version + ".metadata.json"));
+        assertEquals(2, TableMetadataParser.fromJson(json).schemas().size());
+        assertEquals(first, sql.query("SELECT * FROM snapshot(" + at("t") + ", 'first') ORDER BY id"));
+        assertEquals(
+                sql.query("SELECT * FROM t ORDER BY id"),
+                sql.query("SELECT * FROM snapshot(" + at("t") + ") ORDER BY id"));
     }
 
     @Test
