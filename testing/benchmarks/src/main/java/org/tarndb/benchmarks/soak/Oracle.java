@@ -22,9 +22,10 @@ record Oracle(Bank bank) {
      */
     long[] verify(String name, Connection connection, UnaryOperator<String> from, long[] required, long[] acknowledged)
             throws SQLException {
-        long[] commits = Bank.execute(connection, "SELECT commits FROM " + from.apply("writer") + " ORDER BY id").stream()
-                .mapToLong(Long::parseLong)
-                .toArray();
+        long[] commits =
+                Bank.execute(connection, "SELECT commits FROM " + from.apply("writer") + " ORDER BY id").stream()
+                        .mapToLong(Long::parseLong)
+                        .toArray();
         long[] balances = new long[bank.accounts()];
         long[] volumes = new long[Bank.BRANCHES];
         List<String> payments = new ArrayList<>();
@@ -51,12 +52,18 @@ record Oracle(Bank bank) {
         }
         compare(name, connection, "id, balance FROM " + from.apply("account"), numbered(balances));
         compare(name, connection, "id, volume FROM " + from.apply("branch"), numbered(volumes));
-        compare(name, connection, "id, source, target, amount, reference, memo FROM " + from.apply("payment"), payments);
+        compare(
+                name,
+                connection,
+                "id, source, target, amount, reference, memo FROM " + from.apply("payment"),
+                payments);
         return commits;
     }
 
     private static List<String> numbered(long[] values) {
-        return IntStream.range(0, values.length).mapToObj(id -> id + " " + values[id]).toList();
+        return IntStream.range(0, values.length)
+                .mapToObj(id -> id + " " + values[id])
+                .toList();
     }
 
     private static void compare(String name, Connection connection, String query, List<String> expected)

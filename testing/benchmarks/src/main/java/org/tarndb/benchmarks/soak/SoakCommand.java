@@ -84,7 +84,8 @@ public final class SoakCommand extends BaseCommand {
                 timeline.writeCsv(csv);
             }
             if (plot != null) {
-                String title = rate + " commits per second with online changes, backups and publications in a 256 MB heap";
+                String title =
+                        rate + " commits per second with online changes, backups and publications in a 256 MB heap";
                 timeline.plot(title, supervisor.minute(), plot);
             }
         }

@@ -129,10 +129,12 @@ final class Supervisor {
                         Metric.HEAP_MB, process[0] / 1e6,
                         Metric.THREADS, (double) process[1],
                         Metric.DESCRIPTORS, (double) process[2],
-                        Metric.FILES, (double) fileSizes(bank.directory().toFile()).count(),
+                        Metric.FILES,
+                                (double) fileSizes(bank.directory().toFile()).count(),
                         Metric.DATABASE_MB, fileSizes(bank.database().toFile()).sum() / 1e6,
                         Metric.BACKUPS_MB, fileSizes(bank.backups().toFile()).sum() / 1e6,
-                        Metric.PUBLICATIONS_MB, fileSizes(bank.publications().toFile()).sum() / 1e6,
+                        Metric.PUBLICATIONS_MB,
+                                fileSizes(bank.publications().toFile()).sum() / 1e6,
                         Metric.P50_MS, cycleMicros.getValueAtPercentile(50) / 1e3,
                         Metric.P99_MS, cycleMicros.getValueAtPercentile(99) / 1e3));
         cycleMicros.reset();
@@ -148,7 +150,8 @@ final class Supervisor {
 
     /** Verifies the database, the backups and the published tables after a kill. */
     void verify() throws SQLException, IOException {
-        try (TemporaryDirectory scratch = new TemporaryDirectory(Files.createTempDirectory(bank.directory().getParent(), "verified"));
+        try (TemporaryDirectory scratch = new TemporaryDirectory(
+                        Files.createTempDirectory(bank.directory().getParent(), "verified"));
                 Connection tool = bank.connect("mem:")) {
             // Opening a copy leaves the recovery of the original to the next worker.
             Path copy = scratch.path().resolve("copy");
@@ -162,7 +165,8 @@ final class Supervisor {
             Bank.check(tool, "CHECK BACKUPS FROM '" + bank.backups() + "'");
             Bank.execute(tool, "RESTORE FROM '" + bank.backups() + "' TO '" + restored + "'");
             verifyDatabase("the restored backup", restored, requiredBy(Worker.BACKUP));
-            UnaryOperator<String> from = table -> "snapshot('" + bank.publications().resolve(table) + "')";
+            UnaryOperator<String> from =
+                    table -> "snapshot('" + bank.publications().resolve(table) + "')";
             new Oracle(bank).verify("the table snapshot", tool, from, requiredBy(Worker.PUBLISH), acknowledged);
             console.println(
                     "%5.1f min: verified the database, the backup and the table snapshots; %,d commits, %d in doubt",

@@ -11,7 +11,9 @@ import java.util.stream.LongStream;
 /** The transactions of one writer. {@link Bank} describes the effect of a commit; all other changes are rolled back. */
 record Teller(Bank bank, int writer, SplittableRandom random) {
     private static final int[] ISOLATION_LEVELS = {
-        Connection.TRANSACTION_READ_COMMITTED, Connection.TRANSACTION_REPEATABLE_READ, Connection.TRANSACTION_SERIALIZABLE
+        Connection.TRANSACTION_READ_COMMITTED,
+        Connection.TRANSACTION_REPEATABLE_READ,
+        Connection.TRANSACTION_SERIALIZABLE
     };
 
     /** Commits the transaction with the given number, and returns how often a conflict has rolled it back. */

@@ -72,10 +72,12 @@ final class Timeline {
      * metric that a kill resets is judged within the given life only.
      */
     boolean judge(int longestLife, Console console) {
-        List<Sample> life = samples.stream().filter(sample -> sample.life() == longestLife).toList();
+        List<Sample> life =
+                samples.stream().filter(sample -> sample.life() == longestLife).toList();
         if (life.size() < MIN_SAMPLES) {
             console.println(
-                    "Growth was not judged: the longest life has %d of the %d samples needed", life.size(), MIN_SAMPLES);
+                    "Growth was not judged: the longest life has %d of the %d samples needed",
+                    life.size(), MIN_SAMPLES);
             return true;
         }
         boolean allLevel = true;
@@ -121,7 +123,10 @@ final class Timeline {
             return;
         }
         List<XYChart> charts = new ArrayList<>();
-        for (String panel : Arrays.stream(Metric.values()).map(metric -> metric.panel).distinct().toList()) {
+        for (String panel : Arrays.stream(Metric.values())
+                .map(metric -> metric.panel)
+                .distinct()
+                .toList()) {
             XYChart chart = Charts.create(charts.isEmpty() ? title : "", 340);
             chart.setYAxisTitle(panel);
             boolean latency = panel.equals(Metric.P99_MS.panel);
@@ -129,27 +134,39 @@ final class Timeline {
             double max = 0;
             for (Metric metric : Metric.values()) {
                 if (metric.panel.equals(panel)) {
-                    double[] values = samples.stream().mapToDouble(sample -> sample.get(metric)).toArray();
+                    double[] values = samples.stream()
+                            .mapToDouble(sample -> sample.get(metric))
+                            .toArray();
                     max = Math.max(max, Arrays.stream(values).max().orElseThrow());
-                    chart.addSeries(metric.label, samples.stream().mapToDouble(Sample::minute).toArray(), values)
+                    chart.addSeries(
+                                    metric.label,
+                                    samples.stream().mapToDouble(Sample::minute).toArray(),
+                                    values)
                             .setMarker(SeriesMarkers.NONE)
                             .setLineStyle(new BasicStroke(3, BasicStroke.CAP_ROUND, BasicStroke.JOIN_ROUND));
                 }
             }
             chart.getStyler()
                     .setYAxisLogarithmic(latency)
-                    .setYAxisDecimalPattern("#,##0.#")
                     .setXAxisMin(0.0)
                     .setXAxisMax(minutes)
                     .setYAxisMin(latency ? 0.1 : 0.0)
                     .setYAxisMax(1.2 * max)
                     .setLegendLayout(Styler.LegendLayout.Horizontal)
                     .setAnnotationLineColor(Color.GRAY)
-                    .setAnnotationLineStroke(new BasicStroke(
-                            1, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER, 1, new float[] {6, 6}, 0));
+                    .setAnnotationLineStroke(
+                            new BasicStroke(1, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER, 1, new float[] {6, 6}, 0));
+            chart.getStyler().setyAxisTickLabelsFormattingFunction(Timeline::tickLabel);
+            chart.getStyler().setPlotContentSize(0.98);
             kills.forEach(minute -> chart.addAnnotation(new AnnotationLine(minute, true, false)));
             charts.add(chart);
         }
         Charts.write(charts, file);
+    }
+
+    /** Pads a number with spaces as wide as digits, so that the time axes of all panels line up. */
+    private static String tickLabel(double value) {
+        String number = value == Math.rint(value) ? Long.toString((long) value) : Float.toString((float) value);
+        return String.format(Locale.ROOT, "%5s", number).replace(' ', '\u2007');
     }
 }

@@ -159,8 +159,8 @@ record Worker(Bank bank, String properties) {
 
     private Void restore(Connection connection) throws SQLException, IOException {
         Bank.check(connection, "CHECK BACKUPS FROM '" + bank.backups() + "'");
-        try (TemporaryDirectory copy =
-                new TemporaryDirectory(Files.createTempDirectory(bank.directory().getParent(), "restored"))) {
+        try (TemporaryDirectory copy = new TemporaryDirectory(
+                Files.createTempDirectory(bank.directory().getParent(), "restored"))) {
             Bank.execute(connection, "RESTORE FROM '" + bank.backups() + "' TO '" + copy.path() + "'");
             try (Connection restored = bank.connect(copy.path())) {
                 Bank.check(restored, "CHECK TABLE account");

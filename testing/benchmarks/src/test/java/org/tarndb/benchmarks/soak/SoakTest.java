@@ -41,7 +41,14 @@ class SoakTest {
         int exitCode = Commands.create(new SoakCommand())
                 .setOut(out)
                 .setErr(out)
-                .execute("--minutes=0.01", "--kills=1", "--rows=200", "--rate=20", "--cycle=0", "--csv=" + csv, "--plot=" + plot);
+                .execute(
+                        "--minutes=0.01",
+                        "--kills=1",
+                        "--rows=200",
+                        "--rate=20",
+                        "--cycle=0",
+                        "--csv=" + csv,
+                        "--plot=" + plot);
         assertEquals(0, exitCode, output::toString);
         assertTrue(Files.readAllLines(csv).size() > 1);
         assertEquals(1400, ImageIO.read(plot.toFile()).getWidth());
