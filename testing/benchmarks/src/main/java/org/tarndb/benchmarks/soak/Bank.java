@@ -9,6 +9,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.StringJoiner;
 
 /**
@@ -78,7 +79,7 @@ record Bank(Path directory, int rows) {
 
     void create() throws SQLException {
         try (Connection connection = connect(database())) {
-            execute(connection, SCHEMA.formatted(WRITERS, BRANCHES, accounts()));
+            execute(connection, String.format(Locale.ROOT, SCHEMA, WRITERS, BRANCHES, accounts()));
             connection.setAutoCommit(false);
             try (PreparedStatement insert = connection.prepareStatement(Payment.INSERT)) {
                 for (int number = 0; number > -paymentsPerWriter(); number--) {
