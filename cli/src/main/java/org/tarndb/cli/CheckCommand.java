@@ -41,7 +41,7 @@ final class CheckCommand extends BaseCommand {
         Path others = directory.resolve("databases");
         for (Path other : env.files().exists(others) ? env.files().list(others) : List.<Path>of()) {
             String oid = String.valueOf(other.getFileName());
-            // The marker denotes an interrupted CREATE or DROP DATABASE.
+            // A .pending file marks an interrupted CREATE or DROP DATABASE.
             if (oid.matches("\\d+") && !env.files().exists(others.resolve(oid + ".pending"))) {
                 problems += check(other, "database " + oid + ": ");
             }

@@ -157,8 +157,8 @@ final class SyntaxHints {
             return reserved;
         }
         String suggestion =
-                type == TarnLexer.IDENTIFIER ? Suggestions.didYouMean(token.getText(), expectedWords()) : null;
-        return suggestion == null ? previousWordHint() : suggestion;
+                type == TarnLexer.IDENTIFIER ? Suggestions.nearestKeyword(token.getText(), expectedWords()) : null;
+        return suggestion == null ? previousWordHint() : "Did you mean " + suggestion + "?";
     }
 
     /**
@@ -169,7 +169,7 @@ final class SyntaxHints {
         if (previousType() != TarnLexer.IDENTIFIER) {
             return null;
         }
-        String word = Suggestions.nearest(tokens.get(index - 1).getText(), Keywords.reserved());
+        String word = Suggestions.nearestKeyword(tokens.get(index - 1).getText(), Keywords.reserved());
         if (word == null) {
             return null;
         }

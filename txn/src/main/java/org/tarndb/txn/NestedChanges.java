@@ -11,15 +11,15 @@ import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.view.WriteSet;
 
-/** The record by which a statement tells its own row changes from those of its nested statements. Not thread-safe. */
+/** A tracker that distinguishes a statement's row changes from those of its nested statements. Not thread-safe. */
 final class NestedChanges {
     private final RunningStatement statement;
     private final WriteSet atStart;
     private final WriteSet beforeNesting;
-    /** For each table, the keys of the rows that the statement has updated or deleted since its first nested statement. */
+    /** The keys that the statement has updated or deleted since its first nested statement, by table ID. */
     private final Map<Long, StoreEditor> ownKeys = new HashMap<>();
 
-    /** Creates the record just before the first nested statement. */
+    /** Creates the tracker just before the first nested statement. */
     NestedChanges(RunningStatement statement, WriteSet atStart) {
         this.statement = statement;
         this.atStart = atStart;

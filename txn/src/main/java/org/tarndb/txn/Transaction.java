@@ -249,7 +249,7 @@ public final class Transaction {
     }
 
     /**
-     * Returns what DDL would do, without waiting for locks or reading rows. The transaction may be read-only.
+     * Returns the plan of a DDL statement, without waiting for locks or reading rows. The transaction may be read-only.
      *
      * @param plansJobs whether to find out if jobs can read the rows
      */

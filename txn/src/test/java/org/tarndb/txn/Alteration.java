@@ -152,7 +152,7 @@ enum Alteration {
         TableDef table = table(schema);
         RowExpression value = new TestExpressions().compile(table, sql);
         TableAlteration.Using using =
-                new TableAlteration.Using(SqlType.INTEGER, row -> value.evaluate(table.layout(), row), sql);
+                new TableAlteration.Using(SqlType.INTEGER, row -> value.evaluate(table.layout(), row), sql, false);
         schema.alterTable(
                 table, new TableAlteration.ChangeType(table.ordinalOf(column), SqlType.BIGINT, ZoneOffset.UTC, using));
     }

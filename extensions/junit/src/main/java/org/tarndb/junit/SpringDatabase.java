@@ -24,7 +24,7 @@ import org.springframework.context.ApplicationContext;
 final class SpringDatabase implements DisposableBean {
     private static final boolean HAS_HIKARI = OpenDatabase.isPresent("com.zaxxer.hikari.HikariDataSource");
 
-    /** The template of each list of steps. That of the empty list is the state after the application's startup. */
+    /** The template for each list of setup steps. The empty list maps to the state after the application's startup. */
     private final Map<List<Class<? extends DatabaseSetup>>, OpenDatabase> templates = new HashMap<>();
 
     private final List<DataSource> pools = new ArrayList<>();

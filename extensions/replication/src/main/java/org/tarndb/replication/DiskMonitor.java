@@ -8,8 +8,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.replica.Replica;
 
 /**
- * The detector of a disk that hangs or keeps failing. It counts ticks instead of time, so a pause of the whole process
- * is not a stall. Only {@link #tick} is confined to one thread.
+ * A detector of a disk that hangs or keeps failing. It counts ticks instead of time, so a pause of the whole process
+ * is not a stall. One thread calls {@link #tick}; the other methods are thread-safe.
  */
 final class DiskMonitor {
     private static final int STALL_TIMEOUTS = 5;
@@ -50,7 +50,7 @@ final class DiskMonitor {
         return error != null && error.code() == ErrorCode.FILE_CORRUPTED;
     }
 
-    /** Returns why this node should not lead, or empty text. */
+    /** Returns why this node should not lead, or an empty string. */
     String problem() {
         return problem;
     }

@@ -6,7 +6,7 @@ import org.tarndb.storage.codec.ByteWriter;
 import org.tarndb.txn.cluster.NodeStatus;
 
 /**
- * What a node tells its peers about itself.
+ * The status that a node sends to its peers.
  *
  * @param initial whether the node has applied no entry since the cluster was founded
  * @param progress the engine's report; see {@link org.tarndb.txn.cluster.Peers#share}

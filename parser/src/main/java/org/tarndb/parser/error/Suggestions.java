@@ -4,34 +4,37 @@ import java.util.Collection;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
-/** Spelling suggestions for keywords and for the names of types, functions and settings. */
+/** Spelling suggestions for keywords and names. Case is ignored, and one edit is allowed per three characters. */
 public final class Suggestions {
-
-    private static final int MIN_LENGTH = 4;
+    /** Shorter words resemble too many keywords. */
+    private static final int MIN_KEYWORD_LENGTH = 4;
 
     private Suggestions() {}
 
-    /** Returns a hint that suggests the closest candidate, or null if none is close. */
-    public static @Nullable String didYouMean(String input, Collection<String> candidates) {
-        String nearest = nearest(input, candidates);
-        return nearest == null ? null : "Did you mean " + nearest + "?";
+    /** Returns a hint that suggests the most similar other name, or null if none is close. */
+    public static @Nullable String didYouMean(String name, Collection<String> names) {
+        String nearest = nearest(
+                name,
+                names.stream().filter(other -> !other.equals(name)).toList(),
+                Math.min(name.length() - 1, Math.max(1, name.length() / 3)));
+        return nearest == null ? null : "Did you mean \"" + nearest + "\"?";
     }
 
-    /**
-     * Returns the upper-case candidate with the smallest edit distance to the input, or null if none is close. One edit
-     * is allowed per three characters, and none for inputs shorter than four. Ties prefer candidates of the same
-     * length.
-     */
-    public static @Nullable String nearest(String input, Collection<String> candidates) {
+    /** Returns the keyword that is most similar to a word, or null if none is close. */
+    public static @Nullable String nearestKeyword(String word, Collection<String> keywords) {
+        return nearest(word, keywords, word.length() < MIN_KEYWORD_LENGTH ? 0 : word.length() / 3);
+    }
+
+    /** Returns the candidate with the smallest edit distance. Ties prefer candidates of the same length. */
+    private static @Nullable String nearest(String input, Collection<String> candidates, int maxEdits) {
         String upper = input.toUpperCase(Locale.ROOT);
-        int maxEdits = upper.length() < MIN_LENGTH ? 0 : upper.length() / 3;
         String best = null;
         int bestCost = Integer.MAX_VALUE;
         for (String word : candidates) {
             if (Math.abs(word.length() - upper.length()) > maxEdits) {
                 continue;
             }
-            int distance = distance(upper, word);
+            int distance = distance(upper, word.toUpperCase(Locale.ROOT));
             int cost = 2 * distance + (word.length() == upper.length() ? 0 : 1);
             if (distance <= maxEdits && cost < bestCost) {
                 best = word;

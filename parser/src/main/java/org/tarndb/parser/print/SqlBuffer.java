@@ -100,7 +100,7 @@ final class SqlBuffer {
     }
 
     SqlBuffer string(String value) {
-        return add("'" + value.replace("'", "''") + "'");
+        return add(SqlPrinter.quoteLiteral(value));
     }
 
     SqlBuffer stringLiteral(String value) {

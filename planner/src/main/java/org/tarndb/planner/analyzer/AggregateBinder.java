@@ -43,7 +43,7 @@ public final class AggregateBinder {
                 aggregate, (parameter, position) -> typeFor(Objects.requireNonNull(parameter.pseudo()), element));
     }
 
-    /** Returns what a polymorphic type stands for, given the element type of its family. */
+    /** Returns the actual type of a polymorphic type, given the element type of its family. */
     public static SqlType typeFor(PseudoType pseudo, SqlType element) {
         if (pseudo.isRange() || pseudo == PseudoType.ANYENUM) {
             throw new TarnException(

@@ -444,10 +444,6 @@ public final class BindContext {
         return parameters.use(node.index());
     }
 
-    public SqlType type(TypeName name) {
-        return TypeNames.toSqlType(name, namesFor(name));
-    }
-
     /** Analyzes the body of an aggregate, in which the names of polymorphic types stand for actual types. */
     public <T extends @Nullable Object> T withPolymorphicTypes(
             Function<PseudoType, SqlType> types, Supplier<T> analysis) {

@@ -208,7 +208,7 @@ public final class Coercer {
     /**
      * Returns the type that an untyped literal was given, or null.
      *
-     * @param literal the string instance in the syntax tree, which tells literals with the same text apart
+     * @param literal the string instance in the syntax tree, which distinguishes literals with the same text
      */
     public @Nullable SqlType typeOf(String literal) {
         return literalTypes.get(literal);

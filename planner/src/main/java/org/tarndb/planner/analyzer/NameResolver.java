@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -208,7 +209,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
                         name,
                         kind.isRelation() ? ErrorCode.UNDEFINED_TABLE : ErrorCode.UNDEFINED_OBJECT,
                         (kind.isRelation() ? "relation" : kind.label()) + " \"" + name + "\" does not exist")
-                .withHint(SpellingHints.suggest(resolved.name(), candidates));
+                .withHint(Suggestions.didYouMean(resolved.name(), candidates));
     }
 
     /** Creates the error for a name that does not refer to a secondary index. */

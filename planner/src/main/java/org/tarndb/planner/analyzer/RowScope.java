@@ -15,6 +15,7 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.exec.modify.Recheck;
@@ -384,7 +385,7 @@ public final class RowScope implements Scope {
                         name,
                         ErrorCode.UNDEFINED_COLUMN,
                         "column " + (name.isSimple() ? "\"" + name + "\"" : name) + " does not exist")
-                .withHint(SpellingHints.suggest(
+                .withHint(Suggestions.didYouMean(
                         name.last().text(),
                         candidates.stream().map(OutputColumn::label).toList()));
     }

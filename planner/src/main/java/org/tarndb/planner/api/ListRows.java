@@ -1,6 +1,5 @@
 package org.tarndb.planner.api;
 
-import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.SqlType;
@@ -14,18 +13,6 @@ public final class ListRows implements ScrollableRows {
     public ListRows(List<ResultColumn> columns, List<@Nullable Object[]> rows) {
         this.columns = columns;
         this.rows = List.copyOf(rows);
-    }
-
-    /** Reads up to {@code maxRows} rows, or all rows for 0, and closes the source. */
-    public static ListRows copyOf(Rows source, long maxRows) {
-        try (source) {
-            List<ResultColumn> columns = source.columns();
-            List<@Nullable Object[]> rows = new ArrayList<>();
-            while ((maxRows == 0 || rows.size() < maxRows) && source.next()) {
-                rows.add(source.toArray());
-            }
-            return new ListRows(columns, rows);
-        }
     }
 
     /** Returns a single value as a one-column result whose cursor is already on the row. */

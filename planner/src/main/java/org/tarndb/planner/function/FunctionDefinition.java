@@ -138,7 +138,7 @@ public final class FunctionDefinition implements Function {
         return new FunctionDefinition(other, declaration);
     }
 
-    /** Returns the name of a parameter's type. That of a pseudo-type is in upper case. */
+    /** Returns the name of a parameter's type, in upper case for a pseudo-type. */
     public String parameterType(int position) {
         return signature().typeOf(position).toString();
     }

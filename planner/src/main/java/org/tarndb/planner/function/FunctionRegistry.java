@@ -223,11 +223,9 @@ public final class FunctionRegistry {
         List<String> names = Stream.concat(builtIn.stream(), Stream.of(application))
                 .flatMap(index -> index.byName().keySet().stream())
                 .filter(known -> !Signature.isInternal(known))
-                .map(known -> known.toUpperCase(Locale.ROOT))
                 .sorted()
                 .toList();
-        String nearest = Suggestions.nearest(name, names);
-        return nearest == null ? null : "Did you mean \"" + nearest.toLowerCase(Locale.ROOT) + "\"?";
+        return Suggestions.didYouMean(name, names);
     }
 
     /** The overloads of one library. */

@@ -87,13 +87,9 @@ public interface NestedStatements {
     /**
      * Runs an action in a subtransaction. If it fails, its changes, locks, settings and cursors are undone.
      *
+     * @param readOnly whether the action only reads, so that it needs no transaction
      * @param handler receives the action's error afterwards, but no error that concerns the calling statement's rows
      */
-    default void atomically(Runnable action, Consumer<TarnException> handler) {
-        atomically(action, false, handler);
-    }
-
-    /** Runs an action like {@link #atomically(Runnable, Consumer)}. A read-only one needs no transaction. */
     void atomically(Runnable action, boolean readOnly, Consumer<TarnException> handler);
 
     /** Runs an action during which {@link #endTransaction} fails. */

@@ -28,7 +28,7 @@ public interface RoutineLanguage {
         @Nullable
         Object invoke(Invocation call);
 
-        /** Starts a set-returning routine. Returns the rows that it has left for later, or null. */
+        /** Starts a set-returning routine. Returns the rows that are computed on demand, or null. */
         default @Nullable PendingRows open(Invocation call) {
             invoke(call);
             return null;

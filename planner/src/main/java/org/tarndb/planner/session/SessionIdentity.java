@@ -116,7 +116,7 @@ final class SessionIdentity {
         }
     }
 
-    /** Runs another user's code, which must leave nothing in the session that the session's user could later use. */
+    /** Runs another user's code as a security-restricted operation, which cannot change the session's state. */
     void runRestricted(Runnable action) {
         boolean outer = restricted;
         SessionSettings.Snapshot settings = session.settings().snapshot();

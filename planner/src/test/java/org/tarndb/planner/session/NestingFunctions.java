@@ -58,7 +58,7 @@ public final class NestingFunctions implements FunctionLibrary {
         AtomicReference<String> state = new AtomicReference<>("ok");
         a.context()
                 .statements()
-                .atomically(() -> run(a), error -> state.set(error.code().sqlState()));
+                .atomically(() -> run(a), false, error -> state.set(error.code().sqlState()));
         return Objects.requireNonNull(state.get());
     }
 }

@@ -1,6 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** A persistent setting that is changed with {@code SET DATABASE} and stored in the {@link Catalog}. */
@@ -43,6 +42,6 @@ public enum DatabaseProperty {
      * @throws TarnException UNDEFINED_OBJECT if the name is unknown
      */
     public static DatabaseProperty forName(String name) {
-        return OptionValues.find(values(), name, "database property", ErrorCode.UNDEFINED_OBJECT);
+        return OptionValues.find(values(), name, "database property");
     }
 }

@@ -29,7 +29,7 @@ public record DefaultPrivileges(long role, ObjectKind kind, String schema) {
         return new ObjectAddress(ObjectKind.DEFAULT_PRIVILEGES, 0, (role << KIND_BITS) + KINDS.indexOf(kind), schema);
     }
 
-    /** Returns the list before any change. That of a schema is empty, because it adds to that of the database. */
+    /** Returns the initial ACL. It is empty for a schema, whose defaults add to the database's. */
     public Acl initial() {
         return schema.isEmpty() ? Acl.initial(kind).withOwner(role) : new Acl(role, List.of(), false);
     }

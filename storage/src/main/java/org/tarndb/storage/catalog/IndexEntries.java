@@ -90,11 +90,6 @@ public sealed class IndexEntries permits TaskEntries {
         return compiled;
     }
 
-    /** Returns the expression of the zero-based key part, or null if the part is a column. */
-    public @Nullable RowExpression expression(int part) {
-        return index.columns().get(part).isExpression() ? computed().expression(part) : null;
-    }
-
     /** Returns the type of the column or expression of a zero-based key part. */
     public SqlType type(int part) {
         IndexColumn column = index.columns().get(part);

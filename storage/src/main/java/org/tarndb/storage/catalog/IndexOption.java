@@ -1,6 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** An option of {@code CREATE INDEX ... WITH (name = value)}. Options apply only during the build. */
@@ -36,6 +35,6 @@ public enum IndexOption {
      * @throws TarnException UNDEFINED_OBJECT if the name is unknown
      */
     public static IndexOption forName(String name) {
-        return OptionValues.find(values(), name, "index option", ErrorCode.UNDEFINED_OBJECT);
+        return OptionValues.find(values(), name, "index option");
     }
 }

@@ -19,15 +19,15 @@ final class OptionValues {
 
     private OptionValues() {}
 
-    /** Finds an option by name, ignoring case, or throws the given error. */
-    static <E extends Enum<E>> E find(E[] options, String name, String kind, ErrorCode unknown) {
+    /** Finds an option by name, ignoring case, or throws UNDEFINED_OBJECT. */
+    static <E extends Enum<E>> E find(E[] options, String name, String kind) {
         for (E option : options) {
             if (option.name().equals(name.toUpperCase(Locale.ROOT))) {
                 return option;
             }
         }
         String names = Arrays.stream(options).map(Enum::name).collect(Collectors.joining(", "));
-        throw new TarnException(unknown, "unrecognized " + kind + " \"" + name + "\"")
+        throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "unrecognized " + kind + " \"" + name + "\"")
                 .withHint("Valid names: " + names.toLowerCase(Locale.ROOT) + ".");
     }
 

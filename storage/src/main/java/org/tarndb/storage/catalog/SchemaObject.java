@@ -57,10 +57,6 @@ public sealed interface SchemaObject
         return List.of();
     }
 
-    default SchemaObject withTriggers(List<TriggerDef> changed) {
-        throw new UnsupportedOperationException(describe() + " cannot have triggers");
-    }
-
     default @Nullable TriggerDef trigger(long triggerId) {
         return triggers().stream()
                 .filter(trigger -> trigger.id() == triggerId)

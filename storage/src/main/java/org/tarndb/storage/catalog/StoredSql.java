@@ -24,7 +24,7 @@ public record StoredSql(@Stored(1) String text, @Stored(2) List<ObjectAddress> u
         return uses.stream().anyMatch(used -> used.kind().isRoutine());
     }
 
-    /** Returns a copy with other text for the same meaning, as needed after a rename. */
+    /** Returns a copy with rewritten text that refers to the same objects, for use after a rename. */
     public StoredSql rewrite(UnaryOperator<String> rewriter) {
         return new StoredSql(rewriter.apply(text), uses);
     }

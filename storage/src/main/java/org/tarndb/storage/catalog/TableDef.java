@@ -336,7 +336,6 @@ public final class TableDef implements SchemaObject {
         return triggers;
     }
 
-    @Override
     public TableDef withTriggers(List<TriggerDef> changed) {
         return toBuilder().triggers(changed, disabledKeyIds).build();
     }

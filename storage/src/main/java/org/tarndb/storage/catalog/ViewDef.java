@@ -47,7 +47,7 @@ public record ViewDef(
     /** The conditions that a row written through a view must satisfy. */
     public enum CheckOption {
         NONE,
-        /** That of the view, and those that the check options of underlying views require. */
+        /** Checks the view's condition, and any conditions that the check options of underlying views require. */
         LOCAL,
         /** Those of the view and of all underlying views. */
         CASCADED
@@ -173,7 +173,6 @@ public record ViewDef(
         return withColumn(ordinal, columns.get(ordinal).withDefault(null));
     }
 
-    @Override
     public ViewDef withTriggers(List<TriggerDef> changed) {
         return new ViewDef(id, name, columns, query, options, source, changed);
     }

@@ -21,7 +21,7 @@ public enum ErrorCode {
     INVALID_NAME(1011, "42602", false),
     GROUPING_ERROR(1012, "42803", false),
     DATATYPE_MISMATCH(1013, "42804", false),
-    INVALID_QUERY(1014, "42000", false),
+
     UNDEFINED_SCHEMA(1015, "3F000", false),
     FEATURE_NOT_SUPPORTED(1016, "0A000", false),
     WRONG_OBJECT_TYPE(1017, "42809", false),

@@ -6,7 +6,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,13 +55,6 @@ public final class Metrics {
     /** Registers a total that never decreases, replacing any metric of the same name. */
     public void counter(String name, String unit, String description, LongSupplier value) {
         byName.put(name, new Metric(name, Kind.COUNTER, unit, description, value));
-    }
-
-    /** Registers a new total, which the caller increments. */
-    public LongAdder counter(String name, String unit, String description) {
-        LongAdder total = new LongAdder();
-        counter(name, unit, description, total::sum);
-        return total;
     }
 
     public @Nullable Metric find(String name) {

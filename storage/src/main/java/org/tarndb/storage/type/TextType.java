@@ -16,7 +16,7 @@ class TextType extends SqlType {
         }
     }
 
-    /** Creates a type without a collation, whose scale tells it from the others of its kind. */
+    /** Creates a type without a collation, whose scale distinguishes it from other types of its kind. */
     TextType(TypeKind kind, int code) {
         super(kind, UNSPECIFIED, code);
     }

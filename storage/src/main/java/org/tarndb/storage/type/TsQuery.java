@@ -311,7 +311,7 @@ public final class TsQuery {
         }
     }
 
-    /** A lexeme as it was written. */
+    /** A lexeme before normalization. */
     public record Operand(String text, int weights, boolean prefix) {}
 
     private static Operand readOperand(TsScanner in) {

@@ -19,12 +19,12 @@ import org.tarndb.txn.index.SortSpace;
 
 /**
  * The changes to a table's large values that follow from the changes to its rows. Each value belongs to one row, so it
- * dies when that row no longer refers to it. No value is read. Not thread-safe.
+ * is deleted when that row no longer refers to it. No value is read. Not thread-safe.
  */
 abstract sealed class LargeValueChanges {
     private final TableDef table;
 
-    /** Whether to reject a reference to no value. Replaying a salvaged journal must tolerate it. */
+    /** Whether to reject a reference to a missing value. Replaying a salvaged journal must tolerate it. */
     private final boolean checksReferences;
 
     private LargeValueChanges(TableDef table, boolean checksReferences) {

@@ -166,11 +166,6 @@ public final class PendingCommit {
         }
     }
 
-    /** Waits uninterruptibly for either outcome. */
-    public void awaitDecided(Waits waits) {
-        waits.awaitUninterruptibly(decided);
-    }
-
     /** Returns null once the commit is confirmed. A timeout leaves it in the limbo, because it may still commit. */
     private @Nullable TarnException awaitFailure(Waits waits) {
         return awaitWithinTimeout(waits)

@@ -26,12 +26,4 @@ public record IndexSpec(String name, IndexShape shape, boolean constraint, Sorte
     public IndexSpec withOptions(SortedMap<String, String> changed) {
         return new IndexSpec(name, shape, constraint, changed);
     }
-
-    public List<IndexColumn> columns() {
-        return shape.columns();
-    }
-
-    public boolean unique() {
-        return shape.unique();
-    }
 }

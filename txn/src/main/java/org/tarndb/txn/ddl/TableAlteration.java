@@ -88,14 +88,6 @@ public sealed interface TableAlteration {
         public Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql, boolean fill) {
             this(type, value, sql, fill, null);
         }
-
-        public Using(SqlType type, Function<byte[], @Nullable Object> value) {
-            this(type, value, null);
-        }
-
-        public Using(SqlType type, Function<byte[], @Nullable Object> value, @Nullable String sql) {
-            this(type, value, sql, false);
-        }
     }
 
     /** Renames the table or moves it, with its indexes, to another schema. */

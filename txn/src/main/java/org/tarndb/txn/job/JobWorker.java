@@ -32,7 +32,7 @@ final class JobWorker implements Runnable {
     private static final System.Logger LOGGER = System.getLogger(JobWorker.class.getName());
     /** The scan time after which a job saves its progress. */
     private static final long SAVE_NANOS = TimeUnit.SECONDS.toNanos(1);
-    /** The same for a memory table, which a checkpoint must write in full. */
+    /** The longer scan time for a memory table, which a checkpoint must write in full. */
     private static final long MEMORY_SAVE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** Compaction always reduces a store to this many layers. */
@@ -83,7 +83,7 @@ final class JobWorker implements Runnable {
                 : new TarnException(ErrorCode.INTERNAL_ERROR, "job for " + job.describe() + " failed: " + cause, cause);
     }
 
-    /** Runs the job to its end. Returns false after an error that does not entitle this node to end the job. */
+    /** Runs the job to its end. Returns false to retry after an error that affects only this node. */
     private boolean attempt() {
         try {
             while (job.target() instanceof JobTarget.Alteration change && !fill(change.job())) {
@@ -149,7 +149,7 @@ final class JobWorker implements Runnable {
                 .values());
     }
 
-    /** Attempts to fill the rows, or waits for the leader to. Returns true once the confirmed version needs no more. */
+    /** Fills the rows, or waits on a follower. Returns true once the end of the fill is confirmed. */
     private boolean fill(JobDef definition) {
         TableDef table = job.tableIn(pipeline.confirmed());
         JobDef confirmed = table == null ? null : table.job(definition.id());
@@ -226,7 +226,7 @@ final class JobWorker implements Runnable {
         }
     }
 
-    /** Attempts the cut-over, or waits for the transaction or the node that does. Returns true once it is confirmed. */
+    /** Attempts the cut-over, or waits if another transaction or node performs it. Returns true once it is confirmed. */
     private boolean cutOver(JobDef definition) {
         if (!job.existsIn(pipeline.tip())) {
             awaitDecided(JobWait.Reason.DROP, pipeline.tip().csn());
@@ -554,7 +554,7 @@ final class JobWorker implements Runnable {
     }
 
     /**
-     * Returns whether the index is confirmed as public. If commits are pending, waits for them and returns false,
+     * Returns whether the activation is confirmed. If commits are pending, waits for them and returns false,
      * because a rollback of the activation or of the dependent foreign key would allow the removal.
      */
     private boolean isActive() {

@@ -59,7 +59,7 @@ public final class AccessEditor {
         statement.transaction().advanceReadVersion(statement.tip());
     }
 
-    /** Creates a user from a newly assigned ID, which it returns. Throws DUPLICATE_OBJECT. */
+    /** Creates a user and returns its new ID. Throws DUPLICATE_OBJECT. */
     public long createUser(LongFunction<UserDef> definition) {
         long id = group().nextId(statement);
         put(definition.apply(id));

@@ -122,7 +122,7 @@ public final class OnlineChanges {
                     .heapBytes());
         }
         table.withJob(job).entries().forEach(entries -> entries.compile());
-        // A later rollback of what the statement has read would fail it, but not the job.
+        // If a commit that the statement has read rolled back later, the statement would fail but the job would not.
         statement.awaitConfirmed(statement.tip());
         return jobs.startAlteration(table, job, plan.foreignKeys(), statement.cancellation());
     }

@@ -267,7 +267,7 @@ public final class TransactionState extends ActiveTransaction {
         return restart && isolation == IsolationLevel.READ_COMMITTED ? context.pipeline.tipFor(this) : versionToRead();
     }
 
-    /** Discards the read snapshot if the running statement has taken it, and returns whether it has. */
+    /** Discards the read snapshot and returns true if the running statement has taken it. */
     public boolean discardOwnSnapshot() {
         boolean ownsSnapshot = frame != null && frame.ownsSnapshot;
         if (ownsSnapshot) {
@@ -605,10 +605,10 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     /**
-     * Keeps online builds from invalidating the catalog changes since a mark, which could then not commit.
+     * Registers the catalog changes since a mark, so that no online build can invalidate them before the commit.
      *
      * @throws TarnException SCHEMA_CHANGED if a build that has already started conflicts with them, or
-     *     OBJECT_IN_USE if they conflict with the change of a table
+     *     OBJECT_IN_USE if they conflict with an online ALTER TABLE
      */
     public void protectDdl(Mark since) {
         context.pipeline.underLatch(() -> {

@@ -124,7 +124,7 @@ final class ModifyScope {
     RowScope forReturning(boolean merge, boolean insertsIntoTable) {
         RowScope scope = copy();
         if (insertsIntoTable) {
-            // Clients test xmax to tell whether ON CONFLICT has updated the row. Only its being zero is meaningful.
+            // Clients test xmax to detect whether ON CONFLICT has updated the row. Only zero or nonzero matters.
             Expr updated = layoutColumn(layout.column(ModifyLayout.OLD, layout.columnCount()), SqlType.BOOLEAN);
             scope.addSystemColumn(OutputColumn.of("ctid", returnedAddress()));
             scope.addSystemColumn(OutputColumn.of(

@@ -51,7 +51,7 @@ class ObjectReferences implements SqlRewriter {
     private final Set<Expression> withCast = Collections.newSetFromMap(new IdentityHashMap<>());
     final List<ObjectAddress> uses = new ArrayList<>();
 
-    /** Creates a rewriter. {@code coercer} has bound the SQL and knows its literals, or is null to keep them. */
+    /** Creates a rewriter. {@code coercer} is the one that bound the SQL, or null to leave literals unchanged. */
     ObjectReferences(NameResolver names, @Nullable Coercer coercer) {
         this.names = names;
         this.coercer = coercer;
@@ -219,17 +219,18 @@ class ObjectReferences implements SqlRewriter {
         }
         if (type.builtinName().equals("regnamespace")) {
             String schema = name.last().text();
-            return untracked(literal, !Catalog.isSystemSchema(schema) && !schema.equals(Catalog.DEFAULT_SCHEMA), type);
+            return requireTrackable(
+                    literal, !Catalog.isSystemSchema(schema) && !schema.equals(Catalog.DEFAULT_SCHEMA), type);
         }
         if (object == null || (isType != TypeNames.definesType(object) && !object.hasRowType())) {
-            return untracked(literal, !isType && names.catalog().isNameInUse(names.resolveIndex(name)), type);
+            return requireTrackable(literal, !isType && names.catalog().isNameInUse(names.resolveIndex(name)), type);
         }
         uses.add(ObjectAddress.of(object));
         return new Literal.StringLiteral(NameResolver.print(typeName(object, name)) + suffix, Position.NONE);
     }
 
     /** Rejects the name of an index or schema, because the stored text would not follow a rename. */
-    private Expression untracked(Literal.StringLiteral literal, boolean canBeRenamed, TypeName type) {
+    private Expression requireTrackable(Literal.StringLiteral literal, boolean canBeRenamed, TypeName type) {
         if (canBeRenamed && coercer != null) {
             throw StatementErrors.unsupported("storing this " + type.builtinName() + " literal", literal)
                     .withHint("Cast it to text first, so that the name is looked up each time.");

@@ -177,7 +177,7 @@ public final class PlPgSql implements RoutineLanguage {
         }
         ObjectName table = trigger.table().name();
         @Nullable
-        Object[] given = {
+        Object[] variables = {
             trigger.newRow(),
             trigger.oldRow(),
             trigger.name(),
@@ -193,6 +193,6 @@ public final class PlPgSql implements RoutineLanguage {
                     ? null
                     : ArrayShape.startingAt(0, trigger.arguments().size()).apply(trigger.arguments())
         };
-        System.arraycopy(given, 0, values, NEW, given.length);
+        System.arraycopy(variables, 0, values, NEW, variables.length);
     }
 }

@@ -24,6 +24,7 @@ import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.ShowSnapshots;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.SnapshotLocationParser;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ListRows;
@@ -83,7 +84,8 @@ public final class SnapshotCommandPlanner {
     public static CommandPlan publish(PublishTables node) {
         SnapshotLocation parsed = SnapshotLocationParser.of(node.location(), node.options());
         Map<String, String> options = new TreeMap<>(parsed.options());
-        boolean takeover = isTakeover(options.remove(TAKEOVER));
+        boolean takeover =
+                SettingValues.parseBoolean(TAKEOVER, Objects.requireNonNullElse(options.remove(TAKEOVER), "false"));
         SnapshotLocation location = new SnapshotLocation(parsed.uri(), options);
         return Command.withResult(PUBLISH_COLUMNS, session -> {
             session.requireWritable("PUBLISH TABLE");
@@ -96,14 +98,6 @@ public final class SnapshotCommandPlanner {
             }
             return new ListRows(PUBLISH_COLUMNS, rows);
         });
-    }
-
-    private static boolean isTakeover(@Nullable String value) {
-        if (value != null && !value.matches("(?i)true|false|on|off")) {
-            throw new TarnException(
-                    ErrorCode.INVALID_PARAMETER_VALUE, "option \"" + TAKEOVER + "\" must be true or false");
-        }
-        return value != null && value.matches("(?i)true|on");
     }
 
     private static List<PublishedTable> publishLatest(

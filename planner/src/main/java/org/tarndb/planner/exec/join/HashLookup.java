@@ -17,8 +17,8 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A temporary index for a correlated query. The node omits input rows whose key differs from some outer values, but may
- * return such rows too, so a filter must follow it. It keeps the order of the input.
+ * A temporary index for a correlated query. The node returns the input rows whose key equals the outer values. It may
+ * also return other rows, so a filter must follow it. It keeps the order of the input.
  *
  * <p>The first run only reads the input. Later runs share a hash table, which holds the input as far as any of them has
  * needed it. Rows that do not fit in the table go to a spool, which each run scans. Running the input again to find them
@@ -42,7 +42,7 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
         return key == null ? input.open(context) : new Search(index, key);
     }
 
-    /** Returns null if a value fails. The filter then raises the error, unless no row reaches the comparison. */
+    /** Returns null if evaluating a value fails. The filter then raises the error, unless no row reaches the comparison. */
     private ColumnVector @Nullable [] key(JoinTable table, ExecutionContext context) {
         Batch row = Batch.of(new ColumnVector[0], 1);
         try {

@@ -21,7 +21,7 @@ import org.tarndb.txn.view.TableView;
 /**
  * A scan of the rows that inverted indexes find, in the order of the primary key.
  *
- * @param recheck how to read a row if the keys only approximate the condition, which is known at execution
+ * @param recheck how to read a row if the index keys only approximate the condition; this is decided at execution
  * @param exact how to read a row otherwise. The output differs only in columns that the parent does not use.
  */
 public record InvertedScan(

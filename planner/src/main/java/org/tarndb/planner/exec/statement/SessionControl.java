@@ -64,7 +64,7 @@ public interface SessionControl {
     boolean runsAlone();
 
     /**
-     * Returns what DDL would do.
+     * Returns the locks and the work that a DDL statement would need.
      *
      * @param plansJobs whether to find out if jobs can read the rows
      * @param alone whether to use a transaction of its own, as {@link #startJob} does

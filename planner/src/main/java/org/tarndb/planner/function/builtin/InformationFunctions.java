@@ -42,6 +42,9 @@ final class InformationFunctions implements FunctionLibrary {
     private static final Pattern SIZE = Pattern.compile(
             "(?i)\\s*([-+]?(?:\\d{1,99}\\.?\\d{0,99}|\\.\\d{1,99})(?:e[-+]?\\d{1,3})?)\\s*(bytes|[kmgtp]?b)?\\s*");
 
+    /** An unquoted identifier with surrounding space. Any non-ASCII character counts as a letter. */
+    private static final String UNQUOTED_NAME = "\\s*+[a-zA-Z_\\P{ASCII}][\\w$\\P{ASCII}]*+\\s*+";
+
     /** The bits of a {@code txid} that hold the number within the epoch. */
     private static final int NUMBER_BITS = 40;
 
@@ -59,7 +62,7 @@ final class InformationFunctions implements FunctionLibrary {
                     || parts.isEmpty()
                     || !a.text(0)
                             .replaceAll("(\"[^\"]*+\")++", "x")
-                            .matches("\\s*+[\\pL_][\\pL\\w$]*+\\s*+(\\.\\s*+[\\pL_][\\pL\\w$]*+\\s*+)*+")) {
+                            .matches(UNQUOTED_NAME + "(\\." + UNQUOTED_NAME + ")*+")) {
                 throw new TarnException(
                         ErrorCode.INVALID_PARAMETER_VALUE, "string is not a valid identifier: \"" + a.text(0) + "\"");
             }

@@ -16,12 +16,12 @@ import org.tarndb.storage.type.JsonPath.Step;
 import org.tarndb.storage.type.JsonPath.Unary;
 
 /**
- * The keys that a document must have to match a {@code jsonpath}. Keys ignore arrays, so both modes need the same ones.
- * A location is the list of member names that lead to an item, or null if they are unknown.
+ * The keys that a document must have to match a {@code jsonpath}. Keys ignore arrays, so they are the same in lax and
+ * strict mode. A location is the list of member names that lead to an item, or null if they are unknown.
  */
 record JsonPathKeys(JsonbOperatorClass keys) {
 
-    /** Returns the query for {@code @?}. A predicate always has an item, which is its result. */
+    /** Returns the query for {@code @?}. A predicate always returns an item, so it matches every document. */
     KeyQuery exists(JsonPath path) {
         return items(path.root(), null, null);
     }
@@ -33,7 +33,7 @@ record JsonPathKeys(JsonbOperatorClass keys) {
                 : items(path.root(), null, new Json.JsonBoolean(true));
     }
 
-    /** Returns what a predicate needs to have a result, if {@code @} is at a location. */
+    /** Returns the keys that are required for a predicate to have the given result, with {@code @} at a location. */
     private KeyQuery predicate(Node node, boolean result, @Nullable List<String> current) {
         if (node instanceof Unary unary && unary.operator() == Operator.NOT) {
             return predicate(unary.operand(), !result, current);
@@ -61,7 +61,7 @@ record JsonPathKeys(JsonbOperatorClass keys) {
                 : null;
     }
 
-    /** Returns what an expression needs to have an item, which must equal a scalar if one is given. */
+    /** Returns the keys that are required for an expression to return an item, which must equal any given scalar. */
     private KeyQuery items(Node node, @Nullable List<String> current, @Nullable Json scalar) {
         Node start = node instanceof Chain chain ? chain.start() : node;
         if (start != Context.ROOT && start != Context.CURRENT) {
@@ -87,7 +87,7 @@ record JsonPathKeys(JsonbOperatorClass keys) {
         if (scalar != null && !computed) {
             values.add(keys.scalar(location, scalar));
         }
-        // Names add little to a condition on a value.
+        // Member names are much less selective than values.
         KeyQuery query = KeyQuery.and(values);
         return query.equals(KeyQuery.ALL) ? KeyQuery.and(members) : query;
     }

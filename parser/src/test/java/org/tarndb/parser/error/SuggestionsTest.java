@@ -1,4 +1,4 @@
-package org.tarndb.planner.analyzer;
+package org.tarndb.parser.error;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -7,18 +7,19 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests the "Did you mean" hints for misspelled names. */
-class SpellingHintsTest {
+class SuggestionsTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             NAM  | NAME  | Did you mean "NAME"?
             name | NAME  | Did you mean "NAME"?
             a    | A     | Did you mean "A"?
+            wrok | work  | Did you mean "work"?
             AB   | AC    | Did you mean "AC"?
             NAME | NAME  |
             A    | B     |
             NAME | OTHER |
             """)
     void suggestsOnlySimilarNames(String name, String existingName, String hint) {
-        assertEquals(hint, SpellingHints.suggest(name, List.of(existingName)));
+        assertEquals(hint, Suggestions.didYouMean(name, List.of(existingName)));
     }
 }
