@@ -73,6 +73,16 @@ CREATE UNLOGGED TABLE volatile_data (
     n serial,
     up int REFERENCES volatile_data MATCH FULL
 ) WITH (fillfactor = 70, autovacuum_enabled = off);
+CREATE TABLE untuned (
+    id int, body text STORAGE EXTERNAL COMPRESSION pglz NOT NULL, grid int[][], amount numeric,
+    PRIMARY KEY (id) INCLUDE (amount), UNIQUE (amount) INCLUDE (body)
+);
+CREATE TABLE a_copy (LIKE untuned);
+ALTER TABLE untuned RENAME TO tuned;
+ALTER TABLE tuned ALTER id SET STATISTICS 50, ALTER amount SET (n_distinct = -0.5), ALTER amount SET NOT NULL;
+COMMENT ON CONSTRAINT tuned_amount_not_null ON tuned IS 'not null';
+CREATE INDEX sampled ON tuned ((id + 1));
+ALTER INDEX sampled ALTER 1 SET STATISTICS 20;
 CREATE TEMPORARY TABLE scratch (n serial);
 
 -- Tarn only

@@ -49,3 +49,9 @@ ALTER TABLE violated ADD CHECK (a > 0) NOT VALID, ADD NOT NULL b NOT VALID, ADD 
 CHECK TABLE violated;
 --> OK|violated_a|1|index
 --> OK|violated|1|rows
+
+-- PostgreSQL reports an internal error for these options.
+CREATE SEQUENCE persistent LOGGED;
+--> ERROR 42601
+ALTER SEQUENCE IF EXISTS persistent UNLOGGED;
+--> ERROR 42601

@@ -93,3 +93,5 @@ CREATE TABLE zones (area public.geometry(Polygon, 4326));
 --> ERROR 0A000
 ALTER DATABASE tarn SET search_path FROM CURRENT;
 --> ERROR 0A000
+CREATE TABLE toasted (a text) WITH (toast.autovacuum_enabled = false);
+--> ERROR 0A000

@@ -109,7 +109,7 @@ likeOption
     ;
 
 columnDefinition
-    : identifier typeName columnOption*
+    : identifier typeName columnStorage* columnOption*
     ;
 
 // DEFAULT takes a value rather than an expression, so that a following NOT NULL is not parsed as the start of NOT
@@ -160,11 +160,15 @@ tableConstraint
     ;
 
 constraintBody
-    : PRIMARY KEY identifierList deferrability?
-    | UNIQUE nullsDistinct? identifierList deferrability?
+    : PRIMARY KEY identifierList included? deferrability?
+    | UNIQUE nullsDistinct? identifierList included? deferrability?
     | CHECK LPAREN expression RPAREN
     | FOREIGN KEY identifierList references
     | NOT NULL_ identifier
+    ;
+
+included
+    : INCLUDE identifierList
     ;
 
 nullsDistinct
@@ -266,10 +270,15 @@ alterTableAction
     | RENAME COLUMN? identifier TO identifier                     # renameColumn
     ;
 
-// STATISTICS, STORAGE and COMPRESSION are not keywords.
+// STATISTICS is not a keyword.
 columnTuning
-    : SET IDENTIFIER (signedInteger | identifier | DEFAULT)
+    : SET IDENTIFIER ((PLUS | MINUS)? EXACT_NUMBER | DEFAULT)
+    | SET columnStorage
     | (SET | RESET) optionList
+    ;
+
+columnStorage
+    : (STORAGE | COMPRESSION) (identifier | DEFAULT)
     ;
 
 createTrigger

@@ -127,3 +127,15 @@ COMMENT ON INDEX computed IS 'index';
 COMMENT ON VIEW plain IS 'view';
 COMMENT ON FUNCTION plus IS 'function';
 COMMENT ON TRIGGER changed ON parent IS 'trigger';
+
+CREATE TABLE old_name (
+    id int, body text STORAGE EXTERNAL COMPRESSION pglz NOT NULL, grid int[][], amount numeric,
+    PRIMARY KEY (id) INCLUDE (amount), UNIQUE (amount) INCLUDE (body)
+);
+ALTER TABLE old_name RENAME TO tuned;
+ALTER TABLE tuned ALTER id SET STATISTICS 50, ALTER amount SET (n_distinct = -0.5), ALTER amount SET NOT NULL;
+COMMENT ON CONSTRAINT old_name_body_not_null ON tuned IS 'not null';
+CREATE INDEX sampled ON tuned ((id + 1), body);
+ALTER INDEX sampled ALTER 1 SET STATISTICS 20;
+CREATE TABLE liked (LIKE tuned INCLUDING ALL);
+ALTER MATERIALIZED VIEW stored ALTER title SET STORAGE MAIN;

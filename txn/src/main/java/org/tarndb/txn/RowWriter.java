@@ -524,7 +524,7 @@ public final class RowWriter {
     }
 
     void check(TableDef table, byte[] key, byte[] row) {
-        if (table.checks().isEmpty()) {
+        if (table.rowChecks().isEmpty()) {
             return;
         }
         if (table != checkedTable) {

@@ -2,16 +2,15 @@ package org.tarndb.parser.build;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.statement.AlterCompositeType;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.AlterTableAction.SetTriggerMode.Mode;
+import org.tarndb.parser.ast.statement.ColumnTuning;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.Option;
-import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.AlterTableContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierContext;
@@ -206,37 +205,36 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
 
     @Override
     public AlterTableAction visitTuneColumn(TarnParser.TuneColumnContext context) {
-        checkTuning(context.columnTuning());
-        return new AlterTableAction.TuneColumn(name(context.identifier()), source.position(context));
+        return new AlterTableAction.TuneColumn(
+                name(context.identifier()), tuning(context.columnTuning()), source.position(context));
     }
 
-    /** Rejects a clause other than those that tune PostgreSQL's statistics and storage, and thus affect no result. */
-    void checkTuning(TarnParser.ColumnTuningContext context) {
+    ColumnTuning tuning(TarnParser.ColumnTuningContext context) {
         if (context.optionList() != null) {
-            for (Option option : context.RESET() == null
+            List<Option> parameters = context.RESET() == null
                     ? builders.statements.options(context.optionList())
-                    : resetOptions(context.optionList())) {
-                if (context.RESET() == null && !option.name().text().matches("n_distinct(_inherited)?")) {
-                    throw ParseException.of(
-                            "22023", option.position(), "unrecognized parameter \"" + option.name() + "\"");
-                }
-            }
-            return;
+                    : resetOptions(context.optionList());
+            return new ColumnTuning(ColumnTuning.Kind.PARAMETERS, null, parameters, source.position(context));
         }
-        String setting = context.IDENTIFIER().getText().toLowerCase(Locale.ROOT);
-        String values = switch (setting) {
-            case "statistics" -> "\\+?\\d+|-[01]";
-            case "storage" -> "plain|external|extended|main";
-            case "compression" -> "pglz|lz4";
-            default -> throw source.error(context, "syntax error at or near \"" + setting + "\"", null);
-        };
-        String value = context.identifier() == null
-                ? context.getChild(2).getText()
-                : name(context.identifier()).text();
-        if (!value.matches("(?i)default|" + values)) {
-            throw ParseException.of(
-                    "22023", source.position(context), "invalid value for " + setting + ": \"" + value + "\"");
+        if (context.columnStorage() != null) {
+            return storage(context.columnStorage());
         }
+        if (!context.IDENTIFIER().getText().equalsIgnoreCase("statistics")) {
+            throw source.error(
+                    context, "syntax error at or near \"" + context.IDENTIFIER().getText() + "\"", null);
+        }
+        String target = context.DEFAULT() != null
+                ? null
+                : (context.MINUS() == null ? "" : "-") + builders.types.integer(context.EXACT_NUMBER());
+        return new ColumnTuning(ColumnTuning.Kind.STATISTICS, target, List.of(), source.position(context));
+    }
+
+    ColumnTuning storage(TarnParser.ColumnStorageContext context) {
+        return new ColumnTuning(
+                context.STORAGE() != null ? ColumnTuning.Kind.STORAGE : ColumnTuning.Kind.COMPRESSION,
+                context.DEFAULT() != null ? null : name(context.identifier()).text(),
+                List.of(),
+                source.position(context));
     }
 
     @Override

@@ -9,6 +9,7 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.ColumnDefinition.Identity;
 import org.tarndb.parser.ast.statement.ColumnDefinition.Nullability;
+import org.tarndb.parser.ast.statement.ColumnTuning;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.ColumnDefinitionContext;
@@ -38,6 +39,9 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
                 builders,
                 builders.names.identifier(context.identifier()),
                 context.typeName(),
+                context.columnStorage().stream()
+                        .map(builders.alterTable::storage)
+                        .toList(),
                 context.columnOption(),
                 context);
     }
@@ -46,6 +50,7 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
             AstBuilder builders,
             Identifier name,
             TarnParser.TypeNameContext type,
+            List<ColumnTuning> tuning,
             List<TarnParser.ColumnOptionContext> options,
             ParserRuleContext context) {
         ColumnBuilder column = new ColumnBuilder(builders, name);
@@ -59,6 +64,7 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
                 column.generatedAs,
                 column.stored,
                 column.constraints,
+                tuning,
                 builders.source.position(context));
     }
 
@@ -71,6 +77,7 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
                 null,
                 null,
                 false,
+                List.of(),
                 List.of(),
                 builders.source.position(context));
     }

@@ -36,15 +36,17 @@ final class ConstraintBuilder {
             throw builders.source.unsupported(context, "NOT VALID on a primary key or unique constraint");
         }
         Deferrability deferrability = deferrability(body.deferrability());
+        List<Identifier> included = builders.names.list(
+                body.included() == null ? null : body.included().identifierList());
         if (body.identifier() != null) {
             return new TableConstraint.NotNull(name, builders.names.identifier(body.identifier()), position);
         }
         if (body.PRIMARY() != null) {
-            return new TableConstraint.PrimaryKey(name, columns, deferrability, position);
+            return new TableConstraint.PrimaryKey(name, columns, included, deferrability, position);
         }
         if (body.UNIQUE() != null) {
             return new TableConstraint.Unique(
-                    name, columns, nullsDistinct(body.nullsDistinct()), deferrability, position);
+                    name, columns, included, nullsDistinct(body.nullsDistinct()), deferrability, position);
         }
         return body.references() != null
                 ? foreignKey(name, columns, body.references(), position)
@@ -56,11 +58,11 @@ final class ConstraintBuilder {
         List<Identifier> columns = List.of(column);
         Deferrability deferrability = deferrability(body.deferrability());
         if (body.PRIMARY() != null) {
-            return new TableConstraint.PrimaryKey(name, columns, deferrability, position);
+            return new TableConstraint.PrimaryKey(name, columns, List.of(), deferrability, position);
         }
         if (body.UNIQUE() != null) {
             return new TableConstraint.Unique(
-                    name, columns, nullsDistinct(body.nullsDistinct()), deferrability, position);
+                    name, columns, List.of(), nullsDistinct(body.nullsDistinct()), deferrability, position);
         }
         return body.references() != null
                 ? foreignKey(name, columns, body.references(), position)

@@ -29,6 +29,7 @@ import org.tarndb.parser.ast.statement.AlterIndex;
 import org.tarndb.parser.ast.statement.AlterSequence;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
+import org.tarndb.parser.ast.statement.ColumnTuning;
 import org.tarndb.parser.ast.statement.Comment;
 import org.tarndb.parser.ast.statement.CreateCompositeType;
 import org.tarndb.parser.ast.statement.CreateDomain;
@@ -237,7 +238,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.temporary() != null,
                 context.ifNotExists() != null,
                 Stream.concat(
-                                sequenceOptions(context.sequenceOption()).stream(),
+                                standaloneOptions(context.sequenceOption()).stream(),
                                 Stream.ofNullable(context.UNLOGGED()).map(keyword -> persistence(true, context)))
                         .toList(),
                 source.position(context));
@@ -248,7 +249,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
         Identifier value = new Identifier("value", false, source.position(context));
         return new CreateDomain(
                 name(context.qualifiedName()),
-                ColumnBuilder.column(builders, value, context.typeName(), context.columnOption(), context),
+                ColumnBuilder.column(builders, value, context.typeName(), List.of(), context.columnOption(), context),
                 source.position(context));
     }
 
@@ -327,9 +328,19 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 name(context.qualifiedName()),
                 context.ifExists() != null,
                 context.SET() == null
-                        ? sequenceOptions(context.sequenceOption())
+                        ? standaloneOptions(context.sequenceOption())
                         : List.of(persistence(context.UNLOGGED() != null, context)),
                 source.position(context));
+    }
+
+    /** Builds the options of CREATE SEQUENCE or ALTER SEQUENCE. Only an identity column lists its persistence here. */
+    private List<SequenceOption> standaloneOptions(List<TarnParser.SequenceOptionContext> contexts) {
+        for (TarnParser.SequenceOptionContext context : contexts) {
+            if (context.LOGGED() != null || context.UNLOGGED() != null) {
+                throw source.error(context, "sequence option " + keyword(context) + " is not allowed here", null);
+            }
+        }
+        return sequenceOptions(contexts);
     }
 
     private SequenceOption persistence(boolean unlogged, ParserRuleContext context) {
@@ -575,14 +586,18 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitAlterIndex(TarnParser.AlterIndexContext context) {
-        if (context.columnTuning() != null) {
-            builders.alterTable.checkTuning(context.columnTuning());
+        ColumnTuning tuning =
+                context.columnTuning() == null ? null : builders.alterTable.tuning(context.columnTuning());
+        if (tuning != null && tuning.kind() != ColumnTuning.Kind.STATISTICS) {
+            throw source.error(context.columnTuning(), "only SET STATISTICS applies to a column of an index", null);
         }
         return new AlterIndex(
                 name(context.qualifiedName()),
                 context.ifExists() != null,
                 builders.statements.options(context.optionList()),
                 context.RESET() == null ? List.of() : builders.names.list(context.identifierList()),
+                tuning == null ? 0 : builders.types.integer(context.EXACT_NUMBER()),
+                tuning,
                 source.position(context));
     }
 

@@ -158,6 +158,7 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
                 type.interval(),
                 copied ? context.ARRAY() != null || !context.group().isEmpty() : type.array(),
                 cast instanceof Collate collate ? collate.collation() : null,
+                0,
                 source.position(context));
     }
 

@@ -174,7 +174,9 @@ final class TypeBuilder {
     TypeName type(TypeNameContext context, @Nullable CollationContext collation) {
         TypeName type = type(context);
         String name = collation == null ? null : collation(collation);
-        return new TypeName(type.name(), type.modifiers(), type.interval(), type.array(), name, type.position());
+        int dimensions = Math.max(context.LBRACKET().size(), type.array() ? 1 : 0);
+        return new TypeName(
+                type.name(), type.modifiers(), type.interval(), type.array(), name, dimensions, type.position());
     }
 
     /** Returns whether a collation has ASCII rules for case. Rejects a collation that would change the sort order. */

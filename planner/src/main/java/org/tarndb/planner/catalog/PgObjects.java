@@ -40,7 +40,6 @@ import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TypeDef;
@@ -80,12 +79,7 @@ public final class PgObjects {
     public static final Location PLPGSQL = new Location(2612, 12000, 0);
     private static final long BUILT_IN_USER_OID = 10;
     private static final long FIRST_HASHED_OID = 1 << 30;
-    /** The OIDs of unnamed NOT NULL constraints start here. They combine a column number and the low bits of an ID. */
-    private static final long FIRST_NOT_NULL_OID = 3 << 29;
 
-    private static final String NOT_NULL_SUFFIX = "not_null";
-    private static final int COLUMN_BITS = 11;
-    private static final long TABLE_IDS = 1 << (29 - COLUMN_BITS);
     private static final long FIRST_OWN_VIEW_OID = 13001;
 
     /** An object as PostgreSQL identifies it: the OID of the view that lists it, its OID, and a column number or 0. */
@@ -249,21 +243,13 @@ public final class PgObjects {
     /** Selects the object that has an OID, or whose index, constraint, array type or rule has it. */
     public Selection withOid(long oid) {
         SchemaObject object = catalog.containerOf(TypeOids.objectIdOf(oid));
-        if (oid >= FIRST_NOT_NULL_OID) {
-            for (long id = (oid - FIRST_NOT_NULL_OID) >> COLUMN_BITS;
-                    object == null && id < TypeOids.objectIdOf(FIRST_HASHED_OID);
-                    id += TABLE_IDS) {
-                object = catalog.table(id);
-            }
-        }
+
         return new Selection(object == null ? List.of() : List.of(object), oid);
     }
 
     /** Selects the objects of all schemas that have a name, or whose index, constraint or array type has it. */
     public Selection withName(String name) {
-        if (name.contains(NOT_NULL_SUFFIX)) {
-            return new Selection(catalog.objects(), name);
-        }
+
         List<SchemaObject> objects = catalog.objectsWithName(name);
         if (name.startsWith("_")) {
             objects = distinct(Stream.concat(objects.stream(), catalog.objectsWithName(name.substring(1)).stream()));
@@ -286,11 +272,7 @@ public final class PgObjects {
             for (SchemaObject object : catalog.objects()) {
                 List<String> names = new ArrayList<>(catalog.namesOf(object));
                 typesOf(object).forEach(type -> names.add(type.name().name()));
-                for (int i = 0;
-                        object instanceof TableDef table && i < table.columns().size();
-                        i++) {
-                    Stream.ofNullable(implicitNotNull(table, i)).forEach(names::add);
-                }
+
                 for (String name : names) {
                     sorted.computeIfAbsent(name, unused -> new ArrayList<>(1)).add(object);
                 }
@@ -331,19 +313,6 @@ public final class PgObjects {
         }
     }
 
-    /** Returns the name of the constraint of a NOT NULL column if the table stores none, or null. */
-    public static @Nullable String implicitNotNull(TableDef table, int ordinal) {
-        ColumnDef column = table.columns().get(ordinal);
-        if (column.nullable() || table.notNullConstraint(ordinal) != null) {
-            return null;
-        }
-        String name = PgNames.compose(table.name().name(), column.name(), NOT_NULL_SUFFIX);
-        for (int i = 1; table.hasConstraint(name); i++) {
-            name = PgNames.compose(table.name().name(), column.name(), NOT_NULL_SUFFIX + i);
-        }
-        return name;
-    }
-
     public List<PgConstraint> constraintsOf(SchemaObject object) {
         List<PgConstraint> constraints = new ArrayList<>();
         boolean onDomain = object instanceof DomainDef;
@@ -363,16 +332,7 @@ public final class PgObjects {
             constraints.add(new PgConstraint(
                     TypeOids.ofObject(check.id()), check.name(), table, null, null, check, onDomain, null));
         }
-        for (int i = 0; object.kind() == ObjectKind.TABLE && i < table.columns().size(); i++) {
-            String name = implicitNotNull(table, i);
-            if (name != null) {
-                long oid = FIRST_NOT_NULL_OID + ((table.id() % TABLE_IDS) << COLUMN_BITS) + table.columnNumber(i);
-                StoredSql column =
-                        new StoredSql("", List.of(ObjectAddress.of(ObjectKind.COLUMN, 0, table.columnNumber(i))));
-                constraints.add(new PgConstraint(
-                        oid, name, table, null, null, new CheckDef(name, column).asNotNull(), false, null));
-            }
-        }
+
         for (ForeignKeyDef key : table.foreignKeys()) {
             PgRelation index = relation(PgRelation.indexOid(key.referencedTableId(), key.referencedIndexId()));
             constraints.add(

@@ -14,6 +14,7 @@ import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -66,14 +67,16 @@ public record PgRelation(
             int part = columns.size();
             if (ordinal == IndexColumn.EXPRESSION) {
                 columns.add(new ColumnDef(
-                        unique(label(index.columns().get(part)), columns),
-                        table.entries(index).type(part),
-                        true,
-                        null));
+                                unique(label(index.columns().get(part)), columns),
+                                table.entries(index).type(part),
+                                true,
+                                null)
+                        .withTuning(index.columns().get(part).tuning()));
             } else {
                 ColumnDef column = table.columns().get(ordinal);
                 columns.add(new ColumnDef(unique(column.name(), columns), column.type(), true, null)
-                        .withDomain(column.domain()));
+                        .withDomain(column.domain())
+                        .withTuning(PgTuning.only(column.tuning(), Kind.STORAGE, Kind.COMPRESSION)));
             }
         }
         return columns;

@@ -16,7 +16,8 @@ import org.tarndb.txn.statement.RowCheck;
 
 /** The compiled check constraints of a table. Immutable and thread-safe. */
 public final class TableChecks {
-    private record Check(CheckDef def, CheckCondition condition) {}
+    /** @param condition null for a NOT NULL constraint */
+    private record Check(CheckDef def, @Nullable CheckCondition condition) {}
 
     private final List<Check> checks = new ArrayList<>();
 
@@ -27,10 +28,11 @@ public final class TableChecks {
         catalog = table.checks().stream().anyMatch(check -> check.condition().callsRoutines())
                 ? new WeakReference<>(CheckCondition.catalogOf(context))
                 : null;
-        for (CheckDef check : table.checks()) {
+        for (CheckDef check : table.rowChecks()) {
             checks.add(
                     check.notNull() ? 0 : checks.size(),
-                    new Check(check, CheckCondition.compile(check.condition(), table, context)));
+                    new Check(
+                            check, check.notNull() ? null : CheckCondition.compile(check.condition(), table, context)));
         }
     }
 
@@ -40,7 +42,7 @@ public final class TableChecks {
             @Override
             public void check(byte[] key, byte[] row) {
                 for (Check check : checks) {
-                    if (check.def.notNull()
+                    if (check.condition == null
                             ? table.layout().isNull(row, check.def.column(table))
                             : !check.condition.isSatisfiedBy(table.layout(), row, context)) {
                         throw violation(table, check, row);
@@ -51,7 +53,7 @@ public final class TableChecks {
             @Override
             public boolean reads(int ordinal) {
                 return checks.stream()
-                        .anyMatch(check -> !check.def.notNull()
+                        .anyMatch(check -> check.condition != null
                                 && check.condition.columns().contains(ordinal));
             }
         };

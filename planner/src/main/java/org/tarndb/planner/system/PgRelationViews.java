@@ -9,9 +9,11 @@ import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.planner.optimizer.statistics.TableStatistics.ColumnSample;
 import org.tarndb.planner.system.ViewBuilder.Key;
@@ -52,6 +54,12 @@ final class PgRelationViews {
 
         SqlType type() {
             return column.type();
+        }
+
+        /** Returns whether this is a non-key column of an index. */
+        boolean isIncluded() {
+            return relation.index() != null
+                    && number > relation.requireIndex().columns().size();
         }
 
         boolean hasDefault() {
@@ -230,14 +238,26 @@ final class PgRelationViews {
                 .column("atttypmod", a -> a.column.domain() == null ? TypeOids.modifier(a.type()) : -1)
                 .column(
                         "attndims",
-                        a -> a.type().kind() == TypeKind.ARRAY
-                                        && a.column.scalarDomain() == null
-                                        && "rc".indexOf(a.relation.kind()) >= 0
+                        a -> a.relation.object() == null
+                                        && a.relation.kind() == 'r'
+                                        && a.type().kind() == TypeKind.ARRAY
                                 ? 1
-                                : 0)
+                                : a.column.dimensions())
                 .column("attbyval", a -> PgTypeViews.isByValue(a.type()))
                 .column("attalign", a -> PgTypeViews.alignment(a.type()))
-                .column("attstorage", a -> PgTypeViews.storage(a.type()))
+                .column("attstorage", a -> PgTuning.storage(a.type(), a.column.tuning()))
+                .column("attcompression", a -> {
+                    String method = PgTuning.value(a.column.tuning(), Kind.COMPRESSION);
+                    return method == null ? "" : method.substring(0, 1);
+                })
+                .column("attstattarget", a -> {
+                    String target = PgTuning.value(a.column.tuning(), Kind.STATISTICS);
+                    return target == null ? null : Integer.valueOf(target);
+                })
+                .column("attoptions", a -> {
+                    List<String> options = PgTuning.only(a.column.tuning(), Kind.PARAMETERS);
+                    return options.isEmpty() ? null : options;
+                })
                 .column("attnotnull", a -> !a.column.nullable())
                 .column("atthasdef", Attribute::hasDefault)
                 .column("attidentity", a -> switch (a.column.generation()) {
@@ -251,7 +271,7 @@ final class PgRelationViews {
                     default -> "";
                 })
                 .column("attisdropped", Attribute::dropped)
-                .column("attcollation", a -> PgTypeViews.collation(a.type()))
+                .column("attcollation", a -> a.isIncluded() ? 0 : PgTypeViews.collation(a.type()))
                 .key(Key.OID, "attrelid");
     }
 

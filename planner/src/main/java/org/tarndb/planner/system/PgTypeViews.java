@@ -9,6 +9,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.planner.system.ViewBuilder.Key;
@@ -89,7 +90,7 @@ final class PgTypeViews {
                 .column("typreceive", t -> support(t, "recv"))
                 .column("typsend", t -> support(t, "send"))
                 .column("typalign", t -> alignment(t.type()))
-                .column("typstorage", t -> storage(t.type()))
+                .column("typstorage", t -> PgTuning.storage(t.type()))
                 .column("typnotnull", ofDomain(domain -> domain.notNull() != null, false))
                 .column("typbasetype", ofDomain(domain -> domain.value().typeOid(), 0))
                 .column(
@@ -99,7 +100,7 @@ final class PgTypeViews {
                                         ? TypeOids.modifier(domain.value().type())
                                         : -1,
                                 -1))
-                .column("typndims", ofDomain(domain -> domain.value().type().kind() == TypeKind.ARRAY ? 1 : 0, 0))
+                .column("typndims", ofDomain(domain -> domain.value().dimensions(), 0))
                 .column("typcollation", t -> collation(t.type()))
                 .column(
                         "typdefaultbin",
@@ -161,13 +162,6 @@ final class PgTypeViews {
     }
 
     /** Returns PostgreSQL's default storage mode for a type. */
-    static char storage(SqlType type) {
-        if (TypeOids.length(type) != -1 || type.isVector() || type.kind() == TypeKind.TSQUERY) {
-            return 'p';
-        }
-        return type.kind() == TypeKind.DECIMAL || type.kind().isNetwork() ? 'm' : 'x';
-    }
-
     static long collation(SqlType type) {
         return (type.baseType().kind().isCharacter() && !type.baseType().equals(SqlType.BYTE_CHAR))
                         || type.equals(SystemType.NODE_TREE)

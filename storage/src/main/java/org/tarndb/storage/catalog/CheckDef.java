@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -11,8 +12,8 @@ import org.tarndb.storage.format.Stored;
  * @param id the object ID, or 0 until the constraint is added
  * @param name the constraint name, unique within the table
  * @param validated false if rows that are older than the constraint may violate it
- * @param notNull whether this is a table's named NOT NULL constraint. Its column stops being
- *     {@linkplain ColumnDef#nullable nullable} only once the constraint is validated.
+ * @param notNull whether this is a table's NOT NULL constraint, whose condition has a column but no text. Once the
+ *     constraint is validated, the column is not {@linkplain ColumnDef#nullable nullable}, which enforces it.
  */
 public record CheckDef(
         @Stored(4) long id,
@@ -41,9 +42,15 @@ public record CheckDef(
         return new CheckDef(id, name, condition, newValidated, notNull);
     }
 
-    /** Returns this constraint, whose condition is {@code column IS DISTINCT FROM NULL}, as a NOT NULL constraint. */
-    public CheckDef asNotNull() {
-        return new CheckDef(id, name, condition, validated, true);
+    /** Returns a validated NOT NULL constraint without an ID. */
+    public static CheckDef notNull(String name, TableDef table, int ordinal) {
+        ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, 0, table.columnNumber(ordinal));
+        return new CheckDef(0, name, new StoredSql("", List.of(column)), true, true);
+    }
+
+    /** Returns whether this is a validated NOT NULL constraint, which needs no check of its own. */
+    public boolean isEnforcedByColumn() {
+        return notNull && validated;
     }
 
     /** Returns the ordinal of the column of a NOT NULL constraint. */
@@ -60,6 +67,6 @@ public record CheckDef(
     }
 
     public CheckDef rewrite(UnaryOperator<String> rewriter) {
-        return new CheckDef(id, name, condition.rewrite(rewriter), validated, notNull);
+        return notNull ? this : new CheckDef(id, name, condition.rewrite(rewriter), validated, notNull);
     }
 }

@@ -17,6 +17,8 @@ import org.tarndb.storage.type.TypeOids;
  *
  * @param expression the default, an identity column's {@code nextval} call, a generated column's expression, or null
  * @param domain the declared type if it is a domain or an array of one; {@code type} is then the underlying type
+ * @param dimensions the number of array dimensions in the declaration, which does not restrict the values
+ * @param tuning PostgreSQL's statistics and storage settings as {@code name=value}, which have no effect
  */
 public record ColumnDef(
         @Stored(1) String name,
@@ -24,7 +26,9 @@ public record ColumnDef(
         @Stored(3) boolean nullable,
         @Stored(value = 4, nullable = true) @Nullable StoredSql expression,
         @Stored(5) Generation generation,
-        @Stored(value = 6, nullable = true) DomainDef.@Nullable Use domain) {
+        @Stored(value = 6, nullable = true) DomainDef.@Nullable Use domain,
+        @Stored(7) int dimensions,
+        @Stored(8) List<String> tuning) {
     private static final Pattern NEXTVAL = Pattern.compile("^nextval\\('(?:public\\.)?([^']*)'\\)$");
 
     private static final int MAX_TYPE_FIELDS = 10_000;
@@ -40,14 +44,26 @@ public record ColumnDef(
         VIRTUAL
     }
 
+    public ColumnDef {
+        tuning = List.copyOf(tuning);
+    }
+
     /** Creates a column without a GENERATED clause, whose default uses no object. */
     public ColumnDef(String name, SqlType type, boolean nullable, @Nullable String defaultSql) {
-        this(name, type, nullable, defaultSql == null ? null : new StoredSql(defaultSql), Generation.NONE, null);
+        this(
+                name,
+                type,
+                nullable,
+                defaultSql == null ? null : new StoredSql(defaultSql),
+                Generation.NONE,
+                null,
+                0,
+                List.of());
     }
 
     /** Returns a column with the name and the declared type of a field. */
     public static ColumnDef of(SqlType.Field field) {
-        return new ColumnDef(field.name(), field.type(), true, null, Generation.NONE, (DomainDef.Use) field.domain());
+        return new ColumnDef(field.name(), field.type(), true, null).withDomain((DomainDef.Use) field.domain());
     }
 
     /** Returns the columns with their types updated, or null if the function returns each of its arguments. */
@@ -138,7 +154,7 @@ public record ColumnDef(
     }
 
     public ColumnDef withDomain(DomainDef.@Nullable Use newDomain) {
-        return new ColumnDef(name, type, nullable, expression, generation, newDomain);
+        return new ColumnDef(name, type, nullable, expression, generation, newDomain, dimensions, tuning);
     }
 
     /** Returns the text of the {@link #expression}, or null. */
@@ -147,24 +163,32 @@ public record ColumnDef(
     }
 
     public ColumnDef withName(String newName) {
-        return new ColumnDef(newName, type, nullable, expression, generation, domain);
+        return new ColumnDef(newName, type, nullable, expression, generation, domain, dimensions, tuning);
     }
 
     public ColumnDef withType(SqlType newType) {
-        return new ColumnDef(name, newType, nullable, expression, generation, domain);
+        return new ColumnDef(name, newType, nullable, expression, generation, domain, dimensions, tuning);
     }
 
     public ColumnDef withNullable(boolean newNullable) {
-        return new ColumnDef(name, type, newNullable, expression, generation, domain);
+        return new ColumnDef(name, type, newNullable, expression, generation, domain, dimensions, tuning);
     }
 
     /** Returns a copy with the default expression replaced, or removed if {@code sql} is null. */
     public ColumnDef withDefault(@Nullable StoredSql sql) {
-        return new ColumnDef(name, type, nullable, sql, generation, domain);
+        return new ColumnDef(name, type, nullable, sql, generation, domain, dimensions, tuning);
     }
 
     public ColumnDef withGeneration(Generation newGeneration) {
-        return new ColumnDef(name, type, nullable, expression, newGeneration, domain);
+        return new ColumnDef(name, type, nullable, expression, newGeneration, domain, dimensions, tuning);
+    }
+
+    public ColumnDef withDimensions(int count) {
+        return new ColumnDef(name, type, nullable, expression, generation, domain, count, tuning);
+    }
+
+    public ColumnDef withTuning(List<String> settings) {
+        return new ColumnDef(name, type, nullable, expression, generation, domain, dimensions, settings);
     }
 
     /** Returns whether the default is the next value of a sequence. */

@@ -12,6 +12,7 @@ import org.tarndb.storage.format.Stored;
  * @param operatorClass the name of the operator class, or null for the default class of the part's current type
  * @param classParameters the parameters of the class as {@code name=value}, which have no effect
  * @param collation the name of a collation other than the type's, or null; all collations have the same order
+ * @param tuning the settings of an expression, as in {@link ColumnDef#tuning}
  */
 public record IndexColumn(
         @Stored(1) int ordinal,
@@ -20,23 +21,25 @@ public record IndexColumn(
         @Stored(4) boolean nullsFirst,
         @Stored(value = 5, nullable = true) @Nullable String operatorClass,
         @Stored(6) List<String> classParameters,
-        @Stored(value = 7, nullable = true) @Nullable String collation) {
+        @Stored(value = 7, nullable = true) @Nullable String collation,
+        @Stored(8) List<String> tuning) {
     /** The ordinal of a key part that is an expression. */
     public static final int EXPRESSION = -1;
 
     public IndexColumn {
         classParameters = List.copyOf(classParameters);
+        tuning = List.copyOf(tuning);
         if ((ordinal == EXPRESSION) != (expression != null)) {
             throw new IllegalArgumentException("index key part must be either a column or an expression");
         }
     }
 
     public IndexColumn(int ordinal, boolean descending, boolean nullsFirst) {
-        this(ordinal, null, descending, nullsFirst, null, List.of(), null);
+        this(ordinal, null, descending, nullsFirst, null, List.of(), null, List.of());
     }
 
     public IndexColumn(String expression, boolean descending, boolean nullsFirst) {
-        this(EXPRESSION, expression, descending, nullsFirst, null, List.of(), null);
+        this(EXPRESSION, expression, descending, nullsFirst, null, List.of(), null, List.of());
     }
 
     public boolean isExpression() {
@@ -44,18 +47,26 @@ public record IndexColumn(
     }
 
     IndexColumn withOrdinal(int changed) {
-        return new IndexColumn(changed, expression, descending, nullsFirst, operatorClass, classParameters, collation);
+        return new IndexColumn(
+                changed, expression, descending, nullsFirst, operatorClass, classParameters, collation, tuning);
     }
 
     IndexColumn withExpression(String changed) {
-        return new IndexColumn(ordinal, changed, descending, nullsFirst, operatorClass, classParameters, collation);
+        return new IndexColumn(
+                ordinal, changed, descending, nullsFirst, operatorClass, classParameters, collation, tuning);
     }
 
     public IndexColumn withOperatorClass(String name, List<String> parameters) {
-        return new IndexColumn(ordinal, expression, descending, nullsFirst, name, parameters, collation);
+        return new IndexColumn(ordinal, expression, descending, nullsFirst, name, parameters, collation, tuning);
     }
 
     public IndexColumn withCollation(String name) {
-        return new IndexColumn(ordinal, expression, descending, nullsFirst, operatorClass, classParameters, name);
+        return new IndexColumn(
+                ordinal, expression, descending, nullsFirst, operatorClass, classParameters, name, tuning);
+    }
+
+    public IndexColumn withTuning(List<String> settings) {
+        return new IndexColumn(
+                ordinal, expression, descending, nullsFirst, operatorClass, classParameters, collation, settings);
     }
 }

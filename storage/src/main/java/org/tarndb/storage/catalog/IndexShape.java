@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -194,5 +195,13 @@ public record IndexShape(
                 primary,
                 routines,
                 using);
+    }
+
+    /** Returns a copy with the {@linkplain IndexColumn#tuning tuning} of a key part replaced. */
+    public IndexShape withTuning(int part, List<String> tuning) {
+        List<IndexColumn> changed = new ArrayList<>(columns);
+        changed.set(part, columns.get(part).withTuning(tuning));
+        return new IndexShape(
+                changed, unique, nullsDistinct, included, predicate, uses, deferral, primary, routines, using);
     }
 }

@@ -104,7 +104,9 @@ final class Outline {
         ObjectAddress address = add(ObjectKind.CONSTRAINT, check.id(), check.name(), Namespace.CONSTRAINT);
         List<ObjectAddress> columns = select(check.condition().uses(), true);
         depend(address, Dependency.Type.AUTOMATIC, columns.isEmpty() ? List.of(ObjectAddress.of(object)) : columns);
-        depend(address, Dependency.Type.NORMAL, check.condition().uses());
+        if (!check.notNull()) {
+            depend(address, Dependency.Type.NORMAL, check.condition().uses());
+        }
     }
 
     /** Declares an index, and its constraint if it implements a primary key or a unique constraint. */

@@ -46,6 +46,7 @@ public final class TableAlterations {
         return table.toBuilder()
                 .columns(columns)
                 .primaryKey(renumber(ordinal, table.primaryKey()), table.primaryKeyName())
+                .keyIncluded(renumber(ordinal, table.primaryKeyIndex().shape().included()))
                 .indexes(table.indexes().stream()
                         .map(index -> renumber(ordinal, index))
                         .toList())

@@ -35,10 +35,13 @@ public final class TableDef implements SchemaObject {
     private final List<ColumnDef> columns;
     private final List<Integer> primaryKey;
     private final String primaryKeyName;
+    private final List<Integer> keyIncluded;
     private final long lastIndexBeforeKey;
     private final List<IndexDef> indexes;
     private final SortedMap<String, String> options;
     private final List<CheckDef> checks;
+    private final List<CheckDef> rowChecks;
+    private final List<ColumnDef> declaredColumns;
     private final List<ForeignKeyDef> foreignKeys;
     private final List<TriggerDef> triggers;
     private final List<Long> disabledKeyIds;
@@ -88,14 +91,17 @@ public final class TableDef implements SchemaObject {
         this.columns = List.copyOf(builder.columns);
         this.primaryKey = List.copyOf(builder.primaryKey);
         this.primaryKeyName = builder.primaryKeyName;
+        this.keyIncluded = primaryKey.isEmpty() ? List.of() : List.copyOf(builder.keyIncluded);
         this.lastIndexBeforeKey = builder.lastIndexBeforeKey;
         this.indexes = List.copyOf(builder.indexes);
         this.options = Collections.unmodifiableSortedMap(new TreeMap<>(builder.options));
         this.checks = List.copyOf(builder.checks);
+        this.rowChecks = without(checks, CheckDef::isEnforcedByColumn);
         this.foreignKeys = List.copyOf(builder.foreignKeys);
         this.triggers = List.copyOf(builder.triggers);
         this.disabledKeyIds = List.copyOf(builder.disabledKeyIds);
         this.droppedColumnNumbers = List.copyOf(builder.droppedColumnNumbers);
+        this.declaredColumns = rowChecks.isEmpty() ? columns : List.copyOf(requireValues(rowChecks.stream()));
         this.schemas = builder.schemas != null
                 ? builder.schemas
                 : RowSchemas.initial(columns.stream().map(ColumnDef::type).toList());
@@ -127,6 +133,7 @@ public final class TableDef implements SchemaObject {
                 .triggers(triggers, disabledKeyIds)
                 .droppedColumnNumbers(droppedColumnNumbers)
                 .lastIndexBeforeKey(lastIndexBeforeKey)
+                .keyIncluded(keyIncluded)
                 .jobs(jobs, completedJobId)
                 .materialization(materialization)
                 .schemas(schemas);
@@ -288,12 +295,17 @@ public final class TableDef implements SchemaObject {
         return toBuilder().options(changed).build();
     }
 
-    /** Returns the CHECK constraints in creation order. */
+    /** Returns those of the {@link #checks} that the nullability of the columns does not enforce. */
+    public List<CheckDef> rowChecks() {
+        return rowChecks;
+    }
+
+    /** Returns the CHECK and NOT NULL constraints in creation order. */
     public List<CheckDef> checks() {
         return checks;
     }
 
-    /** Returns the named NOT NULL constraint of a column, or null. */
+    /** Returns the NOT NULL constraint of a column, or null. */
     public @Nullable CheckDef notNullConstraint(int ordinal) {
         return checks.stream()
                 .filter(check -> check.notNull() && check.column(this) == ordinal)
@@ -304,7 +316,7 @@ public final class TableDef implements SchemaObject {
     /** Returns the columns with the nullability that applies to new rows. */
     @Override
     public List<ColumnDef> declaredColumns() {
-        return requireValues(checks.stream());
+        return declaredColumns;
     }
 
     private List<ColumnDef> requireValues(Stream<CheckDef> constraints) {
@@ -506,6 +518,7 @@ public final class TableDef implements SchemaObject {
                     .map(ordinal -> new IndexColumn(ordinal, false, false))
                     .toList();
             index = new IndexDef(ForeignKeyDef.PRIMARY_KEY, primaryKeyName, id, key, true, true, IndexState.ACTIVE);
+            index = index.withShape(index.shape().withIncluded(keyIncluded));
             primaryKeyIndex = index;
         }
         return index;
@@ -607,13 +620,22 @@ public final class TableDef implements SchemaObject {
                 || (layout().schemaId() == other.layout().schemaId()
                         && name().equals(other.name())
                         && Objects.equals(query(), other.query())
-                        && (columns.equals(other.columns) || declaredColumns().equals(other.declaredColumns()))
+                        && (columns.equals(other.columns) || untunedColumns().equals(other.untunedColumns()))
                         && primaryKey().equals(other.primaryKey())
                         && (checks() == other.checks() || conditions().equals(other.conditions())));
     }
 
+    private List<ColumnDef> untunedColumns() {
+        return declaredColumns().stream()
+                .map(column -> column.withTuning(List.of()))
+                .toList();
+    }
+
     private List<String> conditions() {
-        return checks().stream().map(CheckDef::sql).toList();
+        return checks.stream()
+                .filter(check -> !check.notNull())
+                .map(CheckDef::sql)
+                .toList();
     }
 
     TableDef withIndex(IndexDef index) {
@@ -714,7 +736,8 @@ public final class TableDef implements SchemaObject {
             @Stored(20) long lastIndexBeforeKey,
             @Stored(value = 21, nullable = true) @Nullable Materialization materialization,
             @Stored(22) List<TriggerDef> triggers,
-            @Stored(23) List<Long> disabledKeyIds)
+            @Stored(23) List<Long> disabledKeyIds,
+            @Stored(24) List<Integer> keyIncluded)
             implements Supplier<TableDef> {
         StoredTable(TableDef table) {
             this(
@@ -738,7 +761,8 @@ public final class TableDef implements SchemaObject {
                     table.lastIndexBeforeKey,
                     table.materialization,
                     table.triggers,
-                    table.disabledKeyIds);
+                    table.disabledKeyIds,
+                    table.keyIncluded);
             for (RowSchemas.Column column : table.schemas.columns()) {
                 Object value = column.missingValue();
                 if (value != null) {
@@ -758,6 +782,7 @@ public final class TableDef implements SchemaObject {
             for (IndexDef index : indexes) {
                 index.shape().withOrdinals(ordinal -> Objects.checkIndex(ordinal, columns.size()));
             }
+            keyIncluded.forEach(ordinal -> Objects.checkIndex(ordinal, columns.size()));
             foreignKeys.forEach(key -> key.columns().forEach(ordinal -> Objects.checkIndex(ordinal, columns.size())));
             return builder(id, name)
                     .columns(columns)
@@ -769,6 +794,7 @@ public final class TableDef implements SchemaObject {
                     .triggers(triggers, disabledKeyIds)
                     .droppedColumnNumbers(droppedColumnNumbers)
                     .lastIndexBeforeKey(lastIndexBeforeKey)
+                    .keyIncluded(keyIncluded)
                     .jobs(jobs, completedJobId)
                     .materialization(materialization)
                     .schemas(new RowSchemas(schemaId, lastColumnId, current, oldSchemas))
@@ -783,6 +809,7 @@ public final class TableDef implements SchemaObject {
         private List<ColumnDef> columns = List.of();
         private List<Integer> primaryKey = List.of();
         private String primaryKeyName = "";
+        private List<Integer> keyIncluded = List.of();
         private long lastIndexBeforeKey;
         private List<IndexDef> indexes = List.of();
         private SortedMap<String, String> options = Collections.emptySortedMap();
@@ -819,6 +846,12 @@ public final class TableDef implements SchemaObject {
         public Builder primaryKey(List<Integer> ordinals, String constraintName) {
             primaryKey = ordinals;
             primaryKeyName = constraintName;
+            return this;
+        }
+
+        /** Sets the ordinals of the primary key's INCLUDE list. The key is the table itself, so they need no storage. */
+        public Builder keyIncluded(List<Integer> ordinals) {
+            keyIncluded = ordinals;
             return this;
         }
 

@@ -252,7 +252,7 @@ final class ReferentialActions {
         TableDef table = mapping.referencing();
         List<Integer> columns = mapping.key().columns();
         for (int ordinal : columns) {
-            if (values[ordinal] == null && !table.columns().get(ordinal).nullable()) {
+            if (values[ordinal] == null && !table.declaredColumns().get(ordinal).nullable()) {
                 throw mapping.notNullError(table.columns().get(ordinal), key);
             }
         }

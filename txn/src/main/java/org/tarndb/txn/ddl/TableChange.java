@@ -163,6 +163,46 @@ public sealed interface TableChange {
         }
     }
 
+    /** Replaces the {@linkplain ColumnDef#tuning tuning} of a column, which does not affect writers. */
+    @Stored(80)
+    record TuneColumn(
+            @Stored(1) int schemaId,
+            @Stored(2) int ordinal,
+            @Stored(3) List<String> tuning) implements TableChange {
+        @Override
+        public TableDef applyTo(TableDef table) {
+            requireSchema(table, schemaId);
+            return TableAlterations.withChangedColumn(
+                    table, ordinal, table.columns().get(ordinal).withTuning(tuning));
+        }
+    }
+
+    /** Replaces the tuning of a key part of an index and of any replacement being built for it. */
+    @Stored(81)
+    record TuneIndex(
+            @Stored(1) long indexId,
+            @Stored(2) int part,
+            @Stored(3) List<String> tuning) implements TableChange {
+        @Override
+        public TableDef applyTo(TableDef table) {
+            if (table.index(indexId) == null) {
+                throw conflict(table, "The altered index was dropped.");
+            }
+            return TableAlterations.withChangedIndex(
+                    table, indexId, index -> index.withShape(index.shape().withTuning(part, tuning)));
+        }
+    }
+
+    /** Sets the INCLUDE list of a new primary key. */
+    @Stored(82)
+    record IncludeInKey(@Stored(1) int schemaId, @Stored(2) List<Integer> ordinals) implements TableChange {
+        @Override
+        public TableDef applyTo(TableDef table) {
+            requireSchema(table, schemaId);
+            return table.toBuilder().keyIncluded(ordinals).build();
+        }
+    }
+
     /** Turns a unique index, and any replacement being built for it, into a constraint of the same name. */
     @Stored(79)
     record AdoptIndex(@Stored(1) long indexId) implements TableChange {

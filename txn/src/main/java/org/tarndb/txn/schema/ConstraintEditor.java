@@ -68,6 +68,12 @@ public final class ConstraintEditor {
         }
     }
 
+    /** Adds the constraint of a column that has become NOT NULL, without reading rows. The table must be locked. */
+    public void nameNotNull(TableDef table, CheckDef check) {
+        reserveConstraintName(table, check.name());
+        statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check.withId(schema.nextId())));
+    }
+
     /** Blocks the writers of a table and applies a check to its newest rows. */
     public void checkRows(TableDef table, RowCheck condition) {
         schema.lockToScan(table);
@@ -97,6 +103,16 @@ public final class ConstraintEditor {
                             ErrorCode.INVALID_TABLE_DEFINITION,
                             "multiple primary keys for table \"" + table.name() + "\" are not allowed")
                     .withDetail("The existing primary key is \"" + key.name() + "\".");
+        }
+    }
+
+    /** Sets the INCLUDE list of a primary key that the statement has added. */
+    public void includeInKey(TableDef table, List<Integer> ordinals) {
+        if (!ordinals.isEmpty()) {
+            schema.changeTable(
+                    table.id(),
+                    new TableChange.IncludeInKey(
+                            statement.currentTable(table).layout().schemaId(), ordinals));
         }
     }
 

@@ -139,6 +139,11 @@ public final class IndexEditor {
                 index.tableId(), new TableChange.SetIndexParameters(index.id(), parameters.apply(index.shape())));
     }
 
+    /** Replaces the tuning of a key part. Does not block writers or an online build. */
+    public void tune(IndexDef locked, int part, List<String> tuning) {
+        schema.changeTable(locked.tableId(), new TableChange.TuneIndex(locked.id(), part, tuning));
+    }
+
     private TableDef tableOf(IndexDef index) {
         return Objects.requireNonNull(statement.catalog().table(index.tableId()));
     }

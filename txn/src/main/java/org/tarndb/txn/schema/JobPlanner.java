@@ -121,7 +121,8 @@ final class JobPlanner {
         // Indexes are built in the order of their IDs, and the rekeyed ones must come last.
         target.foreignKeys().forEach(this::planForeignKey);
         if (newKeys) {
-            addTask(target.primaryKeyIndex(), Task.Kind.INDEX, false);
+            IndexDef key = target.primaryKeyIndex();
+            addTask(key.withShape(key.shape().withIncluded(List.of())), Task.Kind.INDEX, false);
         }
         for (IndexDef index : indexes) {
             if (rekeyed && index.unique()) {

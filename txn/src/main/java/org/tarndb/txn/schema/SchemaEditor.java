@@ -176,6 +176,15 @@ public final class SchemaEditor {
         return statement.currentTable(view);
     }
 
+    /** Replaces the {@linkplain ColumnDef#tuning tuning} of a column without blocking writers. */
+    public void tuneColumn(TableDef planned, int ordinal, List<String> tuning) {
+        lock(planned, LockMode.SHARE_UPDATE_EXCLUSIVE);
+        TableDef table = statement.currentTable(planned);
+        if (!table.columns().get(ordinal).tuning().equals(tuning)) {
+            changeTable(table.id(), new TableChange.TuneColumn(table.layout().schemaId(), ordinal, tuning));
+        }
+    }
+
     /** Removes all rows of a view that {@link #lockToRefresh} has returned. */
     public void clearMaterializedView(TableDef view, boolean populated) {
         if (view.isPopulated() != populated) {

@@ -114,7 +114,7 @@ final class TableEditor {
             return;
         }
         IndexDef key = table.declaredPrimaryKey();
-        if (column.nullable() && key != null && key.shape().ordinals().contains(ordinal)) {
+        if (column.nullable() && key != null && key.columns().stream().anyMatch(part -> part.ordinal() == ordinal)) {
             throw new TarnException(
                     ErrorCode.INVALID_TABLE_DEFINITION,
                     "column \"" + column.name() + "\" is in the primary key of table \"" + table.name() + "\"");
@@ -185,7 +185,7 @@ final class TableEditor {
     private boolean widen(TableDef table, TableAlteration.ChangeType changed, ColumnDef column) {
         int ordinal = changed.ordinal();
         Predicate<String> keepsResult = changed.keepsResult();
-        if (!table.checks().stream().allMatch(check -> !check.validated() || keepsResult.test(check.sql()))
+        if (!table.rowChecks().stream().allMatch(check -> !check.validated() || keepsResult.test(check.sql()))
                 || !TableAlterations.isReadableAs(
                         table,
                         ordinal,
@@ -198,7 +198,7 @@ final class TableEditor {
         schema.changeTable(
                 table.id(), new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, shapes));
         TableDef widened = statement.currentTable(table);
-        if (!widened.checks().isEmpty()) {
+        if (!widened.rowChecks().isEmpty()) {
             transaction.evaluator().checkOf(widened); // The conditions must still compile.
         }
         foreignKeysOn(widened, ordinal).forEach(this::requireCompatible);

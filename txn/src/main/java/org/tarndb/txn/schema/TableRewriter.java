@@ -93,12 +93,12 @@ final class TableRewriter {
         LargeValues values = view().largeValues();
         statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
         RowCheck check = RowCheck.NONE;
-        if (!after.checks().isEmpty()) {
+        if (!after.rowChecks().isEmpty()) {
             transaction.evaluator().checkOf(after); // A NOT VALID constraint must still compile.
             TableDef checked = after.retainChecks(affected.and(CheckDef::validated));
             RowCheck conditions = transaction.evaluator().checkOf(checked);
             SchemaEditor schema = new SchemaEditor(statement);
-            check = checked.checks().isEmpty()
+            check = checked.rowChecks().isEmpty()
                     ? check
                     : (key, row) -> schema.runAsOwner(after, () -> conditions.checkStored(after, key, row));
         }

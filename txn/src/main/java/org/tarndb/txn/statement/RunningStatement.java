@@ -682,6 +682,8 @@ public final class RunningStatement {
                 || change instanceof CatalogChange.DropForeignKey
                 || (change instanceof CatalogChange.AlterTable alter
                         && !(alter.change() instanceof TableChange.RenameIndex)
+                        && !(alter.change() instanceof TableChange.TuneColumn)
+                        && !(alter.change() instanceof TableChange.TuneIndex)
                         && !(alter.change() instanceof TableChange.SetIndexParameters))
                 || (change instanceof CatalogChange.AddCheck check
                         && (table == null || !table.hasConstraint(check.check().name())))

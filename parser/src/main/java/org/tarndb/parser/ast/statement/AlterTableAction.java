@@ -61,7 +61,7 @@ public sealed interface AlterTableAction extends Node {
     /**
      * {@code ALTER [COLUMN] column SET STATISTICS ...}, or another clause that only tunes PostgreSQL's implementation.
      */
-    record TuneColumn(Identifier column, Position position) implements AlterColumn {}
+    record TuneColumn(Identifier column, ColumnTuning tuning, Position position) implements AlterColumn {}
 
     /** {@code SET (name = value, ...)}. */
     record SetOptions(List<Option> options, Position position) implements AlterTableAction {

@@ -14,6 +14,7 @@ import org.tarndb.parser.ast.type.TypeName;
  * @param generatedAs the expression of {@code GENERATED ALWAYS AS (...)}, or null
  * @param stored whether a generated column is declared STORED
  * @param constraints the column constraints, converted to table constraints on this column
+ * @param tuning the STORAGE and COMPRESSION clauses
  */
 public record ColumnDefinition(
         Identifier name,
@@ -24,6 +25,7 @@ public record ColumnDefinition(
         @Nullable Expression generatedAs,
         boolean stored,
         List<TableConstraint> constraints,
+        List<ColumnTuning> tuning,
         Position position)
         implements TableElement {
     public ColumnDefinition {

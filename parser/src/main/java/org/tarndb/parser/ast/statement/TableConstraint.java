@@ -15,19 +15,24 @@ public sealed interface TableConstraint extends Node {
     @Nullable
     Identifier name();
 
-    /** {@code PRIMARY KEY (columns)}. */
+    /** {@code PRIMARY KEY (columns) [INCLUDE (included)]}. */
     record PrimaryKey(
-            @Nullable Identifier name, List<Identifier> columns, Deferrability deferrability, Position position)
+            @Nullable Identifier name,
+            List<Identifier> columns,
+            List<Identifier> included,
+            Deferrability deferrability,
+            Position position)
             implements TableConstraint {
         public PrimaryKey {
             columns = List.copyOf(columns);
         }
     }
 
-    /** {@code UNIQUE [NULLS [NOT] DISTINCT] (columns)}. Nulls are distinct by default. */
+    /** {@code UNIQUE [NULLS [NOT] DISTINCT] (columns) [INCLUDE (included)]}. Nulls are distinct by default. */
     record Unique(
             @Nullable Identifier name,
             List<Identifier> columns,
+            List<Identifier> included,
             boolean nullsDistinct,
             Deferrability deferrability,
             Position position)

@@ -16,6 +16,7 @@ import org.tarndb.parser.ast.QualifiedName;
  * @param interval the fields of an INTERVAL type, or null
  * @param array whether the type is an array of the named type
  * @param collation the collation that a column of this type is declared with, or null
+ * @param dimensions the number of array dimensions that a column of this type is declared with, or 0
  */
 public record TypeName(
         QualifiedName name,
@@ -23,6 +24,7 @@ public record TypeName(
         @Nullable IntervalQualifier interval,
         boolean array,
         @Nullable String collation,
+        int dimensions,
         Position position)
         implements Node {
     public TypeName {
@@ -35,7 +37,7 @@ public record TypeName(
             @Nullable IntervalQualifier interval,
             boolean array,
             Position position) {
-        this(name, modifiers, interval, array, null, position);
+        this(name, modifiers, interval, array, null, 0, position);
     }
 
     /** Creates the name of a built-in type without modifiers. */

@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -21,6 +20,7 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
+import org.tarndb.parser.ast.statement.ColumnTuning;
 import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.TableConstraint;
@@ -28,7 +28,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.planner.constraint.ColumnConversion;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.exec.modify.RowExpr;
@@ -235,13 +235,7 @@ final class AlterTableExecutor {
                         drop.behavior() == DropBehavior.CASCADE);
             }
         } else if (action instanceof AlterTableAction.DropConstraint drop) {
-            int required = IntStream.range(0, table.columns().size())
-                    .filter(i -> drop.name().text().equals(PgObjects.implicitNotNull(table, i)))
-                    .findFirst()
-                    .orElse(-1);
-            if (required >= 0) {
-                allowNulls(table.columns().get(required), drop);
-            } else if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
+            if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
                 table.foreignKeys().stream()
                         .filter(key -> key.name().equals(drop.name().text()))
                         .map(key -> Objects.requireNonNull(ddl.catalog().table(key.referencedTableId())))
@@ -272,6 +266,18 @@ final class AlterTableExecutor {
             alterColumn(alter, table.columns().get(NameResolver.requireColumn(table, alter.column())));
         }
         columns.assignSequences(table);
+        nameNotNulls();
+    }
+
+    /** Creates the constraints of the columns that the action has made NOT NULL. */
+    private void nameNotNulls() {
+        TableDef current = ddl.current(table);
+        ConstraintSpecs specs = new ConstraintSpecs(current, ddl.catalog());
+        for (int i = 0; i < current.columns().size(); i++) {
+            if (!current.columns().get(i).nullable() && current.notNullConstraint(i) == null) {
+                ddl.schema().constraints().nameNotNull(current, specs.notNull(null, i));
+            }
+        }
     }
 
     private void alterConstraint(AlterTableAction.AlterConstraint alter) {
@@ -450,6 +456,9 @@ final class AlterTableExecutor {
             if (named != null) {
                 ddl.drop(List.of(ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), named.id())), false);
             }
+        } else if (action instanceof AlterTableAction.TuneColumn tune) {
+            ddl.schema()
+                    .tuneColumn(table, table.ordinalOf(column.name()), ColumnTunings.apply(ddl, column, tune.tuning()));
         } else if (action instanceof AlterTableAction.AddIdentity add) {
             addIdentity(add, column);
         } else if (action instanceof AlterTableAction.AlterIdentity alter) {
@@ -472,19 +481,20 @@ final class AlterTableExecutor {
         change(column.withNullable(true));
     }
 
-    /** Adds a named NOT NULL constraint. A column has at most one. */
-    static void addNotNull(DdlContext ddl, TableDef table, TableConstraint.NotNull node, boolean notValid) {
+    /** Adds a NOT NULL constraint. A column has at most one. */
+    private static void addNotNull(DdlContext ddl, TableDef table, TableConstraint.NotNull node, boolean notValid) {
         int ordinal = NameResolver.requireColumn(table, node.column());
         CheckDef existing = table.notNullConstraint(ordinal);
-        boolean nullable = table.columns().get(ordinal).nullable();
-        if (existing == null && (nullable || node.name() != null)) {
-            CheckDef check = new ConstraintSpecs(table, ddl.catalog()).notNull(node, ddl);
-            ddl.schema().constraints().addCheck(table, check.withValidated(!notValid || !nullable));
-        } else if (existing != null && !existing.validated() && !notValid) {
+        if (existing == null) {
+            CheckDef check = new ConstraintSpecs(table, ddl.catalog()).notNull(node.name(), ordinal);
+            if (table.columns().get(ordinal).nullable()) {
+                ddl.schema().constraints().addCheck(table, check.withValidated(!notValid));
+            } else {
+                ddl.schema().constraints().nameNotNull(table, check);
+            }
+        } else if (!existing.validated() && !notValid) {
             throw existing.notValidatedError(table);
-        } else if (existing != null
-                && node.name() != null
-                && !node.name().text().equals(existing.name())) {
+        } else if (node.name() != null && !node.name().text().equals(existing.name())) {
             throw errorAt(
                     node,
                     ErrorCode.OBJECT_NOT_IN_STATE,
@@ -587,7 +597,13 @@ final class AlterTableExecutor {
         } else {
             convert(column, using);
         }
-        change(ddl.current(table).columns().get(ordinal).withDomain(column.domain()));
+        change(ddl.current(table)
+                .columns()
+                .get(ordinal)
+                .withDomain(column.domain())
+                .withDimensions(column.dimensions())
+                .withTuning(
+                        PgTuning.only(column.tuning(), ColumnTuning.Kind.STATISTICS, ColumnTuning.Kind.PARAMETERS)));
     }
 
     /** Parses the default or generation expression of a column, and checks it against the new type. */
@@ -627,14 +643,19 @@ final class AlterTableExecutor {
         List<Identifier> names = index.columns().stream()
                 .map(part -> Identifiers.of(table.columns().get(part.ordinal()).name()))
                 .toList();
+        List<Identifier> included = index.shape().included().stream()
+                .map(ordinal -> Identifiers.of(table.columns().get(ordinal).name()))
+                .toList();
         ddl.drop(List.of(address), false);
         addConstraints(
                 List.of(
                         add.primary()
-                                ? new TableConstraint.PrimaryKey(add.name(), names, add.deferrability(), add.position())
+                                ? new TableConstraint.PrimaryKey(
+                                        add.name(), names, included, add.deferrability(), add.position())
                                 : new TableConstraint.Unique(
                                         add.name(),
                                         names,
+                                        included,
                                         index.shape().nullsDistinct(),
                                         add.deferrability(),
                                         add.position())),
@@ -669,9 +690,7 @@ final class AlterTableExecutor {
             throw errorAt(
                     add, ErrorCode.INVALID_TABLE_DEFINITION, "primary keys cannot use NULLS NOT DISTINCT indexes");
         }
-        if (!index.shape().included().isEmpty()) {
-            throw StatementErrors.unsupported("INCLUDE in a constraint", add);
-        }
+
         return index;
     }
 
@@ -684,12 +703,13 @@ final class AlterTableExecutor {
                 IndexSpec index = specs.deferrableKey(key, key.name());
                 ddl.schema().constraints().addUnique(ddl.current(table), index);
                 index.shape()
-                        .ordinals()
-                        .forEach(ordinal ->
-                                change(ddl.current(table).columns().get(ordinal).withNullable(false)));
+                        .columns()
+                        .forEach(part -> change(
+                                ddl.current(table).columns().get(part.ordinal()).withNullable(false)));
             } else if (constraint instanceof TableConstraint.PrimaryKey key) {
                 alter(new TableAlteration.ChangePrimaryKey(
                         specs.ordinals(key.columns(), "primary key"), specs.primaryKeyName(key.name())));
+                ddl.schema().constraints().includeInKey(ddl.current(table), specs.included(key.included()));
             }
         }
         for (TableConstraint constraint : constraints) {

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.ColumnDefinition.Nullability;
+import org.tarndb.parser.ast.statement.ColumnTuning;
 import org.tarndb.parser.ast.statement.SequenceOption;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.type.TypeName;
@@ -70,7 +71,7 @@ final class ColumnDefinitions {
     }
 
     /** Converts a column. A generated one needs {@link #withExpression} once all columns are known. */
-    ColumnDef define(ColumnDefinition node, boolean inPrimaryKey) {
+    ColumnDef define(ColumnDefinition node, boolean constrained) {
         SqlType serial =
                 node.type().array() ? null : SERIAL_TYPES.get(node.type().name().toString());
         if (Stream.of(serial, node.identity(), node.generatedAs(), node.defaultValue())
@@ -93,12 +94,15 @@ final class ColumnDefinitions {
         ColumnDef column = new ColumnDef(
                 node.name().text(),
                 Objects.requireNonNullElse(serial, SqlType.UNKNOWN),
-                !required && !inPrimaryKey && node.nullability() != Nullability.NOT_NULL,
+                !required && !constrained && node.nullability() != Nullability.NOT_NULL,
                 null);
+        column = serial != null ? column : withType(column, node.type());
+        for (ColumnTuning tuning : node.tuning()) {
+            column = column.withTuning(ColumnTunings.apply(ddl, column, tuning));
+        }
         if (serial != null) {
             return withSequence(column, List.of());
         }
-        column = withType(column, node.type());
         if (node.identity() != null) {
             return withIdentity(column, node.identity());
         }
@@ -112,7 +116,8 @@ final class ColumnDefinitions {
     /** Returns a column with another declared type. */
     ColumnDef withType(ColumnDef column, TypeName name) {
         ColumnDef declared = TypeNames.declare(name, ddl.names());
-        ColumnDef typed = column.withType(declared.type()).withDomain(declared.domain());
+        ColumnDef typed =
+                column.withType(declared.type()).withDomain(declared.domain()).withDimensions(name.dimensions());
         if (typed.type().kind() == TypeKind.VOID) {
             throw errorAt(name, ErrorCode.INVALID_TABLE_DEFINITION, "a column cannot have pseudo-type void");
         } else if (typed.type().isPseudoType()) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.ErrorCode;
 
@@ -18,6 +19,8 @@ import org.tarndb.storage.error.ErrorCode;
  * PostgreSQL, such as {@code t_pkey} and {@code t_a_b_fkey}, because migration scripts refer to them.
  */
 final class ConstraintNames {
+    static final String NOT_NULL = "not_null";
+
     private final ObjectName table;
     private final Catalog catalog;
     private final Set<String> taken = new HashSet<>();
@@ -37,7 +40,7 @@ final class ConstraintNames {
     String generate(List<String> columns, String suffix) {
         String joined = String.join("_", columns);
         String name = PgNames.compose(table.name(), joined, suffix);
-        for (int i = 1; isTaken(name); i++) {
+        for (int i = 1; isTaken(name, suffix); i++) {
             name = PgNames.compose(table.name(), joined, suffix + i);
         }
         taken.add(name);
@@ -57,8 +60,11 @@ final class ConstraintNames {
         return names;
     }
 
-    private boolean isTaken(String name) {
+    private boolean isTaken(String name, String suffix) {
         ObjectName qualified = new ObjectName(table.schema(), name);
-        return taken.contains(name) || catalog.isNameInUse(qualified) || catalog.tableOfConstraint(qualified) != null;
+        boolean avoidsRelations = !suffix.equals(NOT_NULL) && !suffix.equals("check");
+        return taken.contains(name)
+                || (avoidsRelations && catalog.isNameInUse(qualified))
+                || !catalog.find(Namespace.CONSTRAINT, qualified).isEmpty();
     }
 }

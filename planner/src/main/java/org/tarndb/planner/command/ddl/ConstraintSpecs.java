@@ -3,15 +3,15 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.TableConstraint.Deferrability;
 import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
@@ -60,9 +60,13 @@ final class ConstraintSpecs {
     }
 
     IndexSpec unique(TableConstraint.Unique node) {
-        IndexShape shape = shape(ordinals(node.columns(), "unique constraint"));
+        IndexShape shape = shape(ordinals(node.columns(), "unique constraint")).withIncluded(included(node.included()));
         return new IndexSpec(
-                name(node.name(), texts(node.columns()), "key"),
+                name(
+                        node.name(),
+                        ConstraintNames.distinct(Stream.concat(node.columns().stream(), node.included().stream())
+                                .map(Identifier::text)),
+                        "key"),
                 shape.withNullsDistinct(node.nullsDistinct()).withDeferral(deferral(node.deferrability()), false),
                 true,
                 Collections.emptySortedMap());
@@ -70,12 +74,16 @@ final class ConstraintSpecs {
 
     /** Returns the index of a deferrable primary key. */
     IndexSpec deferrableKey(TableConstraint.PrimaryKey node, @Nullable Identifier name) {
-        IndexShape shape = shape(ordinals(node.columns(), "primary key"));
+        IndexShape shape = shape(ordinals(node.columns(), "primary key")).withIncluded(included(node.included()));
         return new IndexSpec(
                 primaryKeyName(name),
                 shape.withDeferral(deferral(node.deferrability()), true),
                 true,
                 Collections.emptySortedMap());
+    }
+
+    List<Integer> included(List<Identifier> columns) {
+        return ordinals(columns, "INCLUDE");
     }
 
     private static IndexShape shape(List<Integer> ordinals) {
@@ -90,15 +98,29 @@ final class ConstraintSpecs {
         return Deferral.valueOf(node.name());
     }
 
-    CheckDef notNull(TableConstraint.NotNull node, DdlContext ddl) {
-        String column = table.columns()
-                .get(NameResolver.requireColumn(table, node.column()))
-                .name();
-        Identifier name = Identifiers.of(name(node.name(), List.of(column), "not_null"));
-        // IS NOT NULL would test the fields of a composite value.
-        Expression condition = new SqlParser().parseExpression(Identifiers.quote(column) + " IS DISTINCT FROM NULL");
-        return check(new TableConstraint.Check(name, condition, node.position()), ddl)
-                .asNotNull();
+    CheckDef notNull(@Nullable Identifier name, int ordinal) {
+        return CheckDef.notNull(
+                name(name, List.of(table.columns().get(ordinal).name()), ConstraintNames.NOT_NULL), table, ordinal);
+    }
+
+    /** Returns the NOT NULL constraints of a new table. The clauses for one column are merged. */
+    List<CheckDef> notNulls(List<TableConstraint.NotNull> nodes) {
+        Map<Integer, Identifier> explicit = new HashMap<>();
+        for (TableConstraint.NotNull node : nodes) {
+            int ordinal = NameResolver.requireColumn(table, node.column());
+            Identifier name = node.name();
+            if (name != null
+                    && !explicit.computeIfAbsent(ordinal, unused -> name).sameName(name)) {
+                throw errorAt(
+                        node,
+                        ErrorCode.SYNTAX_ERROR,
+                        "conflicting not-null constraint names for column \"" + node.column() + "\"");
+            }
+        }
+        return IntStream.range(0, table.columns().size())
+                .filter(ordinal -> !table.columns().get(ordinal).nullable())
+                .mapToObj(ordinal -> notNull(explicit.get(ordinal), ordinal))
+                .toList();
     }
 
     CheckDef check(TableConstraint.Check node, DdlContext ddl) {

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.catalog.Definitions;
+import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.storage.catalog.Catalog;
@@ -26,7 +27,9 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -57,7 +60,7 @@ public final class DdlGenerator {
     }
 
     /** Qualifies a name with the schema of an object. */
-    private static String sibling(SchemaObject object, String name) {
+    static String sibling(SchemaObject object, String name) {
         return (object.name().isTemporary() ? "pg_temp" : quote(object.name().schema())) + "." + quote(name);
     }
 
@@ -100,6 +103,7 @@ public final class DdlGenerator {
     static String declaredType(ColumnDef column) {
         DomainDef.Use domain = column.domain();
         return (domain == null ? type(column.type()) : name(domain.definition()) + (domain.array() ? "[]" : ""))
+                + "[]".repeat(Math.max(0, column.dimensions() - 1))
                 + (Collation.of(column.type()).isAscii()
                         ? " COLLATE "
                                 + Identifiers.quote(Collation.of(column.type()).sqlName())
@@ -140,6 +144,21 @@ public final class DdlGenerator {
         return " DEFAULT " + (sql.contains(" ") ? "(" + sql + ")" : sql);
     }
 
+    /** Returns whether the NOT NULL clause of a column creates a constraint with its current name. */
+    boolean isImplied(TableDef table, CheckDef check) {
+        return check.isEnforcedByColumn()
+                && check.name()
+                        .equals(PgNames.compose(
+                                table.name().name(),
+                                table.columns().get(check.column(table)).name(),
+                                ConstraintNames.NOT_NULL))
+                && catalog.find(
+                                        Namespace.CONSTRAINT,
+                                        new ObjectName(table.name().schema(), check.name()))
+                                .size()
+                        == 1;
+    }
+
     static String check(TableDef table, CheckDef check) {
         return check.notNull()
                 ? "NOT NULL " + quote(table.columns().get(check.column(table)).name())
@@ -147,7 +166,7 @@ public final class DdlGenerator {
     }
 
     public static String primaryKey(TableDef table) {
-        return "PRIMARY KEY " + columns(table, table.primaryKey());
+        return "PRIMARY KEY " + indexColumns(table, table.primaryKeyIndex().shape());
     }
 
     /** Returns the statement that creates an index or a unique constraint. An unfinished index gets ONLINE NOWAIT. */

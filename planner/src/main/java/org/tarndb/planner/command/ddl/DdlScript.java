@@ -81,6 +81,7 @@ public final class DdlScript {
     private final SortedMap<Long, String> activeKeys = new TreeMap<>();
     private final SortedMap<Long, String> buildingKeys = new TreeMap<>();
     private final List<String> triggers = new ArrayList<>();
+    private final List<String> indexOptions = new ArrayList<>();
 
     /** The REFRESH statements, each after those of the materialized views that it reads. */
     private final List<String> refreshes = new ArrayList<>();
@@ -238,6 +239,11 @@ public final class DdlScript {
         (active ? activeKeys : buildingKeys).put(part.part(), statement);
     }
 
+    /** Adds a statement that alters an index. */
+    void addIndexOption(String statement) {
+        indexOptions.add(statement);
+    }
+
     /** Adds a statement about a trigger, which must not fire while the dump is loaded. */
     void addTrigger(ObjectAddress trigger, String statement) {
         separate.add(trigger);
@@ -260,6 +266,7 @@ public final class DdlScript {
         statements.addAll(activeKeys.values());
         statements.addAll(triggers);
         statements.addAll(buildingKeys.values());
+        statements.addAll(indexOptions);
     }
 
     private void addSection(Section section) {

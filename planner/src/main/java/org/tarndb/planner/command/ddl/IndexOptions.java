@@ -70,6 +70,7 @@ final class IndexOptions {
             new Parameter("table", "autovacuum_freeze_max_age", SqlType.DOUBLE, 1e5, 2e9),
             new Parameter("table", "autovacuum_multixact_freeze_max_age", SqlType.DOUBLE, 1e4, 2e9),
             new Parameter("table", "vacuum_max_eager_freeze_failure_rate", SqlType.DOUBLE, 0, 1),
+            new Parameter("column", "n_distinct(_inherited)?", SqlType.DOUBLE, -1, Double.MAX_VALUE),
             new Parameter("btree", "deduplicate_items", SqlType.BOOLEAN, 0, 0),
             new Parameter("gist", "buffering", null, 0, 0),
             new Parameter("gin", "fastupdate", SqlType.BOOLEAN, 0, 0),
@@ -95,7 +96,8 @@ final class IndexOptions {
     /**
      * Validates parameters and returns them as {@code name=value}.
      *
-     * @param owner {@code table}, or the name of a method, optionally followed by a space and that of an operator class
+     * @param owner {@code table}, {@code column}, or the name of a method, optionally followed by a space and that of
+     *     an operator class
      * @throws TarnException INVALID_PARAMETER_VALUE
      */
     static List<String> parameters(String owner, List<Option> options) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.AlterIndex;
+import org.tarndb.parser.ast.statement.ColumnTuning;
 import org.tarndb.parser.ast.statement.Comment;
 import org.tarndb.parser.ast.statement.CreateSchema;
 import org.tarndb.parser.ast.statement.Drop;
@@ -19,10 +20,12 @@ import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.DefaultPrivileges;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -33,6 +36,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.lock.LockMode;
 
 /** DROP, RENAME and COMMENT for every kind of object, and CREATE SCHEMA. */
@@ -229,6 +233,10 @@ public final class ObjectCommands {
         if (node.ifExists() && !ddl.names().catalog().isNameInUse(name)) {
             return;
         }
+        if (node.statistics() != null) {
+            tuneIndex(ddl, node, node.statistics());
+            return;
+        }
         if (index(ddl.names(), node.name()).id() == ForeignKeyDef.PRIMARY_KEY) {
             throw errorAt(
                     node.name(),
@@ -247,6 +255,29 @@ public final class ObjectCommands {
                                                 .filter(old -> !replaced.contains(old.substring(0, old.indexOf('=')))),
                                         IndexOptions.parameters(shape.method().sqlName(), node.set()).stream())
                                 .toList());
+    }
+
+    private static void tuneIndex(DdlContext ddl, AlterIndex node, ColumnTuning statistics) {
+        IndexDef index = index(ddl.names(), node.name());
+        if (index.id() != ForeignKeyDef.PRIMARY_KEY) {
+            index = ddl.schema()
+                    .indexes()
+                    .lockIndex(ddl.names().resolveIndex(node.name()), LockMode.SHARE_UPDATE_EXCLUSIVE);
+        }
+        IndexShape shape = index.shape();
+        int part = node.column() - 1;
+        String column = "column number " + node.column() + " of index \"" + node.name() + "\"";
+        if (part < 0 || part >= shape.columns().size() + shape.included().size()) {
+            throw errorAt(
+                    node,
+                    part < 0 ? ErrorCode.INVALID_PARAMETER_VALUE : ErrorCode.UNDEFINED_COLUMN,
+                    column + " does not exist");
+        }
+        if (part >= shape.columns().size() || !shape.columns().get(part).isExpression()) {
+            throw errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot alter statistics on non-expression " + column);
+        }
+        ColumnDef untuned = new ColumnDef("", SqlType.UNKNOWN, true, null);
+        ddl.schema().indexes().tune(index, part, ColumnTunings.apply(ddl, untuned, statistics));
     }
 
     public static void comment(DdlContext ddl, Comment node) {

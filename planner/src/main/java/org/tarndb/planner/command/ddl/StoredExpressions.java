@@ -116,8 +116,10 @@ final class StoredExpressions {
     private static void rewrite(
             SchemaEditor schema, TableDef table, int ordinal, ColumnDef replacement, Rewriters rewriters) {
         UnaryOperator<String> rewrite = sql -> rewriters.rewrite(sql, -1);
-        List<CheckDef> checks =
-                table.checks().stream().map(check -> check.rewrite(rewrite)).toList();
+        List<CheckDef> checks = table.checks().stream()
+                .filter(check -> !check.notNull())
+                .map(check -> check.rewrite(rewrite))
+                .toList();
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();
         table.indexes().forEach(index -> shapes.put(index.id(), index.shape().withExpressions(rewrite)));
         TableDef current =

@@ -79,9 +79,16 @@ public final class TableCommands {
         ConstraintSpecs.requireDistinct(
                 nodes.stream().map(ColumnDefinition::name).toList(), null);
         ColumnDefinitions definitions = new ColumnDefinitions(ddl, name);
+        List<TableConstraint.NotNull> notNulls = ofType(TableConstraint.NotNull.class, constraints);
+        List<Identifier> required = new ArrayList<>(key == null ? List.of() : key.columns());
+        notNulls.forEach(notNull -> required.add(notNull.column()));
         List<ColumnDef> columns = nodes.stream()
-                .map(column -> definitions.define(
-                        column, key != null && key.columns().stream().anyMatch(column.name()::sameName)))
+                .map(column -> definitions.define(column, required.stream().anyMatch(column.name()::sameName)))
+                // As in PostgreSQL, LIKE does not copy the declared dimensions of an array.
+                .map(column -> templates.stream()
+                                .anyMatch(template -> template.source().ordinalOf(column.name()) >= 0)
+                        ? column.withDimensions(0)
+                        : column)
                 .collect(Collectors.toCollection(ArrayList::new));
         SortedMap<String, String> options = validateOptions(node.options());
         TableDef row =
@@ -110,16 +117,19 @@ public final class TableCommands {
                         rowKey,
                         rowKeyName,
                         indexes,
-                        ofType(TableConstraint.Check.class, constraints).stream()
-                                .map(check -> specs.check(check, ddl))
+                        Stream.concat(
+                                        ofType(TableConstraint.Check.class, constraints).stream()
+                                                .map(check -> specs.check(check, ddl)),
+                                        specs.notNulls(notNulls).stream())
                                 .toList(),
                         List.of(),
                         options));
+        if (key != null && keysRows) {
+            ddl.schema().constraints().includeInKey(table, specs.included(key.included()));
+        }
         ddl.own(table);
         definitions.assignSequences(table);
-        for (TableConstraint.NotNull notNull : ofType(TableConstraint.NotNull.class, constraints)) {
-            AlterTableExecutor.addNotNull(ddl, ddl.current(table), notNull, false);
-        }
+
         templates.forEach(template -> template.complete(table));
         for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {
             NameResolver names = ddl.latestNames();
@@ -154,12 +164,17 @@ public final class TableCommands {
         if (key != null) {
             keys.add(
                     0,
-                    new TableConstraint.Unique(key.name(), key.columns(), true, key.deferrability(), key.position()));
+                    new TableConstraint.Unique(
+                            key.name(), key.columns(), key.included(), true, key.deferrability(), key.position()));
         }
         Map<List<?>, TableConstraint.Unique> distinct = new LinkedHashMap<>();
         for (TableConstraint.Unique unique : keys) {
             distinct.merge(
-                    List.of(ConstraintSpecs.texts(unique.columns()), unique.nullsDistinct(), unique.deferrability()),
+                    List.of(
+                            ConstraintSpecs.texts(unique.columns()),
+                            ConstraintSpecs.texts(unique.included()),
+                            unique.nullsDistinct(),
+                            unique.deferrability()),
                     unique,
                     (first, next) -> first.name() == null ? next : first);
         }
@@ -246,7 +261,9 @@ public final class TableCommands {
                 options.put(TableOption.UNLOGGED, Boolean.parseBoolean(value) ? value : null);
             } else if (name.matches(
                     "toast\\.(autovacuum_.*|log_autovacuum_min_duration|vacuum_(truncate|index_cleanup))")) {
-                continue; // These belong to a TOAST table, which Tarn does not have.
+                if (value != null) {
+                    throw StatementErrors.unsupported("a parameter of a TOAST table", node);
+                }
             } else if (!name.equalsIgnoreCase(TableOption.ENGINE.name())) {
                 parameters.removeIf(parameter -> parameter.startsWith(name + "="));
                 if (value != null) {

@@ -71,7 +71,12 @@ final class TableHandler extends ObjectHandler<TableDef> {
                 columns.add(column);
             }
         }
-        List<String> checks = script.inlineChecks(table, table.checks(), check -> DdlGenerator.check(table, check));
+        List<String> checks = script.inlineChecks(
+                table,
+                table.checks().stream()
+                        .filter(check -> !script.ddl.isImplied(table, check))
+                        .toList(),
+                check -> DdlGenerator.check(table, check));
         StoredSql query = table.query();
         script.create(
                 table,
@@ -95,6 +100,9 @@ final class TableHandler extends ObjectHandler<TableDef> {
                     "ALTER TABLE " + name + " SET "
                             + DdlGenerator.list(options.stream().map(option -> option.replace("=", " = '") + "'")));
         }
+        columns.stream()
+                .flatMap(column -> ColumnTunings.actions(quote(column.name()), column.tuning()))
+                .forEach(action -> script.add(DdlScript.Section.OPTIONS, "ALTER TABLE " + name + action));
         List<ColumnDef> stored =
                 columns.stream().filter(column -> !column.isGenerated()).toList();
         if (query == null) {
@@ -104,6 +112,13 @@ final class TableHandler extends ObjectHandler<TableDef> {
         for (IndexDef index : table.indexes()) {
             if (!index.isReplacement() && !index.isOwnedByForeignKey() && !beforeKey.contains(index)) {
                 script.addKey(ObjectAddress.index(index), index.isActive(), DdlGenerator.createIndex(table, index));
+                for (int i = 0; i < index.columns().size(); i++) {
+                    ColumnTunings.actions(
+                                    Integer.toString(i + 1),
+                                    index.columns().get(i).tuning())
+                            .forEach(action -> script.addIndexOption(
+                                    "ALTER INDEX " + DdlGenerator.sibling(table, index.name()) + action));
+                }
             }
         }
         for (ForeignKeyDef key : table.foreignKeys()) {

@@ -9,9 +9,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.TableElement.LikeClause;
 import org.tarndb.parser.ast.statement.TableElement.LikeClause.Property;
+import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -93,10 +95,18 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
         return includes(Property.DEFAULTS) ? DdlGenerator.defaultClause(value) : "";
     }
 
-    /** Copies the indexes and comments to the new table. */
+    /** Copies the indexes, comments and storage settings to the new table. */
     void complete(TableDef copy) {
         for (ColumnDef column : source.columns()) {
             copyComment(ObjectAddress.column(source, column.name()), ObjectAddress.column(copy, column.name()));
+            List<String> tuning = new ArrayList<>();
+            if (includes(Property.STORAGE)) {
+                tuning.addAll(PgTuning.only(column.tuning(), Kind.STORAGE));
+            }
+            if (includes(Property.COMPRESSION)) {
+                tuning.addAll(PgTuning.only(column.tuning(), Kind.COMPRESSION));
+            }
+            ddl.schema().tuneColumn(ddl.current(copy), copy.ordinalOf(column.name()), tuning);
         }
         if (!(source instanceof TableDef table)) {
             return;
@@ -133,6 +143,9 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
                                         copy.columnNumber(table.ordinalOfNumber(used.part()) + offset))
                                 : used)
                         .toList());
+        for (int part = 0; part < shape.columns().size(); part++) {
+            shape = shape.withTuning(part, List.of());
+        }
         shape.routines().forEach(routine -> ddl.lockUsed(routine, copy.name()));
         ddl.lockExtensions(shape.uses());
         Stream<String> labels = Stream.concat(

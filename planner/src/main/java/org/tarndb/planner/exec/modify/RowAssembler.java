@@ -48,7 +48,8 @@ public final class RowAssembler {
         }
         this.generated = List.copyOf(generated);
         this.table = table;
-        List<ColumnDef> defs = table.columns();
+        // The row checks omit a NOT NULL constraint as soon as a concurrent transaction has validated it.
+        List<ColumnDef> defs = table.declaredColumns();
         this.columns = defs.toArray(new ColumnDef[0]);
         this.labels =
                 defs.stream().map(column -> table.name() + "." + column.name()).toArray(String[]::new);
