@@ -60,9 +60,10 @@ final class CallBuilder {
         QualifiedName name = builders.names.called(context.functionName());
         CallArgumentsContext arguments = context.callArguments();
         Window over = context.window() == null ? null : window(context.window());
+        List<Expression> values = arguments(context);
         return new FunctionCall(
                 name,
-                arguments(context),
+                values,
                 context.STAR() != null,
                 arguments != null && arguments.DISTINCT() != null,
                 arguments == null ? List.of() : builders.queries.orderBy(arguments.orderBy()),
@@ -70,8 +71,20 @@ final class CallBuilder {
                 builders.expressions.optional(context.filter),
                 nullTreatment(context),
                 over,
-                null,
+                normalizeSyntax(context, values),
                 builders.source.position(context));
+    }
+
+    /** Returns the keyword syntax of a call of NORMALIZE, or null for any other call. */
+    private static @Nullable String normalizeSyntax(FunctionCallContext context, List<Expression> values) {
+        if (!context.functionName().getText().equalsIgnoreCase("normalize") || values.isEmpty() || values.get(0) instanceof NamedArgument) {
+            return null;
+        }
+        return values.size() == 1
+                ? "NORMALIZE(0)"
+                : values.size() == 2 && values.get(1) instanceof Literal.StringLiteral form && form.value().matches("NFK?[CD]")
+                        ? "NORMALIZE(0, " + form.value() + ")"
+                        : null;
     }
 
     private List<Expression> arguments(FunctionCallContext context) {

@@ -138,7 +138,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
             statements.add(
                     statement.RETURN() == null
                             ? builders.statements.visitDataStatement(statement.dataStatement())
-                            : select(statement.expression()));
+                            : CreateRoutine.Body.returning(builders.expressions.expression(statement.expression())));
         }
         boolean atomic = context.RETURN() == null;
         return new CreateRoutine.Body(

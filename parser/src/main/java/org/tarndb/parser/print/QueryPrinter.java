@@ -211,7 +211,7 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
 
     @Override
     public SqlBuffer visitNamedTable(NamedTable node) {
-        out.name(node.name());
+        out.addIf(node.only(), "ONLY ").name(node.name());
         if (node.asOf() instanceof AsOf.SystemTime time) {
             out.add(" FOR SYSTEM_TIME AS OF ").value(time.time());
         } else if (node.asOf() instanceof AsOf.AtCsn csn) {

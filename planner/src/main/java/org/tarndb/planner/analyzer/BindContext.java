@@ -81,6 +81,7 @@ public final class BindContext {
     private NameResolver names;
     private References references = new References();
     private @Nullable EvaluationContext statement;
+    private @Nullable SessionLiterals literals;
     private @Nullable VariableBinder variables;
     private @Nullable Bindings bindings;
     private int depth;
@@ -404,6 +405,15 @@ public final class BindContext {
     /** Sets the execution that causes the statement to be planned. */
     public void setStatement(EvaluationContext statement) {
         this.statement = statement;
+    }
+
+    public void setLiterals(SessionLiterals literals) {
+        this.literals = literals;
+    }
+
+    /** See {@link SessionLiterals#resolve}. */
+    Expr sessionLiteral(Object text, Expr reader) {
+        return literals == null || statement == null ? reader : literals.resolve(text, reader, statement);
     }
 
     /** Analyzes SQL with the values that its literals have during planning. See {@link Coercer#fixLiterals}. */

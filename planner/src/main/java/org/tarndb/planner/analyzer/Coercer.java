@@ -160,7 +160,7 @@ public final class Coercer {
             expr = new CastExpr(new Literal(SqlType.TEXT, text), type);
         }
         if (definingStatement == null) {
-            return expr;
+            return context.sessionLiteral(text, expr);
         }
         Object value = Objects.requireNonNull(ExprCompiler.compile(expr).value(definingStatement));
         fixedLiterals.put(text, type.format(value, definingStatement.session().zone()));

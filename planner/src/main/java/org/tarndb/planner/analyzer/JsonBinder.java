@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.parser.ast.query.JsonTable;
+import org.tarndb.storage.type.JsonText;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -69,6 +71,23 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
                 List.of(document, context.coercer().coerce(path, SqlType.JSONPATH), variables(query.passing()));
         return context.domains()
                 .set(node, result.domain(), query(query.function(), operands, result, query.handling(), node));
+    }
+
+    /** Returns the function that computes a column of JSON_TABLE. */
+    public static QueryFunction functionOf(JsonTable.Value column, SqlType type) {
+        boolean formatted = column.type().format() != Format.UNSPECIFIED
+                || column.handling().wrapper() != JsonExpression.Wrapper.UNSPECIFIED
+                || column.handling().quotes() != Quotes.UNSPECIFIED
+                || switch (type.kind()) {
+                    case JSON, JSONB, ARRAY, ROW -> true;
+                    default -> false;
+                };
+        return column.exists() ? QueryFunction.JSON_EXISTS : formatted ? QueryFunction.JSON_QUERY : QueryFunction.JSON_VALUE;
+    }
+
+    /** Returns the explicit or implied path of a column of JSON_TABLE. */
+    public static String pathOf(JsonTable.Value column) {
+        return column.path() == null ? "$." + JsonText.quote(column.name().text()) : column.path();
     }
 
     /** Binds the document of a query function as {@code jsonb}. */

@@ -371,7 +371,7 @@ public final class RowScope implements Scope {
                 .filter(item -> qualifier != null
                         ? item.matches(qualifier)
                         : item.hidden.contains(value)
-                                || OutputColumn.exprs(item.columns).contains(value))
+                                || OutputColumn.exprs(item.columns).contains(column.expr()))
                 .findFirst()
                 .map(Relation::source)
                 .orElse(null);

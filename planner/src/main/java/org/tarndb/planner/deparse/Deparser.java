@@ -1,5 +1,9 @@
 package org.tarndb.planner.deparse;
 
+import org.tarndb.planner.analyzer.dml.DmlPlanner;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.WithStatement;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
@@ -57,9 +61,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         context.inStoredSql(() -> target == null ? binder.bindOperand(node) : binder.bindAssigned(node, target));
         Output out = new Output(pretty, true);
         ExpressionDeparser expressions = new QueryDeparser(this, context, out, owner).expressions;
-        return tryPrint(() -> context.inStoredSql(() -> out.add(expressions.assigned(node, target))))
-                ? out.toString()
-                : "(" + sql + ")";
+        return context.inStoredSql(() -> out.add(expressions.assigned(node, target))).toString();
     }
 
     @Override
@@ -78,26 +80,32 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         return (printed ? out : " " + stored.text()) + ";";
     }
 
-    /** Leaves a statement other than a query as it is stored. */
+    /** Leaves a statement that PostgreSQL does not allow in a body, such as CALL, as it is stored. */
     @Override
     public String body(RoutineDef routine) {
-        BindContext context = context(routine);
         List<ColumnDef> inputs =
                 routine.inputs().stream().map(RoutineDef.Parameter::value).toList();
         Variables arguments = Variables.ofArguments(routine.name().name(), inputs);
         boolean atomic = routine.form() == RoutineDef.Form.ATOMIC;
         Output out = new Output(false, atomic);
-        out.add(atomic ? "BEGIN ATOMIC\n" : "RETURN ");
+        out.add(atomic ? "BEGIN ATOMIC\n" : "");
         for (ScriptStatement statement : ScriptSplitter.split(routine.body().text())) {
-            if (!(new SqlParser().parse(statement.text()) instanceof Query query)) {
+            Statement node = new SqlParser().parse(statement.text());
+            if (!(node instanceof Query || node instanceof DmlStatement || node instanceof WithStatement)) {
                 out.add(" " + statement.text() + ";\n");
                 continue;
             }
+            BindContext context = context(routine);
             boolean printed = tryPrint(() -> context.inStoredSql(
                     routine.body(),
                     () -> context.withVariables(arguments, () -> {
-                        new QueryCompilation(context, sources.get()).analyze(query);
-                        new QueryDeparser(this, context, out, routine).statement(query, atomic);
+                        QueryCompilation compilation = new QueryCompilation(context, sources.get());
+                        if (node instanceof Query query) {
+                            compilation.analyze(query);
+                        } else {
+                            DmlPlanner.plan(node, compilation);
+                        }
+                        new QueryDeparser(this, context, out, routine).statement(node, atomic);
                         return out.add(atomic ? ";\n" : "");
                     })));
             if (!printed) {
@@ -107,7 +115,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         return out + (atomic ? "END" : "");
     }
 
-    /** Returns false for SQL that is shown as it is stored: SQL/JSON syntax, and queries that read other versions. */
+    /** Returns false for SQL that is shown as it is stored: queries that read other versions, or whose * repeats a name. */
     private static boolean tryPrint(Runnable printer) {
         try {
             printer.run();

@@ -144,6 +144,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Returns the printer of a value whose conversion to the target is not shown, except for an untyped literal. */
     Runnable assigned(Expression node, @Nullable ColumnDef target) {
+        if (node instanceof RowConstructor row && target != null && target.type().compositeDef() != null) {
+            return () -> list("ROW(", fields(row, target.type()), ")");
+        }
         Term term = term(node);
         return term.isUnknown() && term.form == Form.CONSTANT
                 ? constant(term.literal, target == null ? SqlType.TEXT : literalType(target.type())).printer
@@ -152,11 +155,33 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Returns the printer of an item of a select list, in which a whole row needs a cast to remain one value. */
     Runnable selected(Expression node, @Nullable ColumnDef target) {
-        Runnable printer = assigned(node, target);
-        boolean wholeRow = node instanceof WholeRow
-                || (node instanceof ColumnReference column
-                        && queries.column(column.name(), false).endsWith("*"));
-        return wholeRow ? () -> out.add(printer).add("::" + typeName(typeOf(node))) : printer;
+        return isWholeRow(node) ? single(node).printer : assigned(node, target);
+    }
+
+    private boolean isWholeRow(Expression node) {
+        return node instanceof WholeRow
+                || (node instanceof ColumnReference column && queries.column(column.name(), false).endsWith("*"));
+    }
+
+    /** Returns a term for a list in which a whole row would be expanded unless it has a cast. */
+    private Term single(Expression node) {
+        Term term = term(node);
+        return isWholeRow(node)
+                ? make(Form.SIMPLE, node, () -> out.add(term.printer).add("::" + typeName(term.type)))
+                : term;
+    }
+
+    private List<Term> fields(RowConstructor row, SqlType type) {
+        return IntStream.range(0, row.values().size())
+                .mapToObj(i -> explicit(single(row.values().get(i)), ColumnDef.of(type.fields().get(i))))
+                .toList();
+    }
+
+    /** Prints a key of ON CONFLICT. */
+    void indexKey(Expression node) {
+        Term term = term(node);
+        boolean bare = node instanceof ColumnReference || (node instanceof FunctionCall call && call.syntax() == null);
+        out.add(bare ? "" : "(").add(term.printer).add(bare ? "" : ")");
     }
 
     /** Prints a key of ORDER BY, GROUP BY or PARTITION BY. */
@@ -181,7 +206,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         out.add(item.descending() ? " DESC" : "").add(item.nullOrder() == unusual ? " NULLS " + unusual : "");
     }
 
-    private void orderBy(String keywords, List<SortItem> items) {
+    void orderBy(String keywords, List<SortItem> items) {
         out.add(items.isEmpty() ? "" : keywords).list(items, ", ", item -> {
             key(item.expression());
             direction(item);
@@ -229,7 +254,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     // Types and casts
 
-    private Term term(Expression node) {
+    Term term(Expression node) {
         return node.accept(this);
     }
 
@@ -272,7 +297,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         });
     }
 
-    private String constantText(@Nullable String text, SqlType type) {
+    String constantText(@Nullable String text, SqlType type) {
         if (text == null) {
             return "NULL";
         }
@@ -313,7 +338,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     /** Adds an implicit cast, which ignores modifiers. */
-    private Term convert(Term term, SqlType type) {
+    Term convert(Term term, SqlType type) {
         return convert(term, of(type.unconstrained()));
     }
 
@@ -432,7 +457,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 converted.add(convert(term, SqlType.BPCHAR));
             } else if (name.equals("setweight") && converted.size() == 1) {
                 converted.add(convert(term, SqlType.BYTE_CHAR));
-            } else if (declared.equals("text") || (type.kind() == TypeKind.VARCHAR && name.matches("m(in|ax)"))) {
+            } else if (name.matches("(obj|shobj)_description") && converted.size() == 1) {
+                converted.add(convert(term, SqlType.NAME));
+            } else if (declared.equals("text") || (term.isUnknown() && name.matches("quote_(literal|nullable)")) || (type.kind() == TypeKind.VARCHAR && name.matches("m(in|ax)"))) {
                 converted.add(convert(term, SqlType.TEXT));
             } else {
                 boolean accepted =
@@ -711,18 +738,12 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitLike(Like node) {
-        Term pattern = node.escape() == null
-                ? term(node.pattern())
-                : new Term(
-                        Form.CALL,
-                        TEXT,
-                        null,
-                        () -> list(
-                                "like_escape(",
-                                arguments(
-                                        "like_escape",
-                                        terms(List.of(node.pattern(), Objects.requireNonNull(node.escape())))),
-                                ")"));
+        Term pattern = term(node.pattern());
+        if (node.escape() != null) {
+            SqlType type = typeOf(node.operand()).type().kind() == TypeKind.BYTEA ? SqlType.BYTEA : SqlType.TEXT;
+            List<Term> arguments = List.of(convert(pattern, type), convert(term(node.escape()), type));
+            pattern = new Term(Form.CALL, of(type), null, () -> list("like_escape(", arguments, ")"));
+        }
         return binary(
                 (node.negated() ? "!~~" : "~~") + (node.ignoreCase() ? "*" : ""),
                 term(node.operand()),
@@ -769,7 +790,15 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitArrayComparison(ArrayComparison node) {
-        return withArray(term(node.left()), node.operator(), node.quantifier().name(), term(node.array()));
+        Term array = term(node.array());
+        // Without a cast, a subquery would supply the elements instead of the array.
+        Term shown = node.array() instanceof Cast cast && cast.operand() instanceof ScalarSubquery && array.form == Form.PREDICATE
+                ? new Term(Form.SIMPLE, array.type, null, () -> {
+                    operand(array, Form.OTHER, false);
+                    out.add("::" + typeName(array.type));
+                })
+                : array;
+        return withArray(term(node.left()), node.operator(), node.quantifier().name(), shown);
     }
 
     private Term withArray(Term left, String operator, String quantifier, Term array) {
@@ -844,13 +873,15 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     : cast(castArray(array, of(type.type())), type);
         }
         if (node.operand() instanceof RowConstructor row && type.type().compositeDef() != null) {
-            List<Term> fields = new ArrayList<>();
-            row.values()
-                    .forEach(value -> fields.add(explicit(
-                            term(value), ColumnDef.of(type.type().fields().get(fields.size())))));
-            return new Term(Form.SIMPLE, type, null, () -> list("ROW(", fields, ")::" + typeName(type)));
+            return castRow(row, type);
         }
         return explicit(term(node.operand()), type);
+    }
+
+    private Term castRow(RowConstructor row, ColumnDef type) {
+        String suffix = type.domain() == null ? ")::" + typeName(type) : ")";
+        Term value = new Term(Form.SIMPLE, of(type.type()), null, () -> list("ROW(", fields(row, type.type()), suffix));
+        return type.domain() == null ? value : cast(value, type);
     }
 
     private Term castArray(ArrayConstructor array, ColumnDef type) {
@@ -865,6 +896,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 array.values().stream()
                         .map(value -> value instanceof ArrayConstructor inner
                                 ? castArray(inner, type)
+ : value instanceof RowConstructor row && element.type().compositeDef() != null ? castRow(row, element)
                                 : explicit(term(value), term(value).base().kind() == TypeKind.ARRAY ? type : element))
                         .toList(),
                 type);
@@ -928,38 +960,45 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitRowConstructor(RowConstructor node) {
-        return make(Form.SIMPLE, node, () -> list("ROW(", terms(node.values()), ")"));
+        return make(Form.SIMPLE, node, () -> list("ROW(", node.values().stream().map(this::single).toList(), ")"));
     }
 
     @Override
     public Term visitSubscript(Subscript node) {
-        return make(
-                Form.SIMPLE,
-                node,
-                () -> container(node.operand(), node.chained())
-                        .add("[")
-                        .add(resolve(term(node.index())).printer)
-                        .add("]"));
+        return subscripts(node);
     }
 
     @Override
     public Term visitSlice(Slice node) {
-        return make(
-                Form.SIMPLE,
-                node,
-                () -> container(node.operand(), node.chained())
-                        .add("[")
-                        .list(
-                                Arrays.asList(node.lower(), node.upper()),
-                                ":",
-                                bound -> Stream.ofNullable(bound)
-                                        .forEach(value -> out.add(resolve(term(value)).printer)))
-                        .add("]"));
+        return subscripts(node);
     }
 
-    private Output container(Expression node, boolean chained) {
-        boolean bare = chained || node instanceof ColumnReference || node instanceof FieldSelection;
-        return out.add(bare ? "" : "(").add(term(node).printer).add(bare ? "" : ")");
+    private Term subscripts(Expression last) {
+        Deque<Expression> steps = new ArrayDeque<>();
+        Expression node = last;
+        for (boolean chained = true; chained; ) {
+            steps.push(node);
+            chained = node instanceof Slice slice ? slice.chained() : ((Subscript) node).chained();
+            node = node instanceof Slice slice ? slice.operand() : ((Subscript) node).operand();
+        }
+        Term container = term(node);
+        boolean bare = node instanceof ColumnReference || node instanceof FieldSelection;
+        boolean sliced = steps.stream().anyMatch(Slice.class::isInstance);
+        return make(Form.SIMPLE, last, () -> {
+            out.add(bare ? "" : "(").add(container.printer).add(bare ? "" : ")");
+            steps.forEach(step -> subscript(step, sliced, container.base()));
+        });
+    }
+
+    /** Prints the brackets of a subscript or slice. Beside a slice, a subscript is an upper bound. */
+    void subscript(Expression step, boolean sliced, SqlType container) {
+        ColumnDef type = of(container.kind() == TypeKind.ARRAY || container.kind() == TypeKind.ROW ? SqlType.INTEGER : SqlType.TEXT);
+        out.add(sliced && step instanceof Subscript ? "[1:" : "[")
+                .list(
+                        step instanceof Slice slice ? Arrays.asList(slice.lower(), slice.upper()) : List.of(((Subscript) step).index()),
+                        ":",
+                        bound -> Stream.ofNullable(bound).forEach(value -> out.add(assigned(value, type))))
+                .add("]");
     }
 
     @Override
@@ -978,7 +1017,18 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitJsonExpression(JsonExpression node) {
-        throw StatementErrors.unsupported("printing SQL/JSON syntax", node);
+        if (node instanceof JsonExpression.IsJson test) {
+            Term operand = term(test.operand());
+            String kind = test.type() == JsonExpression.ItemType.VALUE ? "" : " " + test.type();
+            return negate(test.negated(), is(
+                    operand.isUnknown() || operand.base().kind().isCharacter() ? convert(operand, TEXT) : operand,
+                    false,
+                    "JSON" + kind + (test.uniqueKeys() ? " WITH UNIQUE KEYS" : "")));
+        }
+        JsonDeparser json = new JsonDeparser(context, out, queries, this);
+        return node instanceof JsonExpression.PathQuery query
+                ? make(Form.SIMPLE, node, () -> json.query(query, typeOf(node)))
+                : make(Form.CALL, node, () -> json.constructor((JsonExpression.Constructor) node, typeOf(node)));
     }
 
     @Override
@@ -991,15 +1041,13 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         String name = node.name().last().text();
         RoutineDef routine = context.coercer().routineOf(node.name());
         List<Term> given = terms(node.arguments());
-        if (routine == null && name.matches("coalesce|greatest|least|nullif|grouping")) {
+        if (routine == null && name.matches("coalesce|greatest|least|nullif|grouping|json_scalar|merge_action")) {
             List<Term> operands = name.equals("nullif")
                     ? operands("=", given.get(0), given.get(1))
-                    : name.equals("grouping") ? given : unify(given);
+                    : name.matches("grouping|merge_action") ? given : name.equals("json_scalar") ? List.of(resolve(given.get(0))) : unify(given);
             return make(Form.SIMPLE, node, () -> list(name.toUpperCase(Locale.ROOT) + "(", operands, ")"));
         }
-        List<Term> arguments = routine == null
-                ? builtInArguments(node, given)
-                : given.stream().map(this::resolve).toList();
+        List<Term> arguments = routine == null ? builtInArguments(node, given) : routineArguments(node, routine, given);
         // Keyword syntax does not show implicit casts.
         List<Term> shown = IntStream.range(0, given.size())
                 .mapToObj(i -> (given.get(i).isUnknown() ? arguments : given).get(i))
@@ -1028,7 +1076,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     () -> syntax.chars().forEach(c -> {
                         if (!Character.isDigit(c)) {
                             out.add(Character.toString(c));
-                        } else if (name.equals("timezone")) {
+                        } else if (name.matches("timezone|is_normalized")) {
                             operand(shown.get(c - '0'), Form.OTHER, false);
                         } else {
                             out.add(shown.get(c - '0').printer);
@@ -1047,14 +1095,17 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                                             ? "UNNEST"
                                             : quote(name)));
             out.add(node.distinct() ? "(DISTINCT " : node.star() ? "(*" : "(");
+            int variadic = variadicStart(node, routine);
             for (int i = 0; i < arguments.size(); i++) {
-                out.add(i == 0 ? "" : ", ");
+                out.add(i == 0 ? "" : ", ").add(i == variadic ? "VARIADIC ARRAY[" : "");
                 if (node.arguments().get(i) instanceof NamedArgument named) {
                     out.add((named.variadic() ? "VARIADIC " : "")
                             + (named.name() == null ? "" : quote(named.name().text()) + " => "));
                 }
-                out.add(arguments.get(i).printer);
+                Term argument = arguments.get(i);
+                out.add((node.distinct() ? resolve(argument) : argument).printer);
             }
+            out.add(variadic >= 0 && variadic < arguments.size() ? "]" : "");
             out.add(node.orderBy().isEmpty() ? "" : " ORDER BY ").list(node.orderBy(), ", ", item -> {
                 // A key that is also an argument has the argument's cast.
                 int position = node.arguments().stream()
@@ -1079,17 +1130,48 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                                         : key);
                         direction(item);
                     });
-            if (node.filter() != null) {
-                out.add(") FILTER (WHERE ").add(assigned(node.filter(), BOOLEAN));
-            }
-            out.add(node.nullTreatment() == FunctionCall.NullTreatment.IGNORE ? ") IGNORE NULLS" : ")");
-            if (node.over() instanceof Window.WindowName window) {
-                out.add(" OVER " + quote(window.name().text()));
-            } else if (node.over() instanceof Window.WindowSpecification window) {
-                out.add(" OVER ");
-                window(window);
-            }
+            endCall(node);
         });
+    }
+
+    /** Closes the argument list of a call, and prints the clauses that follow it. */
+    void endCall(FunctionCall node) {
+        if (node.filter() != null) {
+            out.add(") FILTER (WHERE ").add(assigned(node.filter(), BOOLEAN));
+        }
+        out.add(node.nullTreatment() == FunctionCall.NullTreatment.IGNORE ? ") IGNORE NULLS" : ")");
+        if (node.over() instanceof Window.WindowName window) {
+            out.add(" OVER " + quote(window.name().text()));
+        } else if (node.over() instanceof Window.WindowSpecification window) {
+            out.add(" OVER ");
+            window(window);
+        }
+    }
+
+    /** Returns the position from which PostgreSQL collects the arguments in an array, or -1. */
+    private static int variadicStart(FunctionCall node, @Nullable RoutineDef routine) {
+        if (node.arguments().stream().anyMatch(NamedArgument.class::isInstance)) {
+            return -1;
+        }
+        if (routine != null) {
+            return routine.inputs().stream().map(RoutineDef.Parameter::mode).toList().indexOf(RoutineDef.Mode.VARIADIC);
+        }
+        String name = node.name().last().text();
+        return name.matches("jsonb?_extract_path(_text)?") ? 1 : name.endsWith("multirange") && node.arguments().size() > 1 ? 0 : -1;
+    }
+
+    /** Adds the casts to domains. The stored text already has the other casts. */
+    private List<Term> routineArguments(FunctionCall node, RoutineDef routine, List<Term> given) {
+        List<ColumnDef> inputs = routine.inputs().stream().map(RoutineDef.Parameter::value).toList();
+        return IntStream.range(0, given.size())
+                .mapToObj(i -> {
+                    int position = node.arguments().get(i) instanceof NamedArgument named && named.name() != null
+                            ? inputs.stream().map(ColumnDef::name).toList().indexOf(named.name().text())
+                            : i;
+                    DomainDef.Use domain = position < 0 || position >= inputs.size() ? null : inputs.get(position).domain();
+                    return domain == null || domain.array() ? resolve(given.get(i)) : convert(given.get(i), inputs.get(position));
+                })
+                .toList();
     }
 
     private List<Term> builtInArguments(FunctionCall node, List<Term> given) {

@@ -1,5 +1,17 @@
 package org.tarndb.planner.deparse;
 
+import org.tarndb.parser.ast.statement.CreateRoutine;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import java.util.HashMap;
+import java.util.HashSet;
+import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.parser.ast.expression.JsonExpression;
+import java.util.Map;
+import org.tarndb.parser.ast.query.ModifyingQuery;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.ast.statement.WithStatement;
+import org.tarndb.planner.analyzer.WriteTarget;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.planner.deparse.Output.STEP;
 
@@ -10,6 +22,8 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -54,8 +68,16 @@ import org.tarndb.storage.type.SqlType;
 
 /** The printer of queries and column names. */
 final class QueryDeparser {
-    /** A FROM item with its name in the stored text, and a name that is unique among the enclosing queries. */
-    private record Alias(TableReference item, String stored, String printed, int depth) {}
+    /**
+     * A FROM item with its name in the stored text, and a name that is unique among the enclosing queries.
+     *
+     * @param columns the names to print for the columns that the stored text calls otherwise
+     */
+    private record Alias(TableReference item, String stored, String printed, int depth, Map<String, String> columns) {
+        String column(String label) {
+            return columns.getOrDefault(label, label);
+        }
+    }
 
     /** An item of a select list. */
     private record Target(Expression value, String label) {}
@@ -74,6 +96,12 @@ final class QueryDeparser {
 
     private int depth;
 
+    /** Whether column names are always or never qualified, or null if that depends on the query. */
+    private @Nullable Boolean qualifies;
+
+    /** The target of the current query if that is an INSERT, for whose columns the analyzer records no source. */
+    private @Nullable Alias inserted;
+
     QueryDeparser(Deparser deparser, BindContext context, Output out, @Nullable SchemaObject owner) {
         this.names = deparser.names();
         this.context = context;
@@ -85,22 +113,25 @@ final class QueryDeparser {
 
     /** Returns the name of a column, which is qualified unless the whole query has a single FROM item. */
     String column(QualifiedName name, boolean qualified) {
-        TableReference source = bindings.sources().get(name);
-        String column = quote(name.last().text());
-        for (Alias alias : aliases) {
-            if (alias.item == source) {
-                return (qualified || depth > 1 || owner instanceof RoutineDef || aliases.size() > 1
-                                ? quote(alias.printed) + "."
-                                : "")
-                        + column;
-            }
+        String column = quote(columnName(name));
+        Alias source = sourceOf(name);
+        if (Boolean.FALSE.equals(qualifies)) {
+            return column;
+        }
+        if (source != null) {
+            return (qualified || qualifies != null || depth > 1 || owner instanceof RoutineDef || aliases.size() > 1
+                            ? quote(source.printed) + "."
+                            : "")
+                    + column;
         }
         if (owner instanceof RoutineDef routine
                 && !bindings.sources().containsKey(name)
                 && aliases.stream().noneMatch(alias -> name.texts().equals(List.of(alias.stored)))) {
-            List<String> parts = name.texts();
-            parts = parts.subList(
-                    parts.size() > 1 && parts.get(0).equals(routine.name().name()) ? 1 : 0, parts.size());
+            List<String> all = name.texts();
+            List<String> parts = all.subList(all.size() > 1 && all.get(0).equals(routine.name().name()) ? 1 : 0, all.size());
+            if (routine.inputs().stream().noneMatch(input -> input.name().equals(parts.get(0)))) {
+                return SqlPrinter.print(new ColumnReference(name, name.position())); // A system column, OLD or NEW
+            }
             return parts.size() == 1 ? parameter(parts.get(0)) : "(" + parameter(parts.get(0)) + ")." + column;
         }
         if (name.isSimple() && depth > 0 && !bindings.sources().containsKey(name)) {
@@ -109,6 +140,31 @@ final class QueryDeparser {
         return owner instanceof DomainDef
                 ? "VALUE"
                 : name.texts().stream().map(Identifiers::quote).collect(Collectors.joining("."));
+    }
+
+    private @Nullable Alias sourceOf(QualifiedName name) {
+        TableReference source = bindings.sources().get(name);
+        if (source == null && inserted != null && bindings.sources().containsKey(name)) {
+            return (name.isSimple() ? inserted.depth == depth : name.texts().get(0).equals(inserted.stored)) ? inserted : null;
+        }
+        return source == null ? null : aliasFor(source);
+    }
+
+    private @Nullable Alias aliasFor(TableReference item) {
+        return aliases.stream().filter(alias -> alias.item == item).findFirst().orElse(null);
+    }
+
+    private String columnName(QualifiedName name) {
+        Alias source = sourceOf(name);
+        return source == null ? name.last().text() : source.column(name.last().text());
+    }
+
+    /** Runs a printer with all column names qualified, or none. */
+    void qualifying(boolean qualified, Runnable printer) {
+        Boolean outer = qualifies;
+        qualifies = qualified;
+        printer.run();
+        qualifies = outer;
     }
 
     /** Returns the name of a routine's parameter, which is qualified where a column could hide it. */
@@ -126,15 +182,71 @@ final class QueryDeparser {
         return name.isEmpty() ? "$" + (index + 1) : parameter(name);
     }
 
-    /** Prints a statement of a routine: a query in BEGIN ATOMIC, or else the query that stands for RETURN. */
-    void statement(Query query, boolean atomic) {
-        if (atomic) {
-            out.level = 1;
+    /** Prints a statement of a routine. */
+    void statement(Statement statement, boolean atomic) {
+        out.level = 1;
+        if (statement instanceof Select select && (!atomic || CreateRoutine.Body.isReturn(select))) {
+            out.add(atomic ? " RETURN " : "RETURN ");
+            out.level += STEP;
+            out.add(expressions.assigned(((SelectExpression) select.items().get(0)).expression(), null));
+        } else if (statement instanceof Query query) {
             query(query, List.of(), List.of(), false);
+        } else if (statement instanceof WithStatement with) {
+            modify(with.with(), (DmlStatement) with.body(), false);
         } else {
-            out.add(expressions.assigned(
-                    ((SelectExpression) ((Select) query).items().get(0)).expression(), null));
+            modify(null, (DmlStatement) statement, false);
         }
+    }
+
+    private void modify(QueryExpression.@Nullable With with, DmlStatement statement, boolean namesMatter) {
+        Map.Entry<NamedTable, WriteTarget> target = context.targets().entrySet().stream()
+                .filter(entry -> entry.getKey().position().equals(statement.table().position()))
+                .findFirst()
+                .orElseThrow();
+        nested(() -> {
+            declare(target.getKey(), Set.of());
+            DmlDeparser.sources(statement).forEach(item -> declare(item, Set.of()));
+            with(with);
+            inserted = statement instanceof Insert ? aliasFor(target.getKey()) : null;
+            out.level += STEP;
+            new DmlDeparser(out, this, expressions, target.getKey(), target.getValue().relation()).print(statement);
+            if (!statement.returning().isEmpty()) {
+                out.clause(" RETURNING", 1);
+                selectList(targets(statement.returning(), columnsOf(statement)), List.of(), List.of(), namesMatter);
+            }
+            inserted = null;
+        });
+    }
+
+    /** Prints the table that a statement modifies, and its alias after a prefix. */
+    void target(NamedTable table, String prefix) {
+        String printed = Objects.requireNonNull(aliasFor(table)).printed;
+        List<String> parts = table.name().texts();
+        out.add(names.printRelation(new ObjectName(parts.get(0), parts.get(1))))
+                .add(table.alias() != null || !printed.equals(parts.get(1)) ? prefix + quote(printed) : "");
+    }
+
+    private void nested(Runnable printer) {
+        int level = out.level;
+        int outerAliases = aliases.size();
+        int outerTables = commonTables.size();
+        depth++;
+        printer.run();
+        aliases.subList(outerAliases, aliases.size()).clear();
+        commonTables.subList(outerTables, commonTables.size()).clear();
+        depth--;
+        out.level = level;
+    }
+
+    private static List<Target> targets(List<SelectItem> items, List<OutputColumn> columns) {
+        List<Target> targets = new ArrayList<>();
+        for (SelectItem item : items) {
+            if (!(item instanceof SelectExpression selected)) {
+                throw StatementErrors.unsupported("printing a query with repeated column names", item);
+            }
+            targets.add(new Target(selected.expression(), columns.get(targets.size()).label()));
+        }
+        return targets;
     }
 
     String wholeRow(QualifiedName table) {
@@ -152,7 +264,7 @@ final class QueryDeparser {
         return quote(name) + (depth == 0 ? ".*" : "");
     }
 
-    private List<OutputColumn> columnsOf(Node node) {
+    List<OutputColumn> columnsOf(Node node) {
         return bindings.columns().getOrDefault(node, List.of());
     }
 
@@ -170,25 +282,24 @@ final class QueryDeparser {
      * @param namesMatter whether anything can refer to the names of the outputs
      */
     void query(Query query, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
-        int level = out.level;
+        if (query instanceof ModifyingQuery modifying) {
+            modify(null, modifying.statement(), namesMatter);
+        } else {
+            nested(() -> clauses(query, labels, results, namesMatter));
+        }
+    }
+
+    private void clauses(Query query, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
         int outerAliases = aliases.size();
-        int outerTables = commonTables.size();
-        depth++;
         QueryExpression clauses = clausesOf(query);
         List<OutputColumn> columns = columnsOf(query);
         List<Target> targets = new ArrayList<>();
         if (clauses.body() instanceof Select select) {
-            select.from().forEach(this::declare);
+            select.from().forEach(item -> declare(item, Set.of()));
         }
         with(clauses.with());
         if (clauses.body() instanceof Select select) {
-            for (SelectItem item : select.items()) {
-                if (!(item instanceof SelectExpression selected)) {
-                    throw StatementErrors.unsupported("printing a query with repeated column names", item);
-                }
-                targets.add(new Target(
-                        selected.expression(), columns.get(targets.size()).label()));
-            }
+            targets.addAll(targets(select.items(), columns));
             select(select, targets, labels, results.isEmpty() ? columns : results, namesMatter);
         } else if (clauses.body() instanceof SetOperation operation) {
             setOperation(operation, labels, results.isEmpty() ? columns : results, namesMatter);
@@ -217,10 +328,6 @@ final class QueryDeparser {
         }
         limit(clauses.limit());
         clauses.locks().forEach(lock -> lock(lock, aliases.subList(outerAliases, aliases.size())));
-        aliases.subList(outerAliases, aliases.size()).clear();
-        commonTables.subList(outerTables, commonTables.size()).clear();
-        depth--;
-        out.level = level;
     }
 
     /** Combines the clauses inside and outside parentheses, unless one is repeated. */
@@ -232,30 +339,67 @@ final class QueryDeparser {
         return merged == null ? outer : clausesOf(merged);
     }
 
-    private void declare(TableReference item) {
+    /** Chooses the names of a FROM item, which is part of joins on the columns in {@code using}. */
+    private void declare(TableReference item, Set<String> using) {
         if (item instanceof Join join) {
-            declare(join.left());
-            declare(join.right());
+            Set<String> all = new HashSet<>(using);
+            usingOf(join).forEach(name -> all.add(name.text()));
+            declare(join.left(), all);
+            declare(join.right(), all);
             return;
         }
-        if (item instanceof JsonTable) {
-            throw StatementErrors.unsupported("printing SQL/JSON syntax", item);
-        }
-        String stored = aliasOf(item) != null
-                ? Objects.requireNonNull(aliasOf(item)).name().text()
-                : ownName(item);
+        TableReference.TableAlias alias = aliasOf(item);
+        String stored = alias != null ? alias.name().text() : ownName(item);
         Set<String> taken = aliases.stream().map(Alias::printed).collect(Collectors.toSet());
-        String printed = stored;
-        for (int i = 1; taken.contains(printed); i++) {
-            printed = Identifier.truncate(stored, Identifier.MAX_BYTES - ("_" + i).length()) + "_" + i;
+        aliases.add(new Alias(
+                item,
+                stored,
+                unique(stored, taken),
+                depth,
+                hasPreservedNames(item) ? currentNames(item, using) : Map.of()));
+    }
+
+    /** Returns whether the column aliases of a table only preserve the names from before a change of the table. */
+    private static boolean hasPreservedNames(TableReference item) {
+        return item instanceof NamedTable table && !table.name().isSimple() && table.alias() != null && table.alias().preservesNames();
+    }
+
+    private static boolean hasOwnAlias(TableReference item) {
+        TableReference.TableAlias alias = aliasOf(item);
+        return alias != null && !(hasPreservedNames(item) && alias.name().text().equals(ownName(item)));
+    }
+
+    /** Maps preserved names to the current ones, except those that a join needs or that an unqualified name denotes. */
+    private Map<String, String> currentNames(TableReference item, Set<String> using) {
+        Set<String> taken = new HashSet<>(using);
+        bindings.sources().forEach((name, source) -> {
+            if (source == null && name.isSimple()) {
+                taken.add(name.last().text());
+            }
+        });
+        Map<String, String> current = new HashMap<>();
+        for (OutputColumn column : columnsOf(item)) {
+            if (!using.contains(column.label())) {
+                String name = unique(column.column().name(), taken);
+                taken.add(name);
+                current.put(column.label(), name);
+            }
         }
-        aliases.add(new Alias(item, stored, printed, depth));
+        return current;
+    }
+
+    private static String unique(String name, Set<String> taken) {
+        String unique = name;
+        for (int i = 1; taken.contains(unique); i++) {
+            unique = Identifier.truncate(name, Identifier.MAX_BYTES - ("_" + i).length()) + "_" + i;
+        }
+        return unique;
     }
 
     private static TableReference.@Nullable TableAlias aliasOf(TableReference item) {
         return item instanceof NamedTable table
                 ? table.alias()
-                : item instanceof DerivedTable derived ? derived.alias() : ((TableFunction) item).alias();
+                : item instanceof DerivedTable derived ? derived.alias() : item instanceof JsonTable json ? json.alias() : ((TableFunction) item).alias();
     }
 
     private static String ownName(TableReference item) {
@@ -263,7 +407,7 @@ final class QueryDeparser {
                 ? table.name().last().text()
                 : item instanceof TableFunction function
                         ? function.name().last().text()
-                        : "unnamed_subquery";
+                        : item instanceof JsonTable ? "json_table" : "unnamed_subquery";
     }
 
     private void with(QueryExpression.@Nullable With with) {
@@ -304,7 +448,7 @@ final class QueryDeparser {
         out.add(renamed ? "(VALUES " : " VALUES ").list(values.rows(), ", ", row -> {
             out.add("(");
             for (int i = 0; i < row.values().size(); i++) {
-                out.add(i == 0 ? "" : ",").add(expressions.assigned(row.values().get(i), typeOf(columns, i)));
+                out.add(i == 0 ? "" : ",").add(expressions.selected(row.values().get(i), typeOf(columns, i)));
             }
             out.add(")");
         });
@@ -334,30 +478,12 @@ final class QueryDeparser {
                                     labels))
                     .add(")");
         }
-        for (int i = 0; i < targets.size(); i++) {
-            Expression value = targets.get(i).value;
-            String label = (labels.isEmpty() ? own : labels).get(i);
-            String implied = value instanceof ColumnReference column
-                            && bindings.sources().containsKey(column.name())
-                    ? column.name().last().text()
-                    : namesMatter ? null : "?column?";
-            Runnable printer = expressions.selected(value, typeOf(results, i));
-            out.add(i == 0 ? " " : ", ")
-                    .item(i == 0, () -> out.add(printer).add(label.equals(implied) ? "" : " AS " + quote(label)));
-        }
-        for (int i = 0; i < select.from().size(); i++) {
-            TableReference item = select.from().get(i);
-            if (i == 0) {
-                out.clause(" FROM ", 2);
-                from(item);
-            } else {
-                out.add(", ").item(false, () -> from(item));
-            }
-        }
+        selectList(targets, labels, results, namesMatter);
+        from(" FROM ", select.from());
         condition(" WHERE ", 1, select.where());
         if (select.groupBy() != null) {
             out.clause(select.groupBy().distinct() ? " GROUP BY DISTINCT " : " GROUP BY ", 1)
-                    .list(select.groupBy().elements(), ", ", element -> grouping(element, targets, true));
+                    .list(groupingElements(select.groupBy().elements()), ", ", element -> grouping(element, targets, true));
         }
         condition(" HAVING ", 0, select.having());
         if (!select.windows().isEmpty()) {
@@ -369,7 +495,33 @@ final class QueryDeparser {
         condition(" QUALIFY ", 0, select.qualify());
     }
 
-    private void condition(String keyword, int extra, @Nullable Expression condition) {
+    private void selectList(List<Target> targets, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
+        for (int i = 0; i < targets.size(); i++) {
+            Expression value = targets.get(i).value;
+            String label = labels.isEmpty() ? targets.get(i).label : labels.get(i);
+            String implied = value instanceof ColumnReference column
+                            && bindings.sources().containsKey(column.name())
+                    ? columnName(column.name())
+                    : namesMatter ? null : "?column?";
+            Runnable printer = expressions.selected(value, typeOf(results, i));
+            out.add(i == 0 ? " " : ", ")
+                    .item(i == 0, () -> out.add(printer).add(label.equals(implied) ? "" : " AS " + quote(label)));
+        }
+    }
+
+    void from(String keyword, List<TableReference> items) {
+        for (int i = 0; i < items.size(); i++) {
+            TableReference item = items.get(i);
+            if (i == 0) {
+                out.clause(keyword, 2);
+                from(item);
+            } else {
+                out.add(", ").item(false, () -> from(item));
+            }
+        }
+    }
+
+    void condition(String keyword, int extra, @Nullable Expression condition) {
         if (condition != null) {
             out.clause(keyword, extra).add(expressions.assigned(condition, ExpressionDeparser.of(SqlType.BOOLEAN)));
         }
@@ -390,13 +542,30 @@ final class QueryDeparser {
             expressions.key(key);
             return;
         }
-        String name = column.name().last().text();
+        String name = columnName(column.name());
         out.add(column(
                 column.name(),
                 IntStream.range(0, targets.size())
                         .anyMatch(i -> name.equals(labels.isEmpty() ? targets.get(i).label : labels.get(i))
                                 && !(targets.get(i).value instanceof ColumnReference other
-                                        && other.name().last().text().equals(name)))));
+                                        && columnName(other.name()).equals(name) && sourceOf(other.name()) == sourceOf(column.name())))));
+    }
+
+    /** Lists the keys of a GROUP BY clause that has a single grouping set. Returns any other clause as it is. */
+    private static List<GroupingElement> groupingElements(List<GroupingElement> elements) {
+        List<GroupingElement> keys = new ArrayList<>();
+        for (GroupingElement element : elements) {
+            List<GroupingElement> sets = flatten(element).toList();
+            if (sets.size() != 1 || !(sets.get(0) instanceof GroupingElement.GroupingSet set) || set.expressions().isEmpty()) {
+                return elements;
+            }
+            set.expressions().forEach(key -> keys.add(new GroupingElement.GroupingSet(List.of(key), key.position())));
+        }
+        return keys;
+    }
+
+    private static Stream<GroupingElement> flatten(GroupingElement element) {
+        return element instanceof GroupingElement.GroupingSets sets ? sets.elements().stream().flatMap(QueryDeparser::flatten) : Stream.of(element);
     }
 
     private void grouping(GroupingElement element, List<Target> targets, boolean mayOmitParentheses) {
@@ -414,7 +583,7 @@ final class QueryDeparser {
                     .add(bare ? "" : ")");
         } else if (element instanceof GroupingElement.GroupingSets sets) {
             out.add("GROUPING SETS (")
-                    .list(sets.elements(), ", ", inner -> grouping(inner, targets, false))
+                    .list(flatten(sets).toList(), ", ", inner -> grouping(inner, targets, false))
                     .add(")");
         } else {
             out.add(element instanceof GroupingElement.Rollup ? "ROLLUP(" : "CUBE(")
@@ -433,13 +602,15 @@ final class QueryDeparser {
             join(join);
             return;
         }
-        String printed =
-                aliases.stream().filter(alias -> alias.item == item).findFirst().orElseThrow().printed;
+        Alias declared = Objects.requireNonNull(aliasFor(item));
         TableReference.TableAlias alias = aliasOf(item);
         List<TypeName> types = List.of();
         if (item instanceof NamedTable table) {
+            if (table.asOf() != null) {
+                throw StatementErrors.unsupported("printing AS OF", table);
+            }
             List<String> parts = table.name().texts();
-            out.add(
+            out.add(table.only() ? "ONLY " : "").add(
                     parts.size() == 1
                             ? quote(parts.get(0))
                             : commonTables.contains(parts.get(1))
@@ -448,65 +619,94 @@ final class QueryDeparser {
         } else if (item instanceof DerivedTable derived) {
             out.add(derived.lateral() ? "LATERAL " : "");
             subquery(derived.query(), true);
+        } else if (item instanceof JsonTable json) {
+            Stream<Expression> arguments = Stream.concat(Stream.of(json.document()), json.passing().stream().map(JsonExpression.Variable::input))
+                    .map(JsonExpression.Input::value);
+            out.add(arguments.anyMatch(this::isLateral) ? "LATERAL " : "");
+            new JsonDeparser(context, out, this, expressions).table(json);
         } else if (item instanceof TableFunction function) {
-            boolean[] lateral = {function.lateral()};
-            function.items().stream()
-                    .flatMap(call -> call.arguments().stream())
-                    .forEach(argument -> SqlPrinter.rewrite(argument, new SqlRewriter() {
-                        @Override
-                        public QualifiedName column(QualifiedName name) {
-                            lateral[0] |= aliases.stream()
-                                    .anyMatch(other -> other.depth == depth
-                                            && other.item == bindings.sources().get(name));
-                            return name;
-                        }
-                    }));
-            out.add(lateral[0] ? "LATERAL " : "")
-                    .add(function.rowsFrom().isEmpty() ? "" : "ROWS FROM(")
-                    .list(function.items(), ", ", call -> {
+            List<TableFunction> calls = calls(function);
+            boolean rowsFrom = calls.size() > 1 || (function.rowsFrom().size() == 1);
+            boolean lateral = function.lateral()
+                    || calls.stream().flatMap(call -> call.arguments().stream()).anyMatch(this::isLateral);
+            out.add(lateral ? "LATERAL " : "")
+                    .add(rowsFrom ? "ROWS FROM(" : "")
+                    .list(calls, ", ", call -> {
                         out.add(expressions.assigned(call.call(), null));
                         TableReference.TableAlias columns = call.alias();
-                        if (columns != null && !function.rowsFrom().isEmpty()) {
-                            Iterator<TypeName> declared = call.columnTypes().iterator();
+                        if (columns != null && rowsFrom) {
+                            Iterator<TypeName> type = call.columnTypes().iterator();
                             out.add(" AS (")
                                     .list(
                                             columns.columns(),
                                             ", ",
                                             column -> out.add(quote(column.text()) + " "
-                                                    + expressions.typeName(context.declare(declared.next()))))
+                                                    + expressions.typeName(context.declare(type.next()))))
                                     .add(")");
                         }
                     })
-                    .add(function.rowsFrom().isEmpty() ? "" : ")")
+                    .add(rowsFrom ? ")" : "")
                     .add(function.withOrdinality() ? " WITH ORDINALITY" : "");
             types = function.columnTypes();
         }
-        if (alias != null || !(item instanceof NamedTable) || !printed.equals(ownName(item))) {
-            out.add(" " + quote(printed));
+        boolean listsColumns = hasPreservedNames(item)
+                ? columnsOf(item).stream().anyMatch(column -> !declared.column(column.label()).equals(column.column().name()))
+                : item instanceof TableFunction || (alias != null && !alias.columns().isEmpty());
+        if (listsColumns || hasOwnAlias(item) || item instanceof DerivedTable || !declared.printed.equals(ownName(item))) {
+            out.add(" " + quote(declared.printed));
         }
-        if (item instanceof TableFunction || (alias != null && !alias.columns().isEmpty())) {
-            Iterator<TypeName> declared = types.iterator();
+        if (listsColumns) {
+            Iterator<TypeName> type = types.iterator();
             out.add("(")
                     .list(
                             columnsOf(item),
                             ", ",
-                            column -> out.add(quote(column.label())
-                                    + (declared.hasNext()
-                                            ? " " + expressions.typeName(context.declare(declared.next()))
-                                            : "")))
+                            column -> out.add(quote(declared.column(column.label()))
+                                    + (type.hasNext() ? " " + expressions.typeName(context.declare(type.next())) : "")))
                     .add(")");
         }
     }
 
+    /** Returns whether an expression uses another FROM item of the current query. */
+    private boolean isLateral(Expression argument) {
+        boolean[] lateral = {false};
+        SqlPrinter.rewrite(argument, new SqlRewriter() {
+            @Override
+            public Expression expression(Expression node) {
+                QualifiedName name = node instanceof ColumnReference column ? column.name() : node instanceof WholeRow row ? row.table() : null;
+                lateral[0] |= name != null && aliases.stream()
+                        .anyMatch(other -> other.depth == depth
+                                && (bindings.sources().containsKey(name) ? other == sourceOf(name) : other.stored.equals(name.last().text())));
+                return node;
+            }
+        });
+        return lateral[0];
+    }
+
+    /** Returns the calls of a FROM item. Those of {@code unnest} are combined if there are no others, or else split. */
+    private List<TableFunction> calls(TableFunction function) {
+        Predicate<TableFunction> isUnnest = call -> call.name().last().text().equals("unnest") && call.alias() == null && context.coercer().routineOf(call.name()) == null;
+        if (function.rowsFrom().isEmpty()) {
+            return function.items();
+        }
+        BiFunction<TableFunction, List<Expression>, TableFunction> with = (call, arguments) ->
+                new TableFunction(false, call.name(), arguments, List.of(), false, null, List.of(), call.position());
+        return function.items().stream().allMatch(isUnnest)
+                ? List.of(with.apply(function, function.items().stream().flatMap(call -> call.arguments().stream()).toList()))
+                : function.items().stream()
+                        .flatMap(call -> isUnnest.test(call) ? call.arguments().stream().map(array -> with.apply(call, List.of(array))) : Stream.of(call))
+                        .toList();
+    }
+
+    private List<Identifier> usingOf(Join join) {
+        return join.natural()
+                ? labelsOf(join.left()).filter(labelsOf(join.right()).toList()::contains).map(Identifiers::of).toList()
+                : join.using();
+    }
+
     private void join(Join join) {
         boolean nested = out.pretty && join.right() instanceof Join;
-        List<Identifier> using = join.using();
-        if (join.natural()) {
-            using = labelsOf(join.left())
-                    .filter(labelsOf(join.right()).toList()::contains)
-                    .map(Identifiers::of)
-                    .toList();
-        }
+        List<Identifier> using = usingOf(join);
         boolean cross = join.on() == null
                 && using.isEmpty()
                 && (join.type() == Join.Type.INNER || join.type() == Join.Type.CROSS);
@@ -579,7 +779,7 @@ final class QueryDeparser {
     private void lock(LockClause lock, List<Alias> items) {
         for (Alias alias : items) {
             if (lock.tables().isEmpty()
-                    ? !(alias.item instanceof TableFunction)
+                    ? !(alias.item instanceof TableFunction || alias.item instanceof JsonTable)
                     : lock.tables().stream().anyMatch(name -> name.last().text().equals(alias.stored))) {
                 out.clause(" FOR " + lock.strength() + " OF " + quote(alias.printed), 0)
                         .add(

@@ -1,5 +1,6 @@
 package org.tarndb.planner.prepare;
 
+import org.tarndb.planner.analyzer.SessionLiterals;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collections;
@@ -29,13 +30,14 @@ public final class ParsedStatement {
     private final List<@Nullable SqlType> parameterTypes;
     private final @Nullable Variables variables;
     private final boolean isCursor;
+    private final SessionLiterals literals;
     private volatile @Nullable ParsedStatement forCursor;
     private volatile @Nullable PlannedStatement cachedPlan;
     private volatile @Nullable Boolean readsReplicatedData;
 
     /** Creates an entry whose unqualified names resolve in {@code path}. */
     public ParsedStatement(String sql, SearchPath path, ParsedSql syntax) {
-        this(sql, path, syntax, List.of(), null, false);
+        this(sql, path, syntax, List.of(), null, false, new SessionLiterals(false));
     }
 
     private ParsedStatement(
@@ -44,7 +46,8 @@ public final class ParsedStatement {
             ParsedSql syntax,
             List<@Nullable SqlType> parameterTypes,
             @Nullable Variables variables,
-            boolean isCursor) {
+            boolean isCursor, SessionLiterals literals) {
+ this.literals = literals;
         this.isCursor = isCursor;
         this.variables = variables;
         this.sql = sql;
@@ -55,22 +58,31 @@ public final class ParsedStatement {
 
     /** Returns a copy, without a plan, that has explicit parameter types. */
     public ParsedStatement withParameterTypes(List<@Nullable SqlType> types) {
-        return new ParsedStatement(sql, path, syntax, types, variables, false);
+        return new ParsedStatement(sql, path, syntax, types, variables, false, new SessionLiterals(false));
     }
 
     /** Returns a copy, without a plan, for a routine that has some variables. */
     public ParsedStatement withVariables(Variables visible) {
-        return new ParsedStatement(sql, path, syntax, List.of(), visible, false);
+        return new ParsedStatement(sql, path, syntax, List.of(), visible, false, new SessionLiterals(false));
     }
 
     /** Returns the variant of a query whose plan also returns the keys of its rows, for WHERE CURRENT OF. */
     public ParsedStatement forCursor() {
         ParsedStatement variant = forCursor;
         if (variant == null) {
-            variant = new ParsedStatement(sql, path, syntax, parameterTypes, variables, true);
+            variant = new ParsedStatement(sql, path, syntax, parameterTypes, variables, true, literals);
             forCursor = variant;
         }
         return variant;
+    }
+
+    /** Returns a copy for one session, whose plans keep the values of {@link #literals}. It must not be cached. */
+    public ParsedStatement withFixedLiterals() {
+        return new ParsedStatement(sql, path, syntax, parameterTypes, variables, false, new SessionLiterals(true));
+    }
+
+    public SessionLiterals literals() {
+        return literals;
     }
 
     public boolean isCursor() {
@@ -88,7 +100,7 @@ public final class ParsedStatement {
 
     /** Returns a copy that reports another text to monitoring views. The copy must not be cached. */
     public ParsedStatement withSql(String text) {
-        return new ParsedStatement(text, path, syntax, parameterTypes, variables, false);
+        return new ParsedStatement(text, path, syntax, parameterTypes, variables, false, new SessionLiterals(false));
     }
 
     /** Returns false for a query whose result does not depend on the other nodes of a cluster. */

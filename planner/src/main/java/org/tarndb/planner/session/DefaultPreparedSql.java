@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.storage.catalog.Catalog;
+import java.util.stream.Stream;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -99,6 +101,28 @@ final class DefaultPreparedSql implements PreparedSql {
         }
         fixedTypes = true;
         return this;
+    }
+
+    /**
+     * Gives the literals that depend on the clock or the session's settings their current values. As in PostgreSQL, they
+     * are read again only when the search path or a relation of the statement changes.
+     */
+    void fixLiterals(Cancellation cancellation) {
+        if (literals != null && planned.plan().parameterTypes().stream().anyMatch(SqlType::dependsOnZone)) {
+            replan(cancellation); // A generic plan reads its arguments in each execution.
+        }
+        if (parsed.literals().found()) {
+            parsed = parsed.withFixedLiterals();
+            planned = session.preparer().prepare(parsed, cancellation).planned;
+        }
+    }
+
+    private void forgetLiteralsIfChanged(Catalog catalog) {
+        if (parsed.literals().keepsValues()
+                && Stream.concat(planned.targets().stream(), planned.sources().stream())
+                        .anyMatch(relation -> !relation.equals(catalog.object(relation.id())))) {
+            parsed.literals().forgetValues();
+        }
     }
 
     /** Returns the statement for one cursor, which returns {@link CursorKeys} if its query can have any. */
@@ -215,12 +239,21 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     void replan(Cancellation cancellation) {
+        boolean keepsLiterals = parsed.literals().keepsValues();
+        if (keepsLiterals && session.searchPath().equals(parsed.path())) {
+            forgetLiteralsIfChanged(session.preparer().planningView(parsed).catalog());
+            setPlanned(parsed, session.preparer().prepare(parsed, cancellation).planned);
+            return;
+        }
         ParsedStatement reparsed =
                 session.engine().parse(sql(), session.searchPath(), parsed.variables(), cancellation);
         DefaultPreparedSql fresh = fixedTypes
                 ? withFixedTypes(
                         session, reparsed, literals == null ? parsed.parameterTypes() : List.of(), cancellation)
                 : session.preparer().prepare(reparsed, cancellation);
+        if (keepsLiterals) {
+            fresh.fixLiterals(cancellation);
+        }
         setPlanned(fresh.parsed, fresh.planned);
         retyped = null;
     }
@@ -248,7 +281,8 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     /** Returns the statement to replan. Parses the original text if the literals were converted for a generic plan. */
-    ParsedStatement parsedForReplanning(Cancellation cancellation) {
+    ParsedStatement parsedForReplanning(Catalog catalog, Cancellation cancellation) {
+        forgetLiteralsIfChanged(catalog);
         return literals == null ? parsed : session.engine().parse(sql(), parsed.path(), cancellation);
     }
 

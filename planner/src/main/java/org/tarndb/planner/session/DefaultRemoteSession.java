@@ -162,6 +162,11 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         while (awaitsNewParameterTypes(statement)) {
             statement = prepare(sql, types, parameterOids);
         }
+        DefaultPreparedSql prepared = statement.prepared();
+        // The unnamed statement normally runs at once, so it keeps the shared plan.
+        if (prepared != null && !name.isEmpty()) {
+            prepared.fixLiterals(Objects.requireNonNull(running));
+        }
         objects.add(name, statement, sql, false);
         return statement;
     }

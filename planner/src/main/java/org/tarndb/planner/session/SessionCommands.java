@@ -207,7 +207,9 @@ final class SessionCommands {
         NameResolver names = new NameResolver(session.catalog(), session.searchPath());
         List<@Nullable SqlType> types = new ArrayList<>();
         node.types().forEach(type -> types.add(TypeNames.toSqlType(type, names).unconstrained()));
-        objects.add(node.name().text(), prepare(session, node.statement(), types, control.cancellation()), sql, true);
+        DefaultNamedStatement statement = prepare(session, node.statement(), types, control.cancellation());
+        Objects.requireNonNull(statement.prepared()).fixLiterals(control.cancellation());
+        objects.add(node.name().text(), statement, sql, true);
     }
 
     private static DefaultNamedStatement prepare(

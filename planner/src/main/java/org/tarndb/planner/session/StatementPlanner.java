@@ -62,9 +62,11 @@ record StatementPlanner(
     }
 
     private QueryPlanner queries() {
-        return session.engine()
+        QueryPlanner planner = session.engine()
                 .planners()
                 .create(parsed.path(), view, parsed.parameterTypes(), parsed.variables(), context, privileges, guards);
+        planner.context().setLiterals(parsed.literals());
+        return planner;
     }
 
     /** Returns a source of query planners for the catalog that is current when the statement runs. */

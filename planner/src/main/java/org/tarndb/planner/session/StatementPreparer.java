@@ -174,7 +174,7 @@ final class StatementPreparer {
                 statement instanceof Commit || statement instanceof Rollback ? read : transaction.forPlanning(read);
         PlannedStatement planned = prepared.planned();
         if (!planned.isValidFor(view, context) || prepared.parsed().statement() instanceof SessionStatement) {
-            ParsedStatement parsed = prepared.parsedForReplanning(context.cancellation());
+            ParsedStatement parsed = prepared.parsedForReplanning(view.catalog(), context.cancellation());
             planned = engine.plan(session, parsed, view, context);
             prepared.setPlanned(parsed, planned);
         }

@@ -7,10 +7,22 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 
-/** A reference to a table or view by name, with an optional AS OF clause. */
+/**
+ * A reference to a table or view by name, with an optional AS OF clause.
+ *
+ * @param only whether ONLY precedes the name, which has no effect because tables have no children
+ */
 public record NamedTable(
-        QualifiedName name, @Nullable AsOf asOf, @Nullable TableAlias alias, Position position)
+        QualifiedName name, boolean only, @Nullable AsOf asOf, @Nullable TableAlias alias, Position position)
         implements TableReference {
+
+    public NamedTable(QualifiedName name, @Nullable AsOf asOf, @Nullable TableAlias alias, Position position) {
+        this(name, false, asOf, alias, position);
+    }
+
+    public NamedTable with(QualifiedName newName, @Nullable TableAlias newAlias) {
+        return new NamedTable(newName, only, asOf, newAlias, position);
+    }
 
     @Override
     public <R extends @Nullable Object> R accept(TableReferenceVisitor<R> visitor) {

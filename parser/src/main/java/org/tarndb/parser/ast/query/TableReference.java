@@ -16,5 +16,13 @@ public sealed interface TableReference extends Node permits DerivedTable, Join, 
         public TableAlias {
             columns = List.copyOf(columns);
         }
+
+        /**
+         * Returns whether the first column alias is quoted. In stored SQL, this marks a list that only preserves the
+         * names from before a change of the table. The mark affects the printed definition, but never its meaning.
+         */
+        public boolean preservesNames() {
+            return !columns.isEmpty() && columns.get(0).quoted();
+        }
     }
 }

@@ -1,5 +1,9 @@
 package org.tarndb.parser.ast.statement;
 
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
@@ -26,5 +30,24 @@ public record CreateRoutine(
         implements Statement {
 
     /** The statements of BEGIN ATOMIC, or a single RETURN. Each RETURN is represented by a SELECT. */
-    public record Body(boolean atomic, List<Statement> statements, Position position) implements Node {}
+    public record Body(boolean atomic, List<Statement> statements, Position position) implements Node {
+        private static final Identifier RETURNED = new Identifier("*RETURN*", true, Position.NONE);
+
+        /** Returns the query for a RETURN in BEGIN ATOMIC, whose label identifies it in stored SQL. */
+        public static Select returning(Expression value) {
+            List<SelectItem> items = List.of(new SelectItem.SelectExpression(value, RETURNED, value.position()));
+            return new Select(false, List.of(), items, List.of(), null, null, null, List.of(), null, value.position());
+        }
+
+        public static boolean isReturn(Select select) {
+            return select.items().size() == 1
+                    && select.items().get(0) instanceof SelectItem.SelectExpression item
+                    && item.alias() != null
+                    && item.alias().text().equals(RETURNED.text())
+                    && select.from().isEmpty()
+                    && select.where() == null
+                    && select.groupBy() == null
+                    && select.having() == null;
+        }
+    }
 }

@@ -72,7 +72,7 @@ public final class DmlPlanner {
     private final TableDef table;
     private final TargetTable target;
     private final NamedTable reference;
-    private final List<SelectItem> returningItems;
+    private final DmlStatement statement;
 
     private List<Action> actions = List.of();
     private @Nullable OnConflict onConflict;
@@ -89,7 +89,7 @@ public final class DmlPlanner {
         this.relation = WriteTarget.of(name, eventsOf(node), planner);
         this.table = relation.table();
         this.target = new TargetTable(relation, planner.context());
-        this.returningItems = node.returning();
+        this.statement = node;
         Position position = name.position();
         // The schema keeps a common table expression of the same name from hiding the table.
         QualifiedName qualified = new QualifiedName(
@@ -314,17 +314,18 @@ public final class DmlPlanner {
     }
 
     private void bindReturning(ModifyScope scope, Operation operation) {
-        if (!returningItems.isEmpty()) {
+        if (!statement.returning().isEmpty()) {
             returning = planner
                     .binder(
                             scope.forReturning(
                                     operation == Operation.MERGE,
                                     operation == Operation.INSERT && relation.relation() instanceof TableDef),
                             "RETURNING")
-                    .bindSelectList(returningItems)
+                    .bindSelectList(statement.returning())
                     .stream()
                     .map(column -> column.map(scope::afterChange))
                     .toList();
+            planner.context().recordColumns(statement, returning);
         }
     }
 

@@ -104,23 +104,11 @@ final class JsonTableAnalyzer {
     private OutputColumn value(JsonTable.Value column, Expr item) {
         declare(column.name());
         ColumnDef result = json.declare(column.type());
-        Handling handling = column.handling();
-        boolean formatted = column.type().format() != Format.UNSPECIFIED
-                || handling.wrapper() != Wrapper.UNSPECIFIED
-                || handling.quotes() != Quotes.UNSPECIFIED
-                || switch (result.type().kind()) {
-                    case JSON, JSONB, ARRAY, ROW -> true;
-                    default -> false;
-                };
-        String path =
-                column.path() == null ? "$." + JsonText.quote(column.name().text()) : column.path();
         Expr value = json.query(
-                column.exists()
-                        ? QueryFunction.JSON_EXISTS
-                        : formatted ? QueryFunction.JSON_QUERY : QueryFunction.JSON_VALUE,
-                List.of(item, new Literal(SqlType.JSONPATH, JsonPath.parse(path)), scanned(0)),
+                JsonBinder.functionOf(column, result.type()),
+                List.of(item, new Literal(SqlType.JSONPATH, JsonPath.parse(JsonBinder.pathOf(column))), scanned(0)),
                 result,
-                handling,
+                column.handling(),
                 column.name());
         // The columns of a nested path without an item are NULL, whatever their domain allows.
         Case.When present = new Case.When(Call.of(Intrinsic.IS_NOT_NULL, SqlType.BOOLEAN, item), value);

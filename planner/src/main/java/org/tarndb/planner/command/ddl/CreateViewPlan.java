@@ -190,7 +190,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
             ObjectName name = references.tables().get(table);
             return name == null
                     ? table
-                    : new NamedTable(qualified(name), table.asOf(), table.alias(), table.position());
+                    : table.with(qualified(name), table.alias());
         }
 
         @Override

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.parser.ast.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -21,7 +22,8 @@ import org.tarndb.storage.error.TarnException;
 
 /**
  * A rewriter that adapts a view's query to a changed table or view. It changes only the FROM items, using aliases to
- * preserve the names that the rest of the query uses: {@code t} becomes {@code renamed AS t (old_column)}.
+ * preserve the names that the rest of the query uses: {@code t} becomes {@code renamed AS t ("old_column")}. See
+ * {@link TableAlias#preservesNames}.
  */
 record RelationChange(SchemaObject before, SchemaObject after, String viewSql) implements SqlRewriter {
     /**
@@ -37,9 +39,14 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
             @Override
             public NamedTable table(NamedTable table) {
                 NamedTable renamed = RelationChange.this.table(table);
-                return table.alias() == null
-                        ? new NamedTable(renamed.name(), renamed.asOf(), null, renamed.position())
-                        : renamed;
+                TableAlias alias = renamed.alias();
+                boolean unnamed = table.alias() == null || (table.alias().preservesNames() && table.alias().name().text().equals(oldName));
+                if (renamed.equals(table) || alias == null || !unnamed) {
+                    return renamed;
+                }
+                return renamed.with(
+                        renamed.name(),
+                        alias.columns().isEmpty() ? null : new TableAlias(renamed.name().last(), alias.columns(), alias.position()));
             }
 
             @Override
@@ -64,11 +71,10 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
         List<Identifier> columns = columnAliases(alias == null ? List.of() : alias.columns());
         boolean needsAlias =
                 !columns.isEmpty() || !name.text().equals(after.name().name());
-        return new NamedTable(
-                ObjectReferences.qualified(after.name()),
-                table.asOf(),
-                needsAlias ? new TableAlias(name, columns, table.position()) : null,
-                table.position());
+        if (alias != null && !alias.columns().isEmpty() && !alias.preservesNames() && !columns.isEmpty()) {
+            columns.set(0, Identifiers.of(columns.get(0).text()));
+        }
+        return table.with(ObjectReferences.qualified(after.name()), needsAlias ? new TableAlias(name, columns, table.position()) : null);
     }
 
     /** Renames the target of a routine's statement. It has no column aliases, so most changes are rejected. */
@@ -105,7 +111,7 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
                     : old < oldAliases.size()
                             ? oldAliases.get(old).text()
                             : before.columns().get(old).name();
-            aliases.add(Identifiers.of(alias));
+            aliases.add(new Identifier(alias, true, Position.NONE));
             needed = alias.equals(name) ? needed : i + 1;
         }
         return aliases.subList(0, needed);

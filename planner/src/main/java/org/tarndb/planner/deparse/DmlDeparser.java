@@ -1,0 +1,180 @@
+package org.tarndb.planner.deparse;
+
+import org.tarndb.parser.ast.statement.Assignment;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.parser.ast.statement.ColumnTarget;
+import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.statement.Insert;
+import java.util.Iterator;
+import java.util.List;
+import org.tarndb.parser.ast.statement.Merge;
+import org.tarndb.parser.ast.query.NamedTable;
+import java.util.Objects;
+import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.parser.ast.expression.Slice;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.parser.ast.query.Values;
+import static org.tarndb.parser.Identifiers.quote;
+
+import org.tarndb.parser.ast.statement.Merge.MergeAction;
+import org.tarndb.parser.ast.statement.Merge.MergeBranch;
+import org.tarndb.parser.ast.statement.Merge.MergeBranch.Match;
+
+/** The printer of one INSERT, UPDATE, DELETE or MERGE, up to its RETURNING clause. */
+record DmlDeparser(Output out, QueryDeparser queries, ExpressionDeparser expressions, NamedTable target, SchemaObject relation) {
+    /** Returns the FROM items of a statement, apart from its target. */
+    static List<TableReference> sources(DmlStatement statement) {
+        return statement instanceof Update update
+                ? update.from()
+                : statement instanceof Delete delete
+                        ? delete.using()
+                        : statement instanceof Merge merge ? List.of(merge.source()) : List.of();
+    }
+
+    void print(DmlStatement statement) {
+        if (statement instanceof Insert insert) {
+            insert(insert);
+        } else if (statement instanceof Update update) {
+            out.add(" UPDATE ").add(() -> queries.target(target, " "));
+            assignments(update.assignments());
+            queries.from(" FROM ", update.from());
+            queries.condition(" WHERE ", 1, update.where());
+        } else if (statement instanceof Delete delete) {
+            out.add(" DELETE FROM ").add(() -> queries.target(target, " "));
+            queries.from(" USING ", delete.using());
+            queries.condition(" WHERE ", 1, delete.where());
+        } else {
+            merge((Merge) statement);
+        }
+    }
+
+    private void insert(Insert node) {
+        out.add(" INSERT INTO ").add(() -> queries.target(target, " AS "));
+        if (node.source() == null) {
+            out.add(" DEFAULT VALUES");
+        } else if (node.source() instanceof Values values) {
+            List<ColumnTarget> columns = columns(node.columns(), values.rows().get(0).values().size(), node.overriding());
+            if (values.rows().size() == 1) {
+                out.clause("VALUES ", 2);
+                row(columns, values.rows().get(0).values(), ", ");
+            } else {
+                out.add(" VALUES ").list(values.rows(), ", ", row -> row(columns, row.values(), ","));
+            }
+        } else {
+            columns(node.columns(), queries.columnsOf(node.source()).size(), node.overriding());
+            out.add(" ");
+            queries.query(node.source(), List.of(), List.of(), false);
+        }
+        Insert.ConflictClause conflict = node.onConflict();
+        if (conflict == null) {
+            return;
+        }
+        out.add(" ON CONFLICT");
+        if (conflict.constraint() != null) {
+            out.add(" ON CONSTRAINT " + quote(conflict.constraint().text()));
+        } else if (!conflict.keys().isEmpty()) {
+            queries.qualifying(false, () -> {
+                out.add("(").list(conflict.keys(), ", ", expressions::indexKey).add(")");
+                queries.condition(" WHERE ", 1, conflict.predicate());
+            });
+        }
+        if (conflict.updates().isEmpty()) {
+            out.add(" DO NOTHING");
+        } else {
+            out.add(" DO UPDATE");
+            assignments(conflict.updates());
+            queries.condition(" WHERE ", 1, conflict.where());
+        }
+    }
+
+    private void merge(Merge node) {
+        out.add(" MERGE INTO ").add(() -> queries.target(target, " "));
+        queries.from(" USING ", List.of(node.source()));
+        queries.condition(" ON ", 2, node.on());
+        boolean bySource = node.branches().stream().anyMatch(branch -> branch.match() == Match.NOT_MATCHED_BY_SOURCE);
+        for (MergeBranch branch : node.branches()) {
+            out.clause(" WHEN ", 2)
+                    .add(branch.match() == Match.NOT_MATCHED_BY_TARGET && !bySource ? "NOT MATCHED" : branch.match().name().replace('_', ' '));
+            queries.condition(" AND ", 3, branch.condition());
+            out.clause(" THEN ", 3);
+            if (branch.action() instanceof MergeAction.MergeUpdate update) {
+                out.add("UPDATE");
+                assignments(update.assignments());
+            } else if (!(branch.action() instanceof MergeAction.MergeInsert insert)) {
+                out.add(branch.action() instanceof MergeAction.MergeDelete ? "DELETE" : "DO NOTHING");
+            } else if (insert.values().isEmpty()) {
+                out.add("INSERT DEFAULT VALUES");
+            } else {
+                out.add("INSERT");
+                List<ColumnTarget> columns = columns(insert.columns(), insert.values().size(), insert.overriding());
+                out.clause(" VALUES ", 4);
+                row(columns, insert.values(), ", ");
+            }
+        }
+    }
+
+    /** Prints and returns the columns that receive values, which are the first ones if none are listed. */
+    private List<ColumnTarget> columns(List<ColumnTarget> listed, int count, Insert.Overriding overriding) {
+        List<ColumnTarget> columns = listed.isEmpty()
+                ? relation.columns().stream().limit(count).map(column -> new ColumnTarget(Identifiers.of(column.name()))).toList()
+                : listed;
+        out.add(columns.isEmpty() ? "" : " (").list(columns, ", ", this::column).add(columns.isEmpty() ? "" : ")")
+                .add(overriding == Insert.Overriding.UNSPECIFIED ? "" : " OVERRIDING " + overriding + " VALUE");
+        return columns;
+    }
+
+    private void row(List<ColumnTarget> columns, List<Expression> values, String separator) {
+        Iterator<ColumnTarget> column = columns.iterator();
+        out.add("(").list(values, separator, value -> out.add(expressions.selected(value, typeOf(column.next())))).add(")");
+    }
+
+    private void assignments(List<Assignment> assignments) {
+        out.add(" SET ").list(assignments, ", ", assignment -> {
+            List<ColumnTarget> columns = assignment.columns();
+            if (columns.size() > 1 && !(assignment.value() instanceof RowConstructor)) {
+                out.add("(").list(columns, ", ", this::column).add(") = ").add(expressions.assigned(assignment.value(), null));
+                return;
+            }
+            Iterator<Expression> value = (columns.size() > 1 ? ((RowConstructor) assignment.value()).values() : List.of(assignment.value())).iterator();
+            out.list(columns, ", ", column -> {
+                column(column);
+                out.add(" = ").add(expressions.assigned(value.next(), typeOf(column)));
+            });
+        });
+    }
+
+    private void column(ColumnTarget column) {
+        SqlType declared = typeOf(new ColumnTarget(column.column())).type();
+        out.add(quote(column.column().text()));
+        for (Expression step : column.steps()) {
+            if (step instanceof FieldSelection selection) {
+                out.add("." + quote(Objects.requireNonNull(selection.field()).text()));
+            } else {
+                expressions.subscript(step, false, declared);
+            }
+        }
+    }
+
+    private ColumnDef typeOf(ColumnTarget column) {
+        SqlType type = relation.columns().get(relation.ordinalOf(column.column().text())).type();
+        boolean sliced = false;
+        for (Expression step : column.steps()) {
+            sliced |= step instanceof Slice;
+            if (step instanceof FieldSelection selection) {
+                String name = Objects.requireNonNull(selection.field()).text();
+                type = type.fields().stream().filter(field -> field.name().equals(name)).findFirst().orElseThrow().type();
+            } else if (type.kind() == TypeKind.ARRAY) {
+                type = type.element();
+            }
+        }
+        return ExpressionDeparser.of(sliced ? SqlType.array(type) : type);
+    }
+}
