@@ -223,3 +223,22 @@ UPDATE scratch SET a = nextval('scratch_id_seq'), b = nextval('scratch_id_seq') 
 --> 1|2|3
 UPDATE scratch SET (a, b) = (SELECT n, n FROM nextval('scratch_id_seq') n WHERE id = 1) RETURNING *;
 --> 1|4|4
+
+-- ORDER BY and GROUP BY in the source of an INSERT see the query's own names and types, not those of the target.
+CREATE TABLE swap_source (a int, b int);
+INSERT INTO swap_source VALUES (1, 10), (2, 9);
+--> COUNT 2
+CREATE TABLE swap_target (a text, b numeric(2, -1));
+INSERT INTO swap_target (a, b) SELECT b, a FROM swap_source ORDER BY a LIMIT 1 RETURNING *;
+--> 10|0
+INSERT INTO swap_target (a, b) SELECT b + 0, a + 0 FROM swap_source ORDER BY a LIMIT 1 RETURNING *;
+--> 10|0
+INSERT INTO swap_target (a) SELECT b FROM swap_source ORDER BY b LIMIT 1 RETURNING a;
+--> 9
+INSERT INTO swap_target (a) SELECT b FROM swap_source ORDER BY 1 LIMIT 1 RETURNING a;
+--> 9
+INSERT INTO swap_target (b) SELECT DISTINCT a FROM swap_source RETURNING b;
+--> 0
+--> 0
+INSERT INTO swap_target (a) SELECT abs(b) FROM swap_source GROUP BY abs ORDER BY abs LIMIT 1 RETURNING a;
+--> 9

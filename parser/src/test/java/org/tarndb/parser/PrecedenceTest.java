@@ -63,7 +63,7 @@ class PrecedenceTest {
                 "a IS NULL = b               # (a IS NULL) = b",
                 "a + b AT TIME ZONE c        # a + (b AT TIME ZONE c)",
                 "a OR b OR c                 # (a OR b) OR c",
-                "a AND b AND c               # a AND (b AND c)",
+                "a AND b AND c               # (a AND b) AND c",
                 "CASE WHEN a OR b THEN c END OR d # (CASE WHEN (a OR b) THEN c END) OR d",
                 "a = ANY (SELECT 1) OR b     # (a = ANY (SELECT 1)) OR b",
             })

@@ -229,15 +229,15 @@ final class OperatorChain {
                         left.position());
     }
 
-    /** Builds a whole run of AND or OR, flattening parenthesized operands that use the same operator. */
+    /** Builds a whole run of AND or OR, which continues a parenthesized run on its left, as in PostgreSQL. */
     private Expression logical(Expression left, LogicalOperationContext first) {
         LogicalOperator operator = first.AND() == null ? LogicalOperator.OR : LogicalOperator.AND;
         int level = level(first);
         List<Expression> operands = new ArrayList<>(flatten(left, operator));
-        operands.addAll(flatten(operand(first.operand(), level), operator));
+        operands.add(operand(first.operand(), level));
         while (peek() instanceof LogicalOperationContext more && level(more) == level) {
             next++;
-            operands.addAll(flatten(operand(more.operand(), level), operator));
+            operands.add(operand(more.operand(), level));
         }
         return new LogicalExpression(operator, operands, left.position());
     }

@@ -124,7 +124,7 @@ public final class RandomExpressions {
         return new Identifier(text, !text.matches("[a-z]+"), POS);
     }
 
-    /** Returns an AND or OR without nested operands of the same operator, which the parser would flatten. */
+    /** Returns an AND or OR without nested operands of the same operator, which the parser may flatten. */
     private Expression logical(int childHeight) {
         LogicalOperator operator = pick(LogicalOperator.values());
         List<Expression> operands = new ArrayList<>();

@@ -271,7 +271,7 @@ public final class ExpressionBinder {
             return column;
         }
         Expr value = target == null ? bindOperand(node) : bindAssigned(node, target);
-        return OutputColumn.of(target == null ? ColumnLabels.of(node, subqueryLabels) : target.name(), value)
+        return OutputColumn.of(ColumnLabels.of(node, subqueryLabels), value)
                 .withDomain(context.domains().of(node));
     }
 

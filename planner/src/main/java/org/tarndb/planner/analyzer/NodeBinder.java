@@ -439,10 +439,18 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     @Override
     public Expr visitLogicalExpression(LogicalExpression node) {
         List<Expr> operands = new ArrayList<>();
-        for (Expression operand : node.operands()) {
-            operands.add(condition(operand, node.operator().name()));
-        }
+        addOperands(node, operands);
         return node.operator() == LogicalOperator.AND ? Logical.and(operands) : Logical.or(operands);
+    }
+
+    private void addOperands(LogicalExpression node, List<Expr> operands) {
+        for (Expression operand : node.operands()) {
+            if (operand instanceof LogicalExpression nested && nested.operator() == node.operator()) {
+                addOperands(nested, operands);
+            } else {
+                operands.add(condition(operand, node.operator().name()));
+            }
+        }
     }
 
     @Override

@@ -81,7 +81,7 @@ record DmlDeparser(Output out, QueryDeparser queries, ExpressionDeparser express
         if (conflict.constraint() != null) {
             out.add(" ON CONSTRAINT " + quote(conflict.constraint().text()));
         } else if (!conflict.keys().isEmpty()) {
-            queries.qualifying(false, () -> {
+            queries.withoutQualifiers(() -> {
                 out.add("(").list(conflict.keys(), ", ", expressions::indexKey).add(")");
                 queries.condition(" WHERE ", 1, conflict.predicate());
             });

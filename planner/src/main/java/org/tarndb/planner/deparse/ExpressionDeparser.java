@@ -160,6 +160,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     private boolean isWholeRow(Expression node) {
         return node instanceof WholeRow
+                || (node instanceof Cast cast && isWholeRow(cast.operand()) && typeOf(cast).equals(typeOf(cast.operand())))
                 || (node instanceof ColumnReference column && queries.column(column.name(), false).endsWith("*"));
     }
 
@@ -658,14 +659,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitLogicalExpression(LogicalExpression node) {
-        Deque<Expression> operands = new ArrayDeque<>(node.operands());
-        while (operands.getFirst() instanceof LogicalExpression first && first.operator() == node.operator()) {
-            operands.removeFirst();
-            for (int i = first.operands().size() - 1; i >= 0; i--) {
-                operands.push(first.operands().get(i));
-            }
-        }
-        return logical(Form.valueOf(node.operator().name()), terms(List.copyOf(operands)));
+        return logical(Form.valueOf(node.operator().name()), terms(node.operands()));
     }
 
     @Override

@@ -62,7 +62,7 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
                 }
             }
         }
-        queries.qualifying(true, () -> expressions.orderBy(" ORDER BY ", node.call().orderBy()));
+        expressions.orderBy(" ORDER BY ", node.call().orderBy());
         if (node.absentOnNull() == function.buildsObject()) {
             out.add(node.absentOnNull() ? " ABSENT ON NULL" : " NULL ON NULL");
         }

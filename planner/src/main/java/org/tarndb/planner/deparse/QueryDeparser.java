@@ -94,10 +94,15 @@ final class QueryDeparser {
     /** The names of the visible common table expressions, which hide tables. */
     private final List<String> commonTables = new ArrayList<>();
 
+    /** The query of the current INSERT, whose literals remain untyped. */
+    private @Nullable Query insertedRows;
+
+    /** The columns that the joins so far have merged. */
+    private final Set<String> joined = new HashSet<>();
+
     private int depth;
 
-    /** Whether column names are always or never qualified, or null if that depends on the query. */
-    private @Nullable Boolean qualifies;
+    private boolean omitsQualifiers;
 
     /** The target of the current query if that is an INSERT, for whose columns the analyzer records no source. */
     private @Nullable Alias inserted;
@@ -115,11 +120,11 @@ final class QueryDeparser {
     String column(QualifiedName name, boolean qualified) {
         String column = quote(columnName(name));
         Alias source = sourceOf(name);
-        if (Boolean.FALSE.equals(qualifies)) {
+        if (omitsQualifiers) {
             return column;
         }
         if (source != null) {
-            return (qualified || qualifies != null || depth > 1 || owner instanceof RoutineDef || aliases.size() > 1
+            return (qualified || depth > 1 || owner instanceof RoutineDef || aliases.size() > 1
                             ? quote(source.printed) + "."
                             : "")
                     + column;
@@ -145,7 +150,7 @@ final class QueryDeparser {
     private @Nullable Alias sourceOf(QualifiedName name) {
         TableReference source = bindings.sources().get(name);
         if (source == null && inserted != null && bindings.sources().containsKey(name)) {
-            return (name.isSimple() ? inserted.depth == depth : name.texts().get(0).equals(inserted.stored)) ? inserted : null;
+            return (name.isSimple() ? inserted.depth == depth || !joined.contains(name.last().text()) : name.texts().get(0).equals(inserted.stored)) ? inserted : null;
         }
         return source == null ? null : aliasFor(source);
     }
@@ -159,12 +164,10 @@ final class QueryDeparser {
         return source == null ? name.last().text() : source.column(name.last().text());
     }
 
-    /** Runs a printer with all column names qualified, or none. */
-    void qualifying(boolean qualified, Runnable printer) {
-        Boolean outer = qualifies;
-        qualifies = qualified;
+    void withoutQualifiers(Runnable printer) {
+        omitsQualifiers = true;
         printer.run();
-        qualifies = outer;
+        omitsQualifiers = false;
     }
 
     /** Returns the name of a routine's parameter, which is qualified where a column could hide it. */
@@ -208,11 +211,12 @@ final class QueryDeparser {
             DmlDeparser.sources(statement).forEach(item -> declare(item, Set.of()));
             with(with);
             inserted = statement instanceof Insert ? aliasFor(target.getKey()) : null;
+            insertedRows = statement instanceof Insert insert ? insert.source() : null;
             out.level += STEP;
             new DmlDeparser(out, this, expressions, target.getKey(), target.getValue().relation()).print(statement);
             if (!statement.returning().isEmpty()) {
                 out.clause(" RETURNING", 1);
-                selectList(targets(statement.returning(), columnsOf(statement)), List.of(), List.of(), namesMatter);
+                selectList(targets(statement.returning(), columnsOf(statement)), List.of(), List.of(), false, namesMatter);
             }
             inserted = null;
         });
@@ -344,6 +348,7 @@ final class QueryDeparser {
         if (item instanceof Join join) {
             Set<String> all = new HashSet<>(using);
             usingOf(join).forEach(name -> all.add(name.text()));
+            joined.addAll(all);
             declare(join.left(), all);
             declare(join.right(), all);
             return;
@@ -478,7 +483,7 @@ final class QueryDeparser {
                                     labels))
                     .add(")");
         }
-        selectList(targets, labels, results, namesMatter);
+        selectList(targets, labels, results, select == insertedRows, namesMatter);
         from(" FROM ", select.from());
         condition(" WHERE ", 1, select.where());
         if (select.groupBy() != null) {
@@ -495,7 +500,7 @@ final class QueryDeparser {
         condition(" QUALIFY ", 0, select.qualify());
     }
 
-    private void selectList(List<Target> targets, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
+    private void selectList(List<Target> targets, List<String> labels, List<OutputColumn> results, boolean untyped, boolean namesMatter) {
         for (int i = 0; i < targets.size(); i++) {
             Expression value = targets.get(i).value;
             String label = labels.isEmpty() ? targets.get(i).label : labels.get(i);
@@ -503,7 +508,7 @@ final class QueryDeparser {
                             && bindings.sources().containsKey(column.name())
                     ? columnName(column.name())
                     : namesMatter ? null : "?column?";
-            Runnable printer = expressions.selected(value, typeOf(results, i));
+            Runnable printer = expressions.selected(value, untyped ? ExpressionDeparser.of(SqlType.UNKNOWN) : typeOf(results, i));
             out.add(i == 0 ? " " : ", ")
                     .item(i == 0, () -> out.add(printer).add(label.equals(implied) ? "" : " AS " + quote(label)));
         }

@@ -5,8 +5,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 
 /**
- * An AND or OR of two or more operands. Nested uses of the same operator are flattened, so {@code (a OR b) OR c} is one
- * node with three operands.
+ * An AND or OR of two or more operands. {@code (a OR b) OR c} is one node with three operands, whereas
+ * {@code a OR (b OR c)} keeps its shape, which printed definitions show.
  */
 public record LogicalExpression(LogicalOperator operator, List<Expression> operands, Position position)
         implements Expression {

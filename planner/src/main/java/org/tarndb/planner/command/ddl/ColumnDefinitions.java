@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.parser.ast.expression.Cast;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.HashSet;
@@ -207,9 +208,12 @@ final class ColumnDefinitions {
         BindContext context = ddl.newBindContext();
         Expr bound = new ExpressionBinder(context, new RowScope(), "DEFAULT expressions").bindAssigned(value, column);
         StoredSql sql = ddl.store(value, table, null, context);
-        // A null default matters only if it overrides that of a domain.
+        // PostgreSQL keeps a null default if it overrides that of a domain, or if it needs a conversion.
+        SqlType type = column.type();
+        boolean converted = (type.kind() != TypeKind.INTERVAL && !type.equals(type.unconstrained()))
+                || (value instanceof Cast cast && !cast.type().builtinName().matches("unknown|record") && !context.declare(cast.type()).type().equals(type));
         return column.withDefault(
-                bound instanceof Literal literal && literal.value() == null && column.scalarDomain() == null
+                bound instanceof Literal literal && literal.value() == null && column.scalarDomain() == null && !converted
                         ? null
                         : sql);
     }
