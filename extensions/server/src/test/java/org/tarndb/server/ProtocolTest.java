@@ -80,6 +80,29 @@ class ProtocolTest {
     }
 
     @Test
+    void namedStatementKeepsValuesOfLiterals() throws IOException {
+        client.query(
+                "CREATE TABLE times (at timestamptz, day date); INSERT INTO times VALUES ('2020-01-01 00:00+00', '2003-01-02')");
+        // The repetitions let the statements with the same shape share a generic plan.
+        for (int i = 0; i < 10; i++) {
+            client.query("SET TIME ZONE 'UTC'; SET datestyle = 'MDY'");
+            client.parse(
+                            "zone" + i,
+                            "SELECT count(*) FROM times WHERE at = '2020-01-01 00:00' AND day > '200" + i % 2 + "-01-1"
+                                    + i + "'")
+                    .parse("style" + i, "SELECT count(*) FROM times WHERE day = '01/02/2003'")
+                    .sync();
+            client.query("SET TIME ZONE 'Asia/Tokyo'; SET datestyle = 'DMY'");
+            for (String name : List.of("zone" + i, "style" + i)) {
+                assertEquals(
+                        "2 D(1) C(SELECT 1) Z(I)",
+                        client.bind("", name).execute("", 0).sync(),
+                        name);
+            }
+        }
+    }
+
+    @Test
     void reportsSettingsAndTheirChanges() throws IOException {
         Map.of(
                         "client_encoding",

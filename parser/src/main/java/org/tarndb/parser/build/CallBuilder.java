@@ -77,12 +77,16 @@ final class CallBuilder {
 
     /** Returns the keyword syntax of a call of NORMALIZE, or null for any other call. */
     private static @Nullable String normalizeSyntax(FunctionCallContext context, List<Expression> values) {
-        if (!context.functionName().getText().equalsIgnoreCase("normalize") || values.isEmpty() || values.get(0) instanceof NamedArgument) {
+        if (!context.functionName().getText().equalsIgnoreCase("normalize")
+                || values.isEmpty()
+                || values.get(0) instanceof NamedArgument) {
             return null;
         }
         return values.size() == 1
                 ? "NORMALIZE(0)"
-                : values.size() == 2 && values.get(1) instanceof Literal.StringLiteral form && form.value().matches("NFK?[CD]")
+                : values.size() == 2
+                                && values.get(1) instanceof Literal.StringLiteral form
+                                && form.value().matches("NFK?[CD]")
                         ? "NORMALIZE(0, " + form.value() + ")"
                         : null;
     }

@@ -276,7 +276,8 @@ final class OperatorChain {
             Expression form =
                     normalized.form == null ? null : CallBuilder.normalForm(builders.names.identifier(normalized.form));
             Expression call = CallBuilder.call("is_normalized", position, left, form)
- .withSyntax("(0 IS " + (form instanceof Literal.StringLiteral name ? name.value() + " " : "") + "NORMALIZED)");
+                    .withSyntax("(0 IS " + (form instanceof Literal.StringLiteral name ? name.value() + " " : "")
+                            + "NORMALIZED)");
             return negated ? new Not(call, position) : call;
         }
         return new IsNull(left, negated, position);

@@ -85,7 +85,11 @@ final class TableReferenceBuilder {
             return alias == null ? joined : new DerivedTable(false, Select.allFrom(joined), alias, position);
         }
         return new NamedTable(
-                builders.names.qualified(context.qualifiedName()), context.ONLY() != null, timePoint(context.timePoint()), alias, position);
+                builders.names.qualified(context.qualifiedName()),
+                context.ONLY() != null,
+                timePoint(context.timePoint()),
+                alias,
+                position);
     }
 
     private TableReference call(TableFactorContext factor) {

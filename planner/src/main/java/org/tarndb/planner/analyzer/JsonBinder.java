@@ -1,7 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.parser.ast.query.JsonTable;
-import org.tarndb.storage.type.JsonText;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -28,6 +26,7 @@ import org.tarndb.parser.ast.expression.JsonExpression.PathQuery;
 import org.tarndb.parser.ast.expression.JsonExpression.QueryFunction;
 import org.tarndb.parser.ast.expression.JsonExpression.Quotes;
 import org.tarndb.parser.ast.expression.JsonExpression.Variable;
+import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
@@ -39,6 +38,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Json;
+import org.tarndb.storage.type.JsonText;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -82,7 +82,9 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
                     case JSON, JSONB, ARRAY, ROW -> true;
                     default -> false;
                 };
-        return column.exists() ? QueryFunction.JSON_EXISTS : formatted ? QueryFunction.JSON_QUERY : QueryFunction.JSON_VALUE;
+        return column.exists()
+                ? QueryFunction.JSON_EXISTS
+                : formatted ? QueryFunction.JSON_QUERY : QueryFunction.JSON_VALUE;
     }
 
     /** Returns the explicit or implied path of a column of JSON_TABLE. */

@@ -199,7 +199,9 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (node.type().builtinName().equals("record") && !node.type().array()) {
             return castToRecord(binder.bindOperand(node.operand()));
         }
-        if (node.type().builtinName().equals("unknown") && !node.type().array() && node.operand() instanceof org.tarndb.parser.ast.expression.Literal.NullLiteral) {
+        if (node.type().builtinName().equals("unknown")
+                && !node.type().array()
+                && node.operand() instanceof org.tarndb.parser.ast.expression.Literal.NullLiteral) {
             return binder.bindOperand(node.operand()); // Printed definitions contain NULL::unknown.
         }
         ColumnDef declared = context.declare(node.type());

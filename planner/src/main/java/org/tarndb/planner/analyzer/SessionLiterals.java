@@ -1,13 +1,13 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.ExprCompiler;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.type.SqlType;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * The literals of a statement whose values depend on the clock, the time zone or the input style. A shared statement
@@ -47,6 +47,7 @@ public final class SessionLiterals {
                 ? reader
                 : values.computeIfAbsent(
                         new Key(text, reader.type()),
-                        key -> new Literal(key.type, ExprCompiler.compile(reader).value(statement)));
+                        key -> new Literal(
+                                key.type, ExprCompiler.compile(reader).value(statement)));
     }
 }

@@ -1,9 +1,5 @@
 package org.tarndb.planner.deparse;
 
-import org.tarndb.planner.analyzer.dml.DmlPlanner;
-import org.tarndb.parser.ast.statement.DmlStatement;
-import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.WithStatement;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
@@ -14,12 +10,16 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.analyzer.query.PlanContext;
 import org.tarndb.planner.analyzer.query.QueryCompilation;
 import org.tarndb.planner.api.ResultColumn;
@@ -61,7 +61,8 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         context.inStoredSql(() -> target == null ? binder.bindOperand(node) : binder.bindAssigned(node, target));
         Output out = new Output(pretty, true);
         ExpressionDeparser expressions = new QueryDeparser(this, context, out, owner).expressions;
-        return context.inStoredSql(() -> out.add(expressions.assigned(node, target))).toString();
+        return context.inStoredSql(() -> out.add(expressions.assigned(node, target)))
+                .toString();
     }
 
     @Override

@@ -1,35 +1,36 @@
 package org.tarndb.planner.deparse;
 
+import static org.tarndb.parser.Identifiers.quote;
+
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.expression.Slice;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.query.Values;
 import org.tarndb.parser.ast.statement.Assignment;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.parser.ast.statement.ColumnTarget;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.DmlStatement;
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.FieldSelection;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.statement.Insert;
-import java.util.Iterator;
-import java.util.List;
 import org.tarndb.parser.ast.statement.Merge;
-import org.tarndb.parser.ast.query.NamedTable;
-import java.util.Objects;
-import org.tarndb.parser.ast.expression.RowConstructor;
-import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.parser.ast.expression.Slice;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.parser.ast.query.TableReference;
-import org.tarndb.storage.type.TypeKind;
-import org.tarndb.parser.ast.statement.Update;
-import org.tarndb.parser.ast.query.Values;
-import static org.tarndb.parser.Identifiers.quote;
-
 import org.tarndb.parser.ast.statement.Merge.MergeAction;
 import org.tarndb.parser.ast.statement.Merge.MergeBranch;
 import org.tarndb.parser.ast.statement.Merge.MergeBranch.Match;
+import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The printer of one INSERT, UPDATE, DELETE or MERGE, up to its RETURNING clause. */
-record DmlDeparser(Output out, QueryDeparser queries, ExpressionDeparser expressions, NamedTable target, SchemaObject relation) {
+record DmlDeparser(
+        Output out, QueryDeparser queries, ExpressionDeparser expressions, NamedTable target, SchemaObject relation) {
     /** Returns the FROM items of a statement, apart from its target. */
     static List<TableReference> sources(DmlStatement statement) {
         return statement instanceof Update update
@@ -61,7 +62,8 @@ record DmlDeparser(Output out, QueryDeparser queries, ExpressionDeparser express
         if (node.source() == null) {
             out.add(" DEFAULT VALUES");
         } else if (node.source() instanceof Values values) {
-            List<ColumnTarget> columns = columns(node.columns(), values.rows().get(0).values().size(), node.overriding());
+            List<ColumnTarget> columns =
+                    columns(node.columns(), values.rows().get(0).values().size(), node.overriding());
             if (values.rows().size() == 1) {
                 out.clause("VALUES ", 2);
                 row(columns, values.rows().get(0).values(), ", ");
@@ -102,7 +104,10 @@ record DmlDeparser(Output out, QueryDeparser queries, ExpressionDeparser express
         boolean bySource = node.branches().stream().anyMatch(branch -> branch.match() == Match.NOT_MATCHED_BY_SOURCE);
         for (MergeBranch branch : node.branches()) {
             out.clause(" WHEN ", 2)
-                    .add(branch.match() == Match.NOT_MATCHED_BY_TARGET && !bySource ? "NOT MATCHED" : branch.match().name().replace('_', ' '));
+                    .add(
+                            branch.match() == Match.NOT_MATCHED_BY_TARGET && !bySource
+                                    ? "NOT MATCHED"
+                                    : branch.match().name().replace('_', ' '));
             queries.condition(" AND ", 3, branch.condition());
             out.clause(" THEN ", 3);
             if (branch.action() instanceof MergeAction.MergeUpdate update) {
@@ -114,7 +119,8 @@ record DmlDeparser(Output out, QueryDeparser queries, ExpressionDeparser express
                 out.add("INSERT DEFAULT VALUES");
             } else {
                 out.add("INSERT");
-                List<ColumnTarget> columns = columns(insert.columns(), insert.values().size(), insert.overriding());
+                List<ColumnTarget> columns =
+                        columns(insert.columns(), insert.values().size(), insert.overriding());
                 out.clause(" VALUES ", 4);
                 row(columns, insert.values(), ", ");
             }
@@ -124,26 +130,39 @@ record DmlDeparser(Output out, QueryDeparser queries, ExpressionDeparser express
     /** Prints and returns the columns that receive values, which are the first ones if none are listed. */
     private List<ColumnTarget> columns(List<ColumnTarget> listed, int count, Insert.Overriding overriding) {
         List<ColumnTarget> columns = listed.isEmpty()
-                ? relation.columns().stream().limit(count).map(column -> new ColumnTarget(Identifiers.of(column.name()))).toList()
+                ? relation.columns().stream()
+                        .limit(count)
+                        .map(column -> new ColumnTarget(Identifiers.of(column.name())))
+                        .toList()
                 : listed;
-        out.add(columns.isEmpty() ? "" : " (").list(columns, ", ", this::column).add(columns.isEmpty() ? "" : ")")
+        out.add(columns.isEmpty() ? "" : " (")
+                .list(columns, ", ", this::column)
+                .add(columns.isEmpty() ? "" : ")")
                 .add(overriding == Insert.Overriding.UNSPECIFIED ? "" : " OVERRIDING " + overriding + " VALUE");
         return columns;
     }
 
     private void row(List<ColumnTarget> columns, List<Expression> values, String separator) {
         Iterator<ColumnTarget> column = columns.iterator();
-        out.add("(").list(values, separator, value -> out.add(expressions.selected(value, typeOf(column.next())))).add(")");
+        out.add("(")
+                .list(values, separator, value -> out.add(expressions.selected(value, typeOf(column.next()))))
+                .add(")");
     }
 
     private void assignments(List<Assignment> assignments) {
         out.add(" SET ").list(assignments, ", ", assignment -> {
             List<ColumnTarget> columns = assignment.columns();
             if (columns.size() > 1 && !(assignment.value() instanceof RowConstructor)) {
-                out.add("(").list(columns, ", ", this::column).add(") = ").add(expressions.assigned(assignment.value(), null));
+                out.add("(")
+                        .list(columns, ", ", this::column)
+                        .add(") = ")
+                        .add(expressions.assigned(assignment.value(), null));
                 return;
             }
-            Iterator<Expression> value = (columns.size() > 1 ? ((RowConstructor) assignment.value()).values() : List.of(assignment.value())).iterator();
+            Iterator<Expression> value = (columns.size() > 1
+                            ? ((RowConstructor) assignment.value()).values()
+                            : List.of(assignment.value()))
+                    .iterator();
             out.list(columns, ", ", column -> {
                 column(column);
                 out.add(" = ").add(expressions.assigned(value.next(), typeOf(column)));
@@ -164,13 +183,19 @@ record DmlDeparser(Output out, QueryDeparser queries, ExpressionDeparser express
     }
 
     private ColumnDef typeOf(ColumnTarget column) {
-        SqlType type = relation.columns().get(relation.ordinalOf(column.column().text())).type();
+        SqlType type = relation.columns()
+                .get(relation.ordinalOf(column.column().text()))
+                .type();
         boolean sliced = false;
         for (Expression step : column.steps()) {
             sliced |= step instanceof Slice;
             if (step instanceof FieldSelection selection) {
                 String name = Objects.requireNonNull(selection.field()).text();
-                type = type.fields().stream().filter(field -> field.name().equals(name)).findFirst().orElseThrow().type();
+                type = type.fields().stream()
+                        .filter(field -> field.name().equals(name))
+                        .findFirst()
+                        .orElseThrow()
+                        .type();
             } else if (type.kind() == TypeKind.ARRAY) {
                 type = type.element();
             }

@@ -61,7 +61,6 @@ import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Bindings;
-import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgType;
@@ -144,7 +143,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Returns the printer of a value whose conversion to the target is not shown, except for an untyped literal. */
     Runnable assigned(Expression node, @Nullable ColumnDef target) {
-        if (node instanceof RowConstructor row && target != null && target.type().compositeDef() != null) {
+        if (node instanceof RowConstructor row
+                && target != null
+                && target.type().compositeDef() != null) {
             return () -> list("ROW(", fields(row, target.type()), ")");
         }
         Term term = term(node);
@@ -160,8 +161,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     private boolean isWholeRow(Expression node) {
         return node instanceof WholeRow
-                || (node instanceof Cast cast && isWholeRow(cast.operand()) && typeOf(cast).equals(typeOf(cast.operand())))
-                || (node instanceof ColumnReference column && queries.column(column.name(), false).endsWith("*"));
+                || (node instanceof Cast cast
+                        && isWholeRow(cast.operand())
+                        && typeOf(cast).equals(typeOf(cast.operand())))
+                || (node instanceof ColumnReference column
+                        && queries.column(column.name(), false).endsWith("*"));
     }
 
     /** Returns a term for a list in which a whole row would be expanded unless it has a cast. */
@@ -174,7 +178,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     private List<Term> fields(RowConstructor row, SqlType type) {
         return IntStream.range(0, row.values().size())
-                .mapToObj(i -> explicit(single(row.values().get(i)), ColumnDef.of(type.fields().get(i))))
+                .mapToObj(i -> explicit(
+                        single(row.values().get(i)), ColumnDef.of(type.fields().get(i))))
                 .toList();
     }
 
@@ -460,7 +465,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 converted.add(convert(term, SqlType.BYTE_CHAR));
             } else if (name.matches("(obj|shobj)_description") && converted.size() == 1) {
                 converted.add(convert(term, SqlType.NAME));
-            } else if (declared.equals("text") || (term.isUnknown() && name.matches("quote_(literal|nullable)")) || (type.kind() == TypeKind.VARCHAR && name.matches("m(in|ax)"))) {
+            } else if (declared.equals("text")
+                    || (term.isUnknown() && name.matches("quote_(literal|nullable)"))
+                    || (type.kind() == TypeKind.VARCHAR && name.matches("m(in|ax)"))) {
                 converted.add(convert(term, SqlType.TEXT));
             } else {
                 boolean accepted =
@@ -786,7 +793,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     public Term visitArrayComparison(ArrayComparison node) {
         Term array = term(node.array());
         // Without a cast, a subquery would supply the elements instead of the array.
-        Term shown = node.array() instanceof Cast cast && cast.operand() instanceof ScalarSubquery && array.form == Form.PREDICATE
+        Term shown = node.array() instanceof Cast cast
+                        && cast.operand() instanceof ScalarSubquery
+                        && array.form == Form.PREDICATE
                 ? new Term(Form.SIMPLE, array.type, null, () -> {
                     operand(array, Form.OTHER, false);
                     out.add("::" + typeName(array.type));
@@ -890,8 +899,12 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 array.values().stream()
                         .map(value -> value instanceof ArrayConstructor inner
                                 ? castArray(inner, type)
- : value instanceof RowConstructor row && element.type().compositeDef() != null ? castRow(row, element)
-                                : explicit(term(value), term(value).base().kind() == TypeKind.ARRAY ? type : element))
+                                : value instanceof RowConstructor row
+                                                && element.type().compositeDef() != null
+                                        ? castRow(row, element)
+                                        : explicit(
+                                                term(value),
+                                                term(value).base().kind() == TypeKind.ARRAY ? type : element))
                         .toList(),
                 type);
     }
@@ -954,7 +967,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitRowConstructor(RowConstructor node) {
-        return make(Form.SIMPLE, node, () -> list("ROW(", node.values().stream().map(this::single).toList(), ")"));
+        return make(
+                Form.SIMPLE,
+                node,
+                () -> list("ROW(", node.values().stream().map(this::single).toList(), ")"));
     }
 
     @Override
@@ -986,10 +1002,15 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Prints the brackets of a subscript or slice. Beside a slice, a subscript is an upper bound. */
     void subscript(Expression step, boolean sliced, SqlType container) {
-        ColumnDef type = of(container.kind() == TypeKind.ARRAY || container.kind() == TypeKind.ROW ? SqlType.INTEGER : SqlType.TEXT);
+        ColumnDef type = of(
+                container.kind() == TypeKind.ARRAY || container.kind() == TypeKind.ROW
+                        ? SqlType.INTEGER
+                        : SqlType.TEXT);
         out.add(sliced && step instanceof Subscript ? "[1:" : "[")
                 .list(
-                        step instanceof Slice slice ? Arrays.asList(slice.lower(), slice.upper()) : List.of(((Subscript) step).index()),
+                        step instanceof Slice slice
+                                ? Arrays.asList(slice.lower(), slice.upper())
+                                : List.of(((Subscript) step).index()),
                         ":",
                         bound -> Stream.ofNullable(bound).forEach(value -> out.add(assigned(value, type))))
                 .add("]");
@@ -1014,10 +1035,14 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         if (node instanceof JsonExpression.IsJson test) {
             Term operand = term(test.operand());
             String kind = test.type() == JsonExpression.ItemType.VALUE ? "" : " " + test.type();
-            return negate(test.negated(), is(
-                    operand.isUnknown() || operand.base().kind().isCharacter() ? convert(operand, TEXT) : operand,
-                    false,
-                    "JSON" + kind + (test.uniqueKeys() ? " WITH UNIQUE KEYS" : "")));
+            return negate(
+                    test.negated(),
+                    is(
+                            operand.isUnknown() || operand.base().kind().isCharacter()
+                                    ? convert(operand, TEXT)
+                                    : operand,
+                            false,
+                            "JSON" + kind + (test.uniqueKeys() ? " WITH UNIQUE KEYS" : "")));
         }
         JsonDeparser json = new JsonDeparser(context, out, queries, this);
         return node instanceof JsonExpression.PathQuery query
@@ -1038,7 +1063,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         if (routine == null && name.matches("coalesce|greatest|least|nullif|grouping|json_scalar|merge_action")) {
             List<Term> operands = name.equals("nullif")
                     ? operands("=", given.get(0), given.get(1))
-                    : name.matches("grouping|merge_action") ? given : name.equals("json_scalar") ? List.of(resolve(given.get(0))) : unify(given);
+                    : name.matches("grouping|merge_action")
+                            ? given
+                            : name.equals("json_scalar") ? List.of(resolve(given.get(0))) : unify(given);
             return make(Form.SIMPLE, node, () -> list(name.toUpperCase(Locale.ROOT) + "(", operands, ")"));
         }
         List<Term> arguments = routine == null ? builtInArguments(node, given) : routineArguments(node, routine, given);
@@ -1148,22 +1175,35 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             return -1;
         }
         if (routine != null) {
-            return routine.inputs().stream().map(RoutineDef.Parameter::mode).toList().indexOf(RoutineDef.Mode.VARIADIC);
+            return routine.inputs().stream()
+                    .map(RoutineDef.Parameter::mode)
+                    .toList()
+                    .indexOf(RoutineDef.Mode.VARIADIC);
         }
         String name = node.name().last().text();
-        return name.matches("jsonb?_extract_path(_text)?") ? 1 : name.endsWith("multirange") && node.arguments().size() > 1 ? 0 : -1;
+        return name.matches("jsonb?_extract_path(_text)?")
+                ? 1
+                : name.endsWith("multirange") && node.arguments().size() > 1 ? 0 : -1;
     }
 
     /** Adds the casts to domains. The stored text already has the other casts. */
     private List<Term> routineArguments(FunctionCall node, RoutineDef routine, List<Term> given) {
-        List<ColumnDef> inputs = routine.inputs().stream().map(RoutineDef.Parameter::value).toList();
+        List<ColumnDef> inputs =
+                routine.inputs().stream().map(RoutineDef.Parameter::value).toList();
         return IntStream.range(0, given.size())
                 .mapToObj(i -> {
                     int position = node.arguments().get(i) instanceof NamedArgument named && named.name() != null
-                            ? inputs.stream().map(ColumnDef::name).toList().indexOf(named.name().text())
+                            ? inputs.stream()
+                                    .map(ColumnDef::name)
+                                    .toList()
+                                    .indexOf(named.name().text())
                             : i;
-                    DomainDef.Use domain = position < 0 || position >= inputs.size() ? null : inputs.get(position).domain();
-                    return domain == null || domain.array() ? resolve(given.get(i)) : convert(given.get(i), inputs.get(position));
+                    DomainDef.Use domain = position < 0 || position >= inputs.size()
+                            ? null
+                            : inputs.get(position).domain();
+                    return domain == null || domain.array()
+                            ? resolve(given.get(i))
+                            : convert(given.get(i), inputs.get(position));
                 })
                 .toList();
     }

@@ -1,20 +1,15 @@
 package org.tarndb.planner.deparse;
 
-import org.tarndb.parser.ast.expression.ArraySubquery;
-import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.parser.ast.Identifier;
-import java.util.Iterator;
-import org.tarndb.planner.analyzer.JsonBinder;
-import org.tarndb.parser.ast.expression.JsonExpression;
-import org.tarndb.parser.ast.query.JsonTable;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.type.SqlType;
-import java.util.stream.Stream;
-import org.tarndb.storage.type.TypeKind;
 import static org.tarndb.parser.Identifiers.quote;
 
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.List;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.ArraySubquery;
+import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.JsonExpression.Action;
 import org.tarndb.parser.ast.expression.JsonExpression.Behavior;
 import org.tarndb.parser.ast.expression.JsonExpression.Constructor;
@@ -27,8 +22,13 @@ import org.tarndb.parser.ast.expression.JsonExpression.QueryFunction;
 import org.tarndb.parser.ast.expression.JsonExpression.Quotes;
 import org.tarndb.parser.ast.expression.JsonExpression.Variable;
 import org.tarndb.parser.ast.expression.JsonExpression.Wrapper;
-import java.util.Comparator;
+import org.tarndb.parser.ast.query.JsonTable;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.JsonBinder;
 import org.tarndb.planner.deparse.ExpressionDeparser.Term;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The printer of the SQL/JSON functions. */
 record JsonDeparser(BindContext context, Output out, QueryDeparser queries, ExpressionDeparser expressions) {
@@ -55,7 +55,9 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
             for (int i = 0; i < node.arguments().size(); i++) {
                 Input argument = node.arguments().get(i);
                 if (function.buildsObject() && i % 2 == 0) {
-                    out.add(i == 0 ? "" : ", ").add(expressions.term(argument.value()).printer()).add(" : ");
+                    out.add(i == 0 ? "" : ", ")
+                            .add(expressions.term(argument.value()).printer())
+                            .add(" : ");
                 } else {
                     out.add(i == 0 || function.buildsObject() ? "" : ", ");
                     input(argument, function == ConstructorFunction.JSON && node.uniqueKeys());
@@ -94,12 +96,18 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
                     rows.columns().stream().flatMap(JsonDeparser::names));
         }
         return Stream.of(
-                (column instanceof JsonTable.Value value ? value.name() : ((JsonTable.Ordinality) column).name()).text());
+                (column instanceof JsonTable.Value value ? value.name() : ((JsonTable.Ordinality) column).name())
+                        .text());
     }
 
     private void rows(JsonTable.Rows rows, List<Variable> passing, Iterator<String> pathNames) {
         int step = Output.STEP / 2;
-        path(rows.path()).add(" AS " + quote(rows.name() == null ? pathNames.next() : rows.name().text()));
+        path(rows.path())
+                .add(" AS "
+                        + quote(
+                                rows.name() == null
+                                        ? pathNames.next()
+                                        : rows.name().text()));
         if (!passing.isEmpty()) {
             out.line("PASSING ", 0, step, 0).list(passing, ", ", variable -> {
                 out.line("", 0, 0, 0);
@@ -146,14 +154,17 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
     private Output input(Input input, boolean asText) {
         Term value = expressions.term(input.value());
         TypeKind kind = value.base().kind();
-        out.add((value.isUnknown() || (asText && kind.isCharacter()) ? expressions.convert(value, SqlType.TEXT) : value).printer());
+        out.add((value.isUnknown() || (asText && kind.isCharacter()) ? expressions.convert(value, SqlType.TEXT) : value)
+                .printer());
         return input.format() == Format.UNSPECIFIED || kind == TypeKind.JSON || kind == TypeKind.JSONB
                 ? out
                 : out.add(input.format() == Format.JSON ? " FORMAT JSON" : " FORMAT JSON ENCODING UTF8");
     }
 
     private void returning(JsonExpression.@Nullable Output output, ColumnDef type) {
-        boolean formatted = output != null && output.format() != Format.UNSPECIFIED && type.type().kind() == TypeKind.JSONB;
+        boolean formatted = output != null
+                && output.format() != Format.UNSPECIFIED
+                && type.type().kind() == TypeKind.JSONB;
         out.add(" RETURNING " + expressions.typeName(type) + (formatted ? " FORMAT JSON" : ""));
     }
 
@@ -177,7 +188,8 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
         if (behavior.value() != null) {
             Term value = expressions.term(behavior.value());
             // The function converts a jsonb value and applies the type's limits itself, and may catch the error.
-            boolean converted = value.base().kind() != TypeKind.JSONB && value.type().typeOid() != type.typeOid();
+            boolean converted =
+                    value.base().kind() != TypeKind.JSONB && value.type().typeOid() != type.typeOid();
             out.add(" ").add((converted ? expressions.convert(value, type.type()) : value).printer());
         }
         out.add(event);

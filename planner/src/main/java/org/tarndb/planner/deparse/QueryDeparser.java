@@ -1,25 +1,16 @@
 package org.tarndb.planner.deparse;
 
-import org.tarndb.parser.ast.statement.CreateRoutine;
-import org.tarndb.parser.ast.statement.DmlStatement;
-import java.util.HashMap;
-import java.util.HashSet;
-import org.tarndb.parser.ast.statement.Insert;
-import org.tarndb.parser.ast.expression.JsonExpression;
-import java.util.Map;
-import org.tarndb.parser.ast.query.ModifyingQuery;
-import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.expression.WholeRow;
-import org.tarndb.parser.ast.statement.WithStatement;
-import org.tarndb.planner.analyzer.WriteTarget;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.planner.deparse.Output.STEP;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
@@ -34,12 +25,15 @@ import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.GroupingElement;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.query.LockClause;
+import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
@@ -50,6 +44,11 @@ import org.tarndb.parser.ast.query.SetOperation;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.Values;
+import org.tarndb.parser.ast.statement.CreateRoutine;
+import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
@@ -58,6 +57,7 @@ import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -133,7 +133,8 @@ final class QueryDeparser {
                 && !bindings.sources().containsKey(name)
                 && aliases.stream().noneMatch(alias -> name.texts().equals(List.of(alias.stored)))) {
             List<String> all = name.texts();
-            List<String> parts = all.subList(all.size() > 1 && all.get(0).equals(routine.name().name()) ? 1 : 0, all.size());
+            List<String> parts = all.subList(
+                    all.size() > 1 && all.get(0).equals(routine.name().name()) ? 1 : 0, all.size());
             if (routine.inputs().stream().noneMatch(input -> input.name().equals(parts.get(0)))) {
                 return SqlPrinter.print(new ColumnReference(name, name.position())); // A system column, OLD or NEW
             }
@@ -150,7 +151,12 @@ final class QueryDeparser {
     private @Nullable Alias sourceOf(QualifiedName name) {
         TableReference source = bindings.sources().get(name);
         if (source == null && inserted != null && bindings.sources().containsKey(name)) {
-            return (name.isSimple() ? inserted.depth == depth || !joined.contains(name.last().text()) : name.texts().get(0).equals(inserted.stored)) ? inserted : null;
+            return (name.isSimple()
+                            ? inserted.depth == depth
+                                    || !joined.contains(name.last().text())
+                            : name.texts().get(0).equals(inserted.stored))
+                    ? inserted
+                    : null;
         }
         return source == null ? null : aliasFor(source);
     }
@@ -203,7 +209,8 @@ final class QueryDeparser {
 
     private void modify(QueryExpression.@Nullable With with, DmlStatement statement, boolean namesMatter) {
         Map.Entry<NamedTable, WriteTarget> target = context.targets().entrySet().stream()
-                .filter(entry -> entry.getKey().position().equals(statement.table().position()))
+                .filter(entry ->
+                        entry.getKey().position().equals(statement.table().position()))
                 .findFirst()
                 .orElseThrow();
         nested(() -> {
@@ -213,10 +220,17 @@ final class QueryDeparser {
             inserted = statement instanceof Insert ? aliasFor(target.getKey()) : null;
             insertedRows = statement instanceof Insert insert ? insert.source() : null;
             out.level += STEP;
-            new DmlDeparser(out, this, expressions, target.getKey(), target.getValue().relation()).print(statement);
+            new DmlDeparser(
+                            out,
+                            this,
+                            expressions,
+                            target.getKey(),
+                            target.getValue().relation())
+                    .print(statement);
             if (!statement.returning().isEmpty()) {
                 out.clause(" RETURNING", 1);
-                selectList(targets(statement.returning(), columnsOf(statement)), List.of(), List.of(), false, namesMatter);
+                selectList(
+                        targets(statement.returning(), columnsOf(statement)), List.of(), List.of(), false, namesMatter);
             }
             inserted = null;
         });
@@ -248,7 +262,8 @@ final class QueryDeparser {
             if (!(item instanceof SelectExpression selected)) {
                 throw StatementErrors.unsupported("printing a query with repeated column names", item);
             }
-            targets.add(new Target(selected.expression(), columns.get(targets.size()).label()));
+            targets.add(new Target(
+                    selected.expression(), columns.get(targets.size()).label()));
         }
         return targets;
     }
@@ -366,7 +381,10 @@ final class QueryDeparser {
 
     /** Returns whether the column aliases of a table only preserve the names from before a change of the table. */
     private static boolean hasPreservedNames(TableReference item) {
-        return item instanceof NamedTable table && !table.name().isSimple() && table.alias() != null && table.alias().preservesNames();
+        return item instanceof NamedTable table
+                && !table.name().isSimple()
+                && table.alias() != null
+                && table.alias().preservesNames();
     }
 
     private static boolean hasOwnAlias(TableReference item) {
@@ -404,7 +422,9 @@ final class QueryDeparser {
     private static TableReference.@Nullable TableAlias aliasOf(TableReference item) {
         return item instanceof NamedTable table
                 ? table.alias()
-                : item instanceof DerivedTable derived ? derived.alias() : item instanceof JsonTable json ? json.alias() : ((TableFunction) item).alias();
+                : item instanceof DerivedTable derived
+                        ? derived.alias()
+                        : item instanceof JsonTable json ? json.alias() : ((TableFunction) item).alias();
     }
 
     private static String ownName(TableReference item) {
@@ -488,7 +508,10 @@ final class QueryDeparser {
         condition(" WHERE ", 1, select.where());
         if (select.groupBy() != null) {
             out.clause(select.groupBy().distinct() ? " GROUP BY DISTINCT " : " GROUP BY ", 1)
-                    .list(groupingElements(select.groupBy().elements()), ", ", element -> grouping(element, targets, true));
+                    .list(
+                            groupingElements(select.groupBy().elements()),
+                            ", ",
+                            element -> grouping(element, targets, true));
         }
         condition(" HAVING ", 0, select.having());
         if (!select.windows().isEmpty()) {
@@ -500,7 +523,12 @@ final class QueryDeparser {
         condition(" QUALIFY ", 0, select.qualify());
     }
 
-    private void selectList(List<Target> targets, List<String> labels, List<OutputColumn> results, boolean untyped, boolean namesMatter) {
+    private void selectList(
+            List<Target> targets,
+            List<String> labels,
+            List<OutputColumn> results,
+            boolean untyped,
+            boolean namesMatter) {
         for (int i = 0; i < targets.size(); i++) {
             Expression value = targets.get(i).value;
             String label = labels.isEmpty() ? targets.get(i).label : labels.get(i);
@@ -508,7 +536,8 @@ final class QueryDeparser {
                             && bindings.sources().containsKey(column.name())
                     ? columnName(column.name())
                     : namesMatter ? null : "?column?";
-            Runnable printer = expressions.selected(value, untyped ? ExpressionDeparser.of(SqlType.UNKNOWN) : typeOf(results, i));
+            Runnable printer =
+                    expressions.selected(value, untyped ? ExpressionDeparser.of(SqlType.UNKNOWN) : typeOf(results, i));
             out.add(i == 0 ? " " : ", ")
                     .item(i == 0, () -> out.add(printer).add(label.equals(implied) ? "" : " AS " + quote(label)));
         }
@@ -553,7 +582,8 @@ final class QueryDeparser {
                 IntStream.range(0, targets.size())
                         .anyMatch(i -> name.equals(labels.isEmpty() ? targets.get(i).label : labels.get(i))
                                 && !(targets.get(i).value instanceof ColumnReference other
-                                        && columnName(other.name()).equals(name) && sourceOf(other.name()) == sourceOf(column.name())))));
+                                        && columnName(other.name()).equals(name)
+                                        && sourceOf(other.name()) == sourceOf(column.name())))));
     }
 
     /** Lists the keys of a GROUP BY clause that has a single grouping set. Returns any other clause as it is. */
@@ -561,7 +591,9 @@ final class QueryDeparser {
         List<GroupingElement> keys = new ArrayList<>();
         for (GroupingElement element : elements) {
             List<GroupingElement> sets = flatten(element).toList();
-            if (sets.size() != 1 || !(sets.get(0) instanceof GroupingElement.GroupingSet set) || set.expressions().isEmpty()) {
+            if (sets.size() != 1
+                    || !(sets.get(0) instanceof GroupingElement.GroupingSet set)
+                    || set.expressions().isEmpty()) {
                 return elements;
             }
             set.expressions().forEach(key -> keys.add(new GroupingElement.GroupingSet(List.of(key), key.position())));
@@ -570,7 +602,9 @@ final class QueryDeparser {
     }
 
     private static Stream<GroupingElement> flatten(GroupingElement element) {
-        return element instanceof GroupingElement.GroupingSets sets ? sets.elements().stream().flatMap(QueryDeparser::flatten) : Stream.of(element);
+        return element instanceof GroupingElement.GroupingSets sets
+                ? sets.elements().stream().flatMap(QueryDeparser::flatten)
+                : Stream.of(element);
     }
 
     private void grouping(GroupingElement element, List<Target> targets, boolean mayOmitParentheses) {
@@ -615,17 +649,19 @@ final class QueryDeparser {
                 throw StatementErrors.unsupported("printing AS OF", table);
             }
             List<String> parts = table.name().texts();
-            out.add(table.only() ? "ONLY " : "").add(
-                    parts.size() == 1
-                            ? quote(parts.get(0))
-                            : commonTables.contains(parts.get(1))
-                                    ? quote(parts.get(0)) + "." + quote(parts.get(1))
-                                    : names.printRelation(new ObjectName(parts.get(0), parts.get(1))));
+            out.add(table.only() ? "ONLY " : "")
+                    .add(
+                            parts.size() == 1
+                                    ? quote(parts.get(0))
+                                    : commonTables.contains(parts.get(1))
+                                            ? quote(parts.get(0)) + "." + quote(parts.get(1))
+                                            : names.printRelation(new ObjectName(parts.get(0), parts.get(1))));
         } else if (item instanceof DerivedTable derived) {
             out.add(derived.lateral() ? "LATERAL " : "");
             subquery(derived.query(), true);
         } else if (item instanceof JsonTable json) {
-            Stream<Expression> arguments = Stream.concat(Stream.of(json.document()), json.passing().stream().map(JsonExpression.Variable::input))
+            Stream<Expression> arguments = Stream.concat(
+                            Stream.of(json.document()), json.passing().stream().map(JsonExpression.Variable::input))
                     .map(JsonExpression.Input::value);
             out.add(arguments.anyMatch(this::isLateral) ? "LATERAL " : "");
             new JsonDeparser(context, out, this, expressions).table(json);
@@ -655,9 +691,15 @@ final class QueryDeparser {
             types = function.columnTypes();
         }
         boolean listsColumns = hasPreservedNames(item)
-                ? columnsOf(item).stream().anyMatch(column -> !declared.column(column.label()).equals(column.column().name()))
-                : item instanceof TableFunction || (alias != null && !alias.columns().isEmpty());
-        if (listsColumns || hasOwnAlias(item) || item instanceof DerivedTable || !declared.printed.equals(ownName(item))) {
+                ? columnsOf(item).stream()
+                        .anyMatch(column -> !declared.column(column.label())
+                                .equals(column.column().name()))
+                : item instanceof TableFunction
+                        || (alias != null && !alias.columns().isEmpty());
+        if (listsColumns
+                || hasOwnAlias(item)
+                || item instanceof DerivedTable
+                || !declared.printed.equals(ownName(item))) {
             out.add(" " + quote(declared.printed));
         }
         if (listsColumns) {
@@ -678,10 +720,16 @@ final class QueryDeparser {
         SqlPrinter.rewrite(argument, new SqlRewriter() {
             @Override
             public Expression expression(Expression node) {
-                QualifiedName name = node instanceof ColumnReference column ? column.name() : node instanceof WholeRow row ? row.table() : null;
-                lateral[0] |= name != null && aliases.stream()
-                        .anyMatch(other -> other.depth == depth
-                                && (bindings.sources().containsKey(name) ? other == sourceOf(name) : other.stored.equals(name.last().text())));
+                QualifiedName name = node instanceof ColumnReference column
+                        ? column.name()
+                        : node instanceof WholeRow row ? row.table() : null;
+                lateral[0] |= name != null
+                        && aliases.stream()
+                                .anyMatch(other -> other.depth == depth
+                                        && (bindings.sources().containsKey(name)
+                                                ? other == sourceOf(name)
+                                                : other.stored.equals(
+                                                        name.last().text())));
                 return node;
             }
         });
@@ -690,22 +738,33 @@ final class QueryDeparser {
 
     /** Returns the calls of a FROM item. Those of {@code unnest} are combined if there are no others, or else split. */
     private List<TableFunction> calls(TableFunction function) {
-        Predicate<TableFunction> isUnnest = call -> call.name().last().text().equals("unnest") && call.alias() == null && context.coercer().routineOf(call.name()) == null;
+        Predicate<TableFunction> isUnnest = call -> call.name().last().text().equals("unnest")
+                && call.alias() == null
+                && context.coercer().routineOf(call.name()) == null;
         if (function.rowsFrom().isEmpty()) {
             return function.items();
         }
         BiFunction<TableFunction, List<Expression>, TableFunction> with = (call, arguments) ->
                 new TableFunction(false, call.name(), arguments, List.of(), false, null, List.of(), call.position());
         return function.items().stream().allMatch(isUnnest)
-                ? List.of(with.apply(function, function.items().stream().flatMap(call -> call.arguments().stream()).toList()))
+                ? List.of(with.apply(
+                        function,
+                        function.items().stream()
+                                .flatMap(call -> call.arguments().stream())
+                                .toList()))
                 : function.items().stream()
-                        .flatMap(call -> isUnnest.test(call) ? call.arguments().stream().map(array -> with.apply(call, List.of(array))) : Stream.of(call))
+                        .flatMap(call -> isUnnest.test(call)
+                                ? call.arguments().stream().map(array -> with.apply(call, List.of(array)))
+                                : Stream.of(call))
                         .toList();
     }
 
     private List<Identifier> usingOf(Join join) {
         return join.natural()
-                ? labelsOf(join.left()).filter(labelsOf(join.right()).toList()::contains).map(Identifiers::of).toList()
+                ? labelsOf(join.left())
+                        .filter(labelsOf(join.right()).toList()::contains)
+                        .map(Identifiers::of)
+                        .toList()
                 : join.using();
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.planner.prepare;
 
-import org.tarndb.planner.analyzer.SessionLiterals;
 import java.lang.reflect.RecordComponent;
 import java.util.Arrays;
 import java.util.Collections;
@@ -11,6 +10,7 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.SearchPath;
@@ -46,8 +46,9 @@ public final class ParsedStatement {
             ParsedSql syntax,
             List<@Nullable SqlType> parameterTypes,
             @Nullable Variables variables,
-            boolean isCursor, SessionLiterals literals) {
- this.literals = literals;
+            boolean isCursor,
+            SessionLiterals literals) {
+        this.literals = literals;
         this.isCursor = isCursor;
         this.variables = variables;
         this.sql = sql;

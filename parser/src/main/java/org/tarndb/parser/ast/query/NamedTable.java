@@ -13,8 +13,11 @@ import org.tarndb.parser.ast.query.TableReference.TableAlias;
  * @param only whether ONLY precedes the name, which has no effect because tables have no children
  */
 public record NamedTable(
-        QualifiedName name, boolean only, @Nullable AsOf asOf, @Nullable TableAlias alias, Position position)
-        implements TableReference {
+        QualifiedName name,
+        boolean only,
+        @Nullable AsOf asOf,
+        @Nullable TableAlias alias,
+        Position position) implements TableReference {
 
     public NamedTable(QualifiedName name, @Nullable AsOf asOf, @Nullable TableAlias alias, Position position) {
         this(name, false, asOf, alias, position);

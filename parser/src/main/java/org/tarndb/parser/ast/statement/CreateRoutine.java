@@ -1,14 +1,14 @@
 package org.tarndb.parser.ast.statement;
 
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.query.Select;
-import org.tarndb.parser.ast.query.SelectItem;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
 
 /**
  * {@code CREATE [OR REPLACE] {FUNCTION | PROCEDURE}}.

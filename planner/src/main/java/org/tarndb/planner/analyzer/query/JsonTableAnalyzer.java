@@ -8,11 +8,6 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.expression.JsonExpression.Format;
-import org.tarndb.parser.ast.expression.JsonExpression.Handling;
-import org.tarndb.parser.ast.expression.JsonExpression.QueryFunction;
-import org.tarndb.parser.ast.expression.JsonExpression.Quotes;
-import org.tarndb.parser.ast.expression.JsonExpression.Wrapper;
 import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.planner.analyzer.JsonBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
@@ -29,7 +24,6 @@ import org.tarndb.planner.function.jsonpath.JsonTableRows;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.JsonPath;
-import org.tarndb.storage.type.JsonText;
 import org.tarndb.storage.type.SqlType;
 
 /**

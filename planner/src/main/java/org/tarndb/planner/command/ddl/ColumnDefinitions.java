@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.parser.ast.expression.Cast;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.HashSet;
@@ -11,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.ColumnDefinition.Nullability;
@@ -211,9 +211,14 @@ final class ColumnDefinitions {
         // PostgreSQL keeps a null default if it overrides that of a domain, or if it needs a conversion.
         SqlType type = column.type();
         boolean converted = (type.kind() != TypeKind.INTERVAL && !type.equals(type.unconstrained()))
-                || (value instanceof Cast cast && !cast.type().builtinName().matches("unknown|record") && !context.declare(cast.type()).type().equals(type));
+                || (value instanceof Cast cast
+                        && !cast.type().builtinName().matches("unknown|record")
+                        && !context.declare(cast.type()).type().equals(type));
         return column.withDefault(
-                bound instanceof Literal literal && literal.value() == null && column.scalarDomain() == null && !converted
+                bound instanceof Literal literal
+                                && literal.value() == null
+                                && column.scalarDomain() == null
+                                && !converted
                         ? null
                         : sql);
     }

@@ -188,9 +188,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
         @Override
         public NamedTable table(NamedTable table) {
             ObjectName name = references.tables().get(table);
-            return name == null
-                    ? table
-                    : table.with(qualified(name), table.alias());
+            return name == null ? table : table.with(qualified(name), table.alias());
         }
 
         @Override

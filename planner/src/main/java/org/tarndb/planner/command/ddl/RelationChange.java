@@ -1,6 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.parser.ast.Position;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -9,6 +8,7 @@ import java.util.stream.IntStream;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
@@ -40,13 +40,17 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
             public NamedTable table(NamedTable table) {
                 NamedTable renamed = RelationChange.this.table(table);
                 TableAlias alias = renamed.alias();
-                boolean unnamed = table.alias() == null || (table.alias().preservesNames() && table.alias().name().text().equals(oldName));
+                boolean unnamed = table.alias() == null
+                        || (table.alias().preservesNames()
+                                && table.alias().name().text().equals(oldName));
                 if (renamed.equals(table) || alias == null || !unnamed) {
                     return renamed;
                 }
                 return renamed.with(
                         renamed.name(),
-                        alias.columns().isEmpty() ? null : new TableAlias(renamed.name().last(), alias.columns(), alias.position()));
+                        alias.columns().isEmpty()
+                                ? null
+                                : new TableAlias(renamed.name().last(), alias.columns(), alias.position()));
             }
 
             @Override
@@ -74,7 +78,9 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
         if (alias != null && !alias.columns().isEmpty() && !alias.preservesNames() && !columns.isEmpty()) {
             columns.set(0, Identifiers.of(columns.get(0).text()));
         }
-        return table.with(ObjectReferences.qualified(after.name()), needsAlias ? new TableAlias(name, columns, table.position()) : null);
+        return table.with(
+                ObjectReferences.qualified(after.name()),
+                needsAlias ? new TableAlias(name, columns, table.position()) : null);
     }
 
     /** Renames the target of a routine's statement. It has no column aliases, so most changes are rejected. */

@@ -88,11 +88,16 @@ record Renames(DdlContext ddl) {
         for (SchemaObject user : ddl.catalog().usersOf(ObjectAddress.of(before))) {
             if (user instanceof RoutineDef routine && routine.body().uses().contains(ObjectAddress.of(before))) {
                 ddl.schema().lock(routine);
-                RelationChange change = new RelationChange(before, ddl.current(before), routine.body().text());
+                RelationChange change = new RelationChange(
+                        before, ddl.current(before), routine.body().text());
                 // The name of the routine or of a parameter may also qualify a name.
-                boolean isQualifier = Stream.concat(Stream.of(routine.name().name()), routine.inputs().stream().map(RoutineDef.Parameter::name))
-                        .anyMatch(name -> name.equals(before.name().name()) || name.equals(change.after().name().name()));
-                new RoutineHandler(ObjectType.ROUTINE).rewrite(ddl, routine, isQualifier ? change : change.withoutAlias());
+                boolean isQualifier = Stream.concat(
+                                Stream.of(routine.name().name()),
+                                routine.inputs().stream().map(RoutineDef.Parameter::name))
+                        .anyMatch(name -> name.equals(before.name().name())
+                                || name.equals(change.after().name().name()));
+                new RoutineHandler(ObjectType.ROUTINE)
+                        .rewrite(ddl, routine, isQualifier ? change : change.withoutAlias());
             }
         }
     }
