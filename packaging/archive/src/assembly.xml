@@ -16,10 +16,17 @@
         <include>LICENSE</include>
         <include>*.md</include>
         <include>docs/**</include>
+        <include>examples/orders.csv</include>
       </includes>
+      <excludes>
+        <exclude>README.md</exclude>
+      </excludes>
     </fileSet>
   </fileSets>
   <files>
+    <file>
+      <source>src/README.md</source>
+    </file>
     <file>
       <source>${project.basedir}/../../cli/launcher/class-cache.sh</source>
       <outputDirectory>lib</outputDirectory>

@@ -2,6 +2,7 @@ package org.tarndb.packaging;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.file.FileSystem;
@@ -12,6 +13,8 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,8 +36,6 @@ class ArchiveIT {
                 + "; SELECT sum(n) AS total FROM snapshot(" + location + ")";
         String output = tarn("shell", "db", "--format", "csv", "-c", script);
         assertTrue(output.endsWith("total\n3\n"), output);
-        assertTrue(tarn("dump", "db").contains("CREATE TABLE"));
-        tarn("check", "db");
         assertEquals(
                 "count\n2\n",
                 tarn(
@@ -44,6 +45,36 @@ class ArchiveIT {
                         "-c",
                         "SELECT count(*) FROM t"));
         assertTrue(tarn("demo", "cluster", "--help").contains("--rows"));
+    }
+
+    @Test
+    void readmeWorksFromUnpackedArchive() throws Exception {
+        unpack();
+        String readme = Files.readString(home().resolve("README.md"));
+        for (MatchResult link : findAll("]\\(([^)#]+)", readme)) {
+            assertTrue(Files.exists(home().resolve(link.group(1))), link.group(1));
+        }
+        // The lines after a command are the end of its output.
+        for (MatchResult example : findAll("\\$ (.+)\\R(?:\\.{3}\\R)?([^$`]*)", readme)) {
+            String command = example.group(1).replace("demo migrate", "demo migrate --scale 0.001 --seconds 0.1");
+            List<String> words = findAll("\"[^\"]*\"|\\S+", command).stream()
+                    .map(word -> word.group().replace("\"", ""))
+                    .toList();
+            assertEquals("bin/tarn", words.get(0));
+            String output = tarn(words.stream().skip(1).toArray(String[]::new));
+            assertTrue(output.endsWith(example.group(2).replace("\r", "")), command + ": " + output);
+        }
+        assertTrue(Files.readString(home().resolve("shop.sql")).contains("CREATE TABLE"));
+    }
+
+    private static List<MatchResult> findAll(String regex, String text) {
+        List<MatchResult> matches = Pattern.compile(regex).matcher(text).results().toList();
+        assertFalse(matches.isEmpty(), regex);
+        return matches;
+    }
+
+    private Path home() {
+        return directory.resolve("tarn-" + VERSION);
     }
 
     private void unpack() throws Exception {
@@ -69,7 +100,7 @@ class ArchiveIT {
                         "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote"
                                 + " --limit-modules=java.se,jdk.management,jdk.unsupported");
         Process process =
-                builder.directory(directory.toFile()).redirectErrorStream(true).start();
+                builder.directory(home().toFile()).redirectErrorStream(true).start();
         process.getOutputStream().close();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertEquals(0, process.waitFor(), output);
