@@ -68,7 +68,8 @@ class ArchiveIT {
     }
 
     private static List<MatchResult> findAll(String regex, String text) {
-        List<MatchResult> matches = Pattern.compile(regex).matcher(text).results().toList();
+        List<MatchResult> matches =
+                Pattern.compile(regex).matcher(text).results().toList();
         assertFalse(matches.isEmpty(), regex);
         return matches;
     }
