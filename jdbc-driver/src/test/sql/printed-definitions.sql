@@ -89,7 +89,7 @@ CREATE VIEW merged AS SELECT * FROM l FULL JOIN r USING (id);
 CREATE VIEW inferred AS SELECT id, c FROM l NATURAL JOIN r;
 CREATE VIEW aliased AS SELECT p FROM l x (p);
 CREATE VIEW stacked AS SELECT z FROM single;
-CREATE FUNCTION reads(c int) RETURNS int BEGIN ATOMIC SELECT a + c FROM l WHERE l.id = 1; END;
+CREATE FUNCTION reads(c int) RETURNS int BEGIN ATOMIC INSERT INTO u (id, x) SELECT b, 'q' FROM l ORDER BY 1; SELECT a + c FROM l WHERE l.id = 1; END;
 ALTER TABLE l RENAME a TO c;
 ALTER VIEW single RENAME z TO y;
 SELECT v, shown(v) FROM unnest('{single,joined,merged,inferred,stacked}'::text[]) v ORDER BY 1;
@@ -99,7 +99,7 @@ SELECT v, shown(v) FROM unnest('{single,joined,merged,inferred,stacked}'::text[]
 --> single| SELECT c AS a,~    b AS y~   FROM l~  WHERE (c > 0)~  ORDER BY c, b;
 --> stacked| SELECT y AS z~   FROM single;
 SELECT body('reads'), reads(10);
---> BEGIN ATOMIC~ SELECT (l.c + reads.c)~    FROM l~   WHERE (l.id = 1);~END|12
+--> BEGIN ATOMIC~ INSERT INTO u (id, x)  SELECT l.b,~             'q'~            FROM l~           ORDER BY l.b;~ SELECT (l.c + reads.c)~    FROM l~   WHERE (l.id = 1);~END|12
 ALTER TABLE l RENAME b TO a;
 ALTER TABLE l RENAME id TO key;
 ALTER TABLE l RENAME TO lhs;
@@ -111,7 +111,7 @@ SELECT v, shown(v) FROM unnest('{single,joined,merged,inferred}'::text[]) v ORDE
 --> merged| SELECT id,~    lhs.c AS a,~    lhs.a AS b,~    r.c~   FROM (lhs lhs(id, c, a, id_1)~     FULL JOIN r USING (id));
 --> single| SELECT c AS a,~    a AS y~   FROM lhs~  WHERE (c > 0)~  ORDER BY c, lhs.a;
 SELECT body('reads'), reads(10), (SELECT sum(p) FROM aliased), shown('aliased') LIKE '%FROM lhs x(p%';
---> BEGIN ATOMIC~ SELECT (lhs.c + reads.c)~    FROM lhs~   WHERE (lhs.key = 1);~END|12|3|true
+--> BEGIN ATOMIC~ INSERT INTO u (id, x)  SELECT lhs.a AS b,~             'q'~            FROM lhs~           ORDER BY lhs.a;~ SELECT (lhs.c + reads.c)~    FROM lhs~   WHERE (lhs.key = 1);~END|12|3|true
 DO $$ DECLARE v text; BEGIN FOREACH v IN ARRAY '{single,joined,merged,inferred,aliased}'::text[] LOOP EXECUTE 'CREATE OR REPLACE VIEW ' || v || ' AS ' || pg_get_viewdef(v::regclass); END LOOP; END $$;
 SELECT * FROM single;
 --> 1|4

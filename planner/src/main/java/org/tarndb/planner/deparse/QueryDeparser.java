@@ -218,7 +218,9 @@ final class QueryDeparser {
             DmlDeparser.sources(statement).forEach(item -> declare(item, Set.of()));
             with(with);
             inserted = statement instanceof Insert ? aliasFor(target.getKey()) : null;
-            insertedRows = statement instanceof Insert insert ? insert.source() : null;
+            insertedRows = statement instanceof Insert insert && insert.source() != null
+                    ? clausesOf(insert.source()).body()
+                    : null;
             out.level += STEP;
             new DmlDeparser(
                             out,

@@ -16,6 +16,7 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -60,7 +61,11 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
                         : name;
             }
         };
-        return mentions(SqlPrinter.rewrite(new SqlParser().parse(viewSql), renamer), oldName) ? this : renamer;
+        return ScriptSplitter.split(viewSql).stream()
+                        .anyMatch(statement ->
+                                mentions(SqlPrinter.rewrite(new SqlParser().parse(statement.text()), renamer), oldName))
+                ? this
+                : renamer;
     }
 
     @Override
