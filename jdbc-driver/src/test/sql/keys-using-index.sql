@@ -77,3 +77,17 @@ SELECT indexname FROM pg_indexes WHERE tablename = 't';
 --> by_b
 --> by_c
 --> t_pkey
+
+-- A key needs the collation of its column. The index keeps its comment.
+CREATE TABLE noted (a int NOT NULL, b text COLLATE "C", c text);
+CREATE UNIQUE INDEX noted_a ON noted (a);
+CREATE UNIQUE INDEX noted_b ON noted (b COLLATE "C");
+CREATE UNIQUE INDEX noted_c ON noted (c COLLATE "C");
+COMMENT ON INDEX noted_a IS 'first';
+COMMENT ON INDEX noted_b IS 'second';
+ALTER TABLE noted ADD UNIQUE USING INDEX noted_c;
+--> ERROR 42809
+ALTER TABLE noted ADD CONSTRAINT noted_key PRIMARY KEY USING INDEX noted_a;
+ALTER TABLE noted ADD UNIQUE USING INDEX noted_b DEFERRABLE;
+SELECT obj_description('noted_key'::regclass), obj_description('noted_b'::regclass);
+--> first|second

@@ -1,10 +1,10 @@
 package org.tarndb.cli;
 
 import java.nio.file.Path;
-import java.util.List;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Console;
 import org.tarndb.storage.env.Env;
+import org.tarndb.txn.Databases;
 import org.tarndb.txn.check.CheckReport;
 import org.tarndb.txn.check.DirectoryCheck;
 import picocli.CommandLine.Command;
@@ -38,13 +38,8 @@ final class CheckCommand extends BaseCommand {
     @Override
     public Integer call() {
         int problems = check(directory, "");
-        Path others = directory.resolve("databases");
-        for (Path other : env.files().exists(others) ? env.files().list(others) : List.<Path>of()) {
-            String oid = String.valueOf(other.getFileName());
-            // A .pending file marks an interrupted CREATE or DROP DATABASE.
-            if (oid.matches("\\d+") && !env.files().exists(others.resolve(oid + ".pending"))) {
-                problems += check(other, "database " + oid + ": ");
-            }
+        for (Path other : Databases.directories(env.files(), directory)) {
+            problems += check(other, "database " + other.getFileName() + ": ");
         }
         Console console = console();
         if (problems == 0) {

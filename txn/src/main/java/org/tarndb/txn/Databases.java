@@ -29,6 +29,7 @@ import org.tarndb.txn.recovery.RecoveredDatabase;
  * or deletes it, if necessary after a crash. Thread-safe.
  */
 public final class Databases implements AutoCloseable {
+    private static final String DIRECTORY = "databases";
     private static final String PENDING = ".pending";
 
     private final Database main;
@@ -51,7 +52,17 @@ public final class Databases implements AutoCloseable {
         this.files = main.env().files();
         this.root = main.runtime.files == null
                 ? null
-                : main.runtime.files.directory().resolve("databases");
+                : main.runtime.files.directory().resolve(DIRECTORY);
+    }
+
+    /** Returns the directories of a closed server's other databases, except those of an interrupted CREATE or DROP. */
+    public static List<Path> directories(FileSystem files, Path mainDirectory) {
+        Path root = mainDirectory.resolve(DIRECTORY);
+        return (files.exists(root) ? files.list(root) : List.<Path>of())
+                .stream()
+                        .filter(path -> String.valueOf(path.getFileName()).matches("\\d+")
+                                && !files.exists(root.resolve(path.getFileName() + PENDING)))
+                        .toList();
     }
 
     /** Opens the stored databases, and returns warnings about those that are damaged or missing. */

@@ -179,7 +179,7 @@ final class TypeBuilder {
                 type.name(), type.modifiers(), type.interval(), type.array(), name, dimensions, type.position());
     }
 
-    /** Returns whether a collation has ASCII rules for case. Rejects a collation that would change the sort order. */
+    /** Returns the name of a collation. Rejects a collation that would change the sort order. */
     String collation(CollationContext context) {
         String name = NameBuilder.withoutCatalogSchema(names.qualified(context.qualifiedName()))
                 .toString();

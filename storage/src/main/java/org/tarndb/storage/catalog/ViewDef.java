@@ -49,7 +49,7 @@ public record ViewDef(
         NONE,
         /** Checks the view's condition, and any conditions that the check options of underlying views require. */
         LOCAL,
-        /** Those of the view and of all underlying views. */
+        /** Checks the conditions of the view and of all underlying views. */
         CASCADED
     }
 

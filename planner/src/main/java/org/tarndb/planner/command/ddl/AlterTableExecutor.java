@@ -44,6 +44,7 @@ import org.tarndb.storage.catalog.ColumnDef.Generation;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyState;
+import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -58,6 +59,7 @@ import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
@@ -628,7 +630,6 @@ final class AlterTableExecutor {
         }
     }
 
-    /** Adds constraints. Unless they are NOT VALID, the existing rows must satisfy them. */
     private void addKey(AlterTableAction.AddKeyUsingIndex add) {
         IndexDef index = lockKeyIndex(add);
         if (!add.primary() && add.deferrability() == TableConstraint.Deferrability.NOT_DEFERRABLE) {
@@ -640,6 +641,10 @@ final class AlterTableExecutor {
         if (!ddl.catalog().dependentsOf(address).isEmpty()) {
             throw StatementErrors.unsupported("a primary or deferrable key on an index that a foreign key uses", add);
         }
+        if (!index.shape().parameters().isEmpty()) {
+            throw StatementErrors.unsupported("a primary or deferrable key on an index with storage parameters", add);
+        }
+        String comment = ddl.catalog().comment(address);
         List<Identifier> names = index.columns().stream()
                 .map(part -> Identifiers.of(table.columns().get(part.ordinal()).name()))
                 .toList();
@@ -660,6 +665,20 @@ final class AlterTableExecutor {
                                         add.deferrability(),
                                         add.position())),
                 false);
+        if (comment != null) {
+            TableDef current = ddl.current(table);
+            IndexDef replacement = ddl.catalog()
+                    .index(new ObjectName(table.name().schema(), add.name().text()));
+            ddl.schema()
+                    .setComment(
+                            ObjectAddress.index(replacement == null ? current.primaryKeyIndex() : replacement),
+                            comment);
+        }
+    }
+
+    private boolean hasOwnCollation(IndexColumn part) {
+        Collation ofColumn = Collation.of(table.columns().get(part.ordinal()).type());
+        return part.collation() != null && Collation.named(part.collation(), Collation.DEFAULT) != ofColumn;
     }
 
     /** Locks the index of USING INDEX, and checks that a key on its columns would have the same index. */
@@ -682,6 +701,7 @@ final class AlterTableExecutor {
                         .anyMatch(part -> part.isExpression()
                                 || part.descending()
                                 || part.nullsFirst()
+                                || hasOwnCollation(part)
                                 || part.operatorClass() != null)) {
             throw errorAt(add, ErrorCode.WRONG_OBJECT_TYPE, subject + "cannot be used for a constraint")
                     .withDetail("It must be a unique index on columns in the default order, without a predicate.");
@@ -694,6 +714,7 @@ final class AlterTableExecutor {
         return index;
     }
 
+    /** Adds constraints. Unless they are NOT VALID, the existing rows must satisfy them. */
     private void addConstraints(List<TableConstraint> constraints, boolean notValid) {
         ConstraintSpecs specs = new ConstraintSpecs(ddl.current(table), ddl.catalog());
         // The primary key comes first, because it rewrites the rows that the other constraints are checked against.
