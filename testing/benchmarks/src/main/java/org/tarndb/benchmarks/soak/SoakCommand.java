@@ -76,7 +76,7 @@ public final class SoakCommand extends BaseCommand {
                         rate,
                         cycleSeconds,
                         random.nextLong());
-                supervisor.follow(worker, killMinute(life, random), random);
+                supervisor.follow(worker, killMinute(life, random), seed + life, random);
                 supervisor.verify();
             }
         } finally {

@@ -11,6 +11,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -34,7 +36,9 @@ final class Supervisor {
     private final long startNanos = System.nanoTime();
     private final Histogram cycleMicros = new Histogram(3);
     private final Histogram totalMicros = new Histogram(3);
-    private final Map<String, Long> stepNanos = new HashMap<>();
+
+    /** The latest duration of each step, in the order of the cycle. */
+    private final Map<String, Long> stepNanos = new LinkedHashMap<>();
 
     /** For each step, the commits that were acknowledged before its last complete execution began. */
     private final Map<String, long[]> commitsBefore = new HashMap<>();
@@ -54,10 +58,13 @@ final class Supervisor {
     }
 
     /**
-     * Follows a worker until the given minute, and then kills it at a random point of its next maintenance step. The
-     * first worker completes at least one cycle, so that a backup and table snapshots exist.
+     * Follows a worker until the given minute, and then kills it at a random point of a maintenance step. The first
+     * worker completes at least one cycle, so that a backup and table snapshots exist.
+     *
+     * @param killStep the position of that step in the cycle, modulo the number of steps
      */
-    void follow(Process worker, double killMinute, SplittableRandom random) throws IOException, InterruptedException {
+    void follow(Process worker, double killMinute, long killStep, SplittableRandom random)
+            throws IOException, InterruptedException {
         // Unlike Process.destroyForcibly, this leaves the worker's last lines readable.
         Runnable kill = worker.toHandle()::destroyForcibly;
         CompletableFuture<?> watchdog = schedule(kill, HANG_NANOS);
@@ -79,7 +86,7 @@ final class Supervisor {
                         commitsBeforeStep = acknowledged.clone();
                         if (!killing) {
                             watchdog.cancel(false);
-                            killing = minute() >= killMinute && cycles > 0;
+                            killing = minute() >= killMinute && cycles > 0 && step.equals(stepAt(killStep));
                             long delayNanos = (long) (killFraction * stepNanos.getOrDefault(step, 0L));
                             watchdog = schedule(kill, killing ? delayNanos : HANG_NANOS);
                         }
@@ -100,6 +107,10 @@ final class Supervisor {
         }
         timeline.addKill(minute());
         console.println("%5.1f min: killed the worker in step \"%s\"", minute(), step);
+    }
+
+    private String stepAt(long position) {
+        return List.copyOf(stepNanos.keySet()).get(Math.floorMod(position, stepNanos.size()));
     }
 
     private static CompletableFuture<?> schedule(Runnable action, long delayNanos) {

@@ -28,7 +28,8 @@ final class Timeline {
         FILES("Threads and files", "files on disk", true, 1.1, 10),
         DATABASE_MB("Disk use (MB)", "database", true, 1.2, 1),
         BACKUPS_MB("Disk use (MB)", "backups", true, 1.2, 1),
-        PUBLICATIONS_MB("Disk use (MB)", "publications", true, 1.2, 1),
+        /** A killed publication leaves up to one version as orphan files, which expiry keeps for at least an hour. */
+        PUBLICATIONS_MB("Disk use (MB)", "publications", true, 1.5, 1),
         P50_MS("Latency (ms)", "median", false, 2, 2),
         P99_MS("Latency (ms)", "99th percentile", false, 3, 50);
 
