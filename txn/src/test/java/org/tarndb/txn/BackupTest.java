@@ -67,6 +67,13 @@ class BackupTest {
         return source.files.list(REPOSITORY.resolve(folder));
     }
 
+    private static List<Path> unfinishedPuts(BackupFixture source) {
+        return source.files.list(REPOSITORY).stream()
+                .flatMap(folder -> source.files.list(folder).stream())
+                .filter(file -> file.toString().endsWith(".tmp"))
+                .toList();
+    }
+
     private static Path archiveFileAfter(BackupFixture source, long csn) {
         return filesIn(source, "archive").stream()
                 .filter(file -> String.valueOf(file.getFileName()).startsWith(csn + "."))
@@ -149,6 +156,26 @@ class BackupTest {
                             .mapToLong(run -> source.files.contents(run).length)
                             .sum());
             assertEquals(source.csn(), source.restore(RecoveryTarget.LATEST));
+        }
+    }
+
+    @Test
+    void retentionDeletesOnlyAbandonedPuts() {
+        try (BackupFixture source = archiving(1, LSM)) {
+            Path laterMark = REPOSITORY.resolve("archived/999999.999999999999999999.1.tmp");
+            Path otherLock = REPOSITORY.resolve("locks/other.1.tmp");
+            for (Path file : List.of(
+                    laterMark,
+                    otherLock,
+                    REPOSITORY.resolve("archived/1.1.1.tmp"),
+                    REPOSITORY
+                            .resolve("locks")
+                            .resolve(filesIn(source, "nodes").get(0).getFileName() + ".1.tmp"))) {
+                source.files.createDirectories(file.getParent());
+                source.files.open(file, OpenMode.CREATE).close();
+            }
+            source.backUp(new RetentionPolicy(1, null));
+            assertEquals(List.of(laterMark, otherLock), unfinishedPuts(source));
         }
     }
 
@@ -518,6 +545,7 @@ class BackupTest {
             assertEquals(
                     image.csn(), image.restore(new RecoveryTarget(backups.get(0).id(), null, null)));
             image.backUp(new RetentionPolicy(1, null));
+            assertEquals(List.of(), unfinishedPuts(image));
             try (BackupFixture again = image.reopen(image.files.crash(lastBackup))) {
                 assertEquals(image.csn(), again.restore(RecoveryTarget.LATEST));
             }

@@ -365,12 +365,22 @@ final class BackupRepository implements AutoCloseable {
         all.subList(0, all.indexOf(retained.get(0))).forEach(backup -> delete(keyOf(backup)));
         deleteIf(BACKUPS, name -> name.endsWith(DirectoryStore.TEMPORARY_SUFFIX));
         deleteIf(RUNS, name -> !neededRuns.contains(name));
+        Predicate<CommitPoint> isObsolete =
+                point -> retained.stream().allMatch(backup -> point.isWithin(backup.point()));
         deleteIf(
                 ARCHIVE,
                 name -> ArchiveFile.parse(name)
-                        .filter(file ->
-                                retained.stream().allMatch(backup -> file.last().isWithin(backup.point())))
+                        .map(ArchiveFile::last)
+                        .filter(isObsolete)
                         .isPresent());
+        // Other nodes write to these folders without the lock, so only puts that a crash has abandoned are deleted.
+        deleteIf(LOCKS, name -> (LOCKS + "/" + name).startsWith(lockKey + "."));
+        deleteIf(ARCHIVED, name -> {
+            Matcher point = POINT_NAME.matcher(name);
+            return name.endsWith(DirectoryStore.TEMPORARY_SUFFIX)
+                    && point.lookingAt()
+                    && isObsolete.test(CommitPoint.parse(point, 1));
+        });
     }
 
     private boolean isIntact(BackupInfo backup) {
