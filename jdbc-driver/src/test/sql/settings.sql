@@ -230,3 +230,69 @@ RESET ALL;
 BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE;
 COMMIT;
 SET SESSION CHARACTERISTICS AS TRANSACTION NOT DEFERRABLE;
+
+-- The other columns of pg_settings.
+RESET ALL;
+SELECT name, category, context, vartype, unit, min_val, max_val, enumvals, boot_val, pending_restart FROM pg_settings
+    WHERE name IN ('statement_timeout', 'default_transaction_isolation', 'IntervalStyle', 'seq_page_cost', 'temp_buffers',
+    'enable_sort', 'max_index_keys', 'track_counts', 'vacuum_cost_delay', 'extra_float_digits');
+--> IntervalStyle|Client Connection Defaults / Locale and Formatting|user|enum|NULL|NULL|NULL|{postgres,postgres_verbose,sql_standard,iso_8601}|postgres|false
+--> default_transaction_isolation|Client Connection Defaults / Statement Behavior|user|enum|NULL|NULL|NULL|{serializable,"repeatable read","read committed","read uncommitted"}|read committed|false
+--> enable_sort|Query Tuning / Planner Method Configuration|user|bool|NULL|NULL|NULL|NULL|on|false
+--> extra_float_digits|Client Connection Defaults / Locale and Formatting|user|integer|NULL|-15|3|NULL|1|false
+--> max_index_keys|Preset Options|internal|integer|NULL|32|32|NULL|32|false
+--> seq_page_cost|Query Tuning / Planner Cost Constants|user|real|NULL|0|1.79769e+308|NULL|1|false
+--> statement_timeout|Client Connection Defaults / Statement Behavior|user|integer|ms|0|2147483647|NULL|0|false
+--> temp_buffers|Resource Usage / Memory|user|integer|8kB|100|1073741823|NULL|1024|false
+--> track_counts|Statistics / Cumulative Query and Index Statistics|superuser|bool|NULL|NULL|NULL|NULL|on|false
+--> vacuum_cost_delay|Vacuuming / Cost-Based Vacuum Delay|user|real|ms|0|100|NULL|0|false
+SET app.hidden = 1;
+SELECT count(*) FROM pg_settings WHERE short_desc IS NULL OR category IS NULL OR source IS NULL
+    OR name IN ('app.hidden', 'role', 'is_superuser', 'session_authorization');
+--> 0
+CREATE VIEW sources AS SELECT name, setting, reset_val, source FROM pg_settings
+    WHERE name IN ('enable_sort', 'statement_timeout');
+SET enable_sort = on;
+BEGIN;
+SET LOCAL statement_timeout = '1h';
+RESET enable_sort;
+TABLE sources;
+--> enable_sort|on|on|default
+--> statement_timeout|3600000|0|session
+ROLLBACK;
+TABLE sources;
+--> enable_sort|on|on|session
+--> statement_timeout|0|0|default
+SET wal_level = logical;
+--> ERROR 55P02
+SET max_index_keys = 32;
+--> ERROR 55P02
+RESET ALL;
+TABLE sources;
+--> enable_sort|on|on|default
+--> statement_timeout|0|0|default
+SET deadlock_timeout = '2s';
+SHOW deadlock_timeout;
+--> 2s
+CREATE USER setting_reader;
+SET ROLE setting_reader;
+SET deadlock_timeout = '3s';
+--> ERROR 42501
+SET lc_messages = 'C';
+--> ERROR 42501
+RESET ROLE;
+DROP USER setting_reader;
+
+-- The application name is truncated and then escaped.
+SELECT set_config('application_name', repeat('x', 30000), false) = repeat('x', 63);
+--> true
+SET application_name = E'a\tb\u00e9';
+SHOW application_name;
+--> a\x09b\xc3\xa9
+SELECT length(set_config('application_name', repeat(E'\u00e9', 40), false));
+--> 248
+BEGIN;
+SET application_name = 'other';
+ROLLBACK;
+SELECT length(current_setting('application_name'));
+--> 248

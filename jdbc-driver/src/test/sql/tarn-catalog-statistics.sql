@@ -27,3 +27,31 @@ ALTER TABLE u ADD FOREIGN KEY (parent) REFERENCES t MATCH FULL ONLINE;
 ALTER TABLE u ALTER id TYPE text, ALTER parent TYPE smallint ONLINE;
 SELECT relpersistence, reloptions, confmatchtype FROM pg_class c JOIN pg_constraint ON conrelid = c.oid AND contype = 'f';
 --> u|{fillfactor=70}|f
+
+-- The counters of dropped tables are released, but stay in the totals. Those of an uncommitted table are kept.
+SELECT count(pg_stat_reset());
+--> 1
+INSERT INTO t VALUES (0, 0);
+--> COUNT 1
+BEGIN;
+CREATE TABLE fresh AS SELECT 1 AS v;
+--> COUNT 1
+DO $$ BEGIN FOR i IN 1..300 LOOP EXECUTE 'CREATE TABLE brief AS VALUES (1)'; DROP TABLE brief; END LOOP; END $$;
+COMMIT;
+SELECT relname, n_tup_ins FROM pg_stat_user_tables WHERE n_tup_ins > 0;
+--> fresh|1
+--> t|1
+SET work_mem = '16kB';
+SELECT (array_agg(i))[1] FROM (SELECT i FROM generate_series(1, 5000) i ORDER BY -i OFFSET 1) s;
+--> 4999
+SELECT tup_inserted, temp_files > 0, temp_bytes > 0 FROM pg_stat_database WHERE datname = current_database();
+--> 302|true|true
+SELECT count(pg_stat_reset());
+--> 1
+SELECT tup_inserted, temp_files, temp_bytes FROM pg_stat_database WHERE datname = current_database();
+--> 0|0|0
+DELETE FROM fresh;
+--> COUNT 1
+-- @reopen
+SELECT tup_deleted, stats_reset <= pg_postmaster_start_time() FROM pg_stat_database WHERE datname = current_database();
+--> 0|true

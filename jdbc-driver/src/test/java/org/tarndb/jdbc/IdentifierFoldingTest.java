@@ -49,7 +49,7 @@ class IdentifierFoldingTest {
         assertEquals(List.of("k", "?column?", "Note"), labels("SELECT ID AS K, ID + 1, \"Note\" FROM orders"));
         assertEquals(List.of("k", "max"), labels("SELECT ID AS K, MAX(note) FROM orders GROUP BY id"));
         assertEquals(List.of("status", "object", "entries", "detail"), labels("CHECK TABLE orders"));
-        assertEquals(List.of("name", "value"), labels("SHOW ALL"));
+        assertEquals(List.of("name", "setting", "description"), labels("SHOW ALL"));
     }
 
     @Test

@@ -82,7 +82,10 @@ class MaterializedViewTest {
             assertFails("55P03", second, sql);
         }
         assertFails("0A000", second, "ALTER JOB m SET (memory = '1MB')");
-        assertFails("57014", second, "SET statement_timeout = 1", "ALTER JOB m WAIT");
+        try (Connection impatient =
+                DriverManager.getConnection(second.getMetaData().getURL())) {
+            assertFails("57014", impatient, "SET statement_timeout = 1", "ALTER JOB m WAIT");
+        }
         assertEquals(List.of("REFRESH PAUSED", "3"), run(second, "RESET ALL", JOB, COUNT));
         run(second, FULL_SPEED, "ALTER JOB m RESUME", "ALTER JOB m WAIT", "ALTER JOB m WAIT", "ALTER JOB i WAIT");
         assertEquals(List.of("REFRESH DONE", "1000"), run(second, JOB, COUNT));
@@ -102,6 +105,16 @@ class MaterializedViewTest {
         assertEquals("08007", error.getSQLState());
         first.close();
         assertEquals(List.of("4"), run(second, "ALTER JOB s CANCEL", "SELECT count(*) FROM s"));
+    }
+
+    @Test
+    void maintainerControlsRefresh() throws SQLException {
+        run(first, GROW, "CREATE USER keeper", "CREATE USER reader", "GRANT MAINTAIN ON m TO keeper");
+        run(first, "GRANT SELECT ON m TO reader", "SET ROLE keeper", SLOW);
+        assertFails("42501", second, "SET ROLE reader", "ALTER JOB m CANCEL");
+        assertEquals(List.of("3"), run(second, JOB, COUNT));
+        assertEquals(List.of("REFRESH CANCELED"), run(first, "ALTER JOB m PAUSE", "ALTER JOB m CANCEL", JOB));
+        assertFails("42501", first, "ALTER JOB i WAIT");
     }
 
     @Test
@@ -141,7 +154,7 @@ class MaterializedViewTest {
                         second,
                         "REFRESH MATERIALIZED VIEW who ONLINE",
                         "SELECT line FROM who WHERE pid = pg_backend_pid()"));
-        assertFails("42501", second, "ALTER JOB who WAIT");
+        run(second, "ALTER JOB who WAIT");
         run(first, "ALTER JOB who WAIT", "RESET ROLE", "REVOKE SELECT ON t FROM ann");
         assertFails("42501", first, "REFRESH MATERIALIZED VIEW who ONLINE");
     }

@@ -12,6 +12,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.journal.JournalStatistics;
 import org.tarndb.storage.lsm.StoreManager;
@@ -20,6 +21,7 @@ import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.activity.DatabaseActivity;
 import org.tarndb.txn.backup.Backups;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.cluster.ClusterOptions;
@@ -334,6 +336,15 @@ public final class Database implements AutoCloseable {
     /** Returns the counters and gauges. */
     public Metrics metrics() {
         return runtime.metrics;
+    }
+
+    public DatabaseActivity activity() {
+        return runtime.activity;
+    }
+
+    /** Returns whether commits reach the disk by default, at once or after an interval. */
+    public boolean syncsJournal() {
+        return runtime.journal != null && runtime.options.sync().durability() != Durability.OFF;
     }
 
     /** Returns the lock timeout of the sessions that set none. */

@@ -18,6 +18,7 @@ final class DatabaseMetrics {
         metrics.gauge("memory.transactions", Metrics.BYTES, "Write sets and locks", runtime.memory::transactionBytes);
         metrics.gauge("memory.queries", Metrics.BYTES, "Operators and stored results", runtime.memory::queryBytes);
         metrics.counter("spill.written", Metrics.BYTES, "Temporary files of statements", runtime.memory::spilledBytes);
+        metrics.counter("spill.files", "files", "Temporary files of statements", runtime.memory::spilledFiles);
         metrics.counter("spill.statements", "statements", "Statements that spilled", runtime.memory::spilledStatements);
         metrics.gauge("memory.history", Metrics.BYTES, "Versions kept for time travel", runtime.memory::historyBytes);
         metrics.gauge("memory.limit", Metrics.BYTES, "The memory_limit property", runtime.memory::limitBytes);

@@ -21,9 +21,11 @@ import org.tarndb.storage.metrics.Metrics;
 import org.tarndb.storage.sort.SortFiles;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.activity.DatabaseActivity;
 import org.tarndb.txn.backup.Archiver;
 import org.tarndb.txn.backup.Backups;
 import org.tarndb.txn.cluster.Peers;
+import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LogPosition;
@@ -50,6 +52,7 @@ import org.tarndb.txn.schema.TemporarySchemas;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.Snapshots;
 import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.status.TransactionId;
 
 /** The components of a running {@link Database}, with the order in which they start and stop. Thread-safe. */
@@ -59,6 +62,7 @@ final class DatabaseRuntime {
     final DatabaseOptions options;
     final ExternalAccess externalAccess;
     final Metrics metrics = new Metrics();
+    final DatabaseActivity activity;
     final MemoryAccount memory;
     final VersionHistory history;
     final CommitPipeline pipeline;
@@ -129,6 +133,9 @@ final class DatabaseRuntime {
             publications.onConfirmed(confirmed);
             notifyArchiver(confirmed);
         });
+
+        this.activity =
+                new DatabaseActivity(env.clock(), metrics, () -> pipeline.tip().catalog(), this::ddlAgeNanos);
 
         if (journal != null) {
             journal.start(pipeline);
@@ -361,6 +368,17 @@ final class DatabaseRuntime {
         if (archiver != null) {
             archiver.onConfirmed(confirmed);
         }
+    }
+
+    private long ddlAgeNanos() {
+        long ageNanos = 0;
+        for (ActiveTransaction transaction : pipeline.activeTransactions()) {
+            if (transaction instanceof TransactionState state
+                    && !state.changes().catalogChanges().isEmpty()) {
+                ageNanos = Math.max(ageNanos, env.clock().nanoTime() - state.startNanos() + 1);
+            }
+        }
+        return ageNanos;
     }
 
     private UUID ownerId() {

@@ -30,6 +30,7 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.activity.Counter;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -99,6 +100,11 @@ public final class RowWriter {
     /** Null until the statement runs a nested statement. */
     private @Nullable NestedChanges nested;
 
+    // The latest changes of one kind to one table, which the activity counters lack so far.
+    private long countedTableId;
+    private Counter countedKind = Counter.ROWS_INSERTED;
+    private long countedRows;
+
     RowWriter(RunningStatement statement, VersionReadView view) {
         this.transaction = statement.transaction();
         this.view = view;
@@ -130,6 +136,24 @@ public final class RowWriter {
             insertAt(current, key, row);
         } else {
             put(current, key, null, row);
+        }
+        count(table, Counter.ROWS_INSERTED);
+    }
+
+    private void count(TableDef table, Counter kind) {
+        if (table.id() != countedTableId || kind != countedKind) {
+            flushCount();
+            countedTableId = table.id();
+            countedKind = kind;
+        }
+        countedRows++;
+    }
+
+    /** Adds the rows written so far to the activity counters. */
+    void flushCount() {
+        if (countedRows > 0) {
+            transaction.activity().onWrite(countedTableId, countedKind, countedRows);
+            countedRows = 0;
         }
     }
 
@@ -347,6 +371,7 @@ public final class RowWriter {
             movedRows.add(table, newKey, newRow, originalKey);
             recordMove(table, key, newKey);
         }
+        count(table, Counter.ROWS_UPDATED);
     }
 
     /** Returns whether this statement or a nested one has already written the row with a key. */
@@ -381,6 +406,7 @@ public final class RowWriter {
         }
         remove(table, key, oldRow);
         recordMove(table, key, KeyMoves.DELETED);
+        count(table, Counter.ROWS_DELETED);
     }
 
     /**

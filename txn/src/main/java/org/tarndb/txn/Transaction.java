@@ -16,6 +16,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.commit.PendingCommit;
@@ -271,6 +272,11 @@ public final class Transaction {
         state.setWriteListener(listener);
     }
 
+    /** Sets the recorder of row changes, and of the searches for foreign keys and ON CONFLICT. */
+    public void setActivity(SessionActivity activity) {
+        state.setActivity(activity);
+    }
+
     public boolean hasWrittenRows() {
         return !state.changes().writeSet().isEmpty();
     }
@@ -454,6 +460,8 @@ public final class Transaction {
                 throw StatementRestart.INSTANCE;
             }
             throw e;
+        } finally {
+            scope.rows().flushCount();
         }
     }
 

@@ -109,7 +109,7 @@ public final class Upsert {
                 requireActiveArbiter();
             }
             List<Key> keys = keysOf(row);
-            Conflict conflict = findConflict(keys, lockCount);
+            Conflict conflict = findConflict(keys, lockCount, locked.isEmpty());
             if (conflict != null) {
                 writer.check(table, table.hasPrimaryKey() ? keys.get(0).lock.key() : conflict.key, row);
                 if (!forUpdate) {
@@ -162,9 +162,12 @@ public final class Upsert {
         return keys.stream().allMatch(key -> statement.holdsKey(table, key.lock, key.modeToInsert()));
     }
 
-    private @Nullable Conflict findConflict(List<Key> keys, int lockCount) {
+    private @Nullable Conflict findConflict(List<Key> keys, int lockCount, boolean firstSearch) {
         for (Key key : keys) {
             byte[] holder = isArbiter(key.index) ? findHolder(key) : null;
+            if (firstSearch && isArbiter(key.index)) {
+                transaction.activity().onLookup(table, key.index == null ? null : key.index.index(), holder != null);
+            }
             if (holder == null) {
                 continue;
             }

@@ -78,16 +78,25 @@ final class Backend {
             }
             return null;
         } catch (IOException e) {
-            return termination.get();
+            return recordFailure(termination.get());
         } catch (RuntimeException | OutOfMemoryError | StackOverflowError e) {
             TarnException reason = termination.get();
-            return reason != null ? reason : QueryProcessor.toError(e);
+            return recordFailure(reason != null ? reason : QueryProcessor.toError(e));
         } finally {
             RemoteSession opened = session;
             if (opened != null) {
                 opened.close();
             }
         }
+    }
+
+    /** Counts and returns the error that ends the connection, which is null if the client has disappeared. */
+    private @Nullable TarnException recordFailure(@Nullable TarnException error) {
+        RemoteSession opened = session;
+        if (opened != null) {
+            opened.recordFailure(error == null ? ErrorCode.CONNECTION_CLOSED : error.code());
+        }
+        return error;
     }
 
     private void serve(Handshake.Startup startup) throws IOException {

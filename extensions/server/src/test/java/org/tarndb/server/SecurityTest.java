@@ -262,6 +262,27 @@ class SecurityTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"cancel, E(57014) Z(I), 0", "terminate, E(FATAL 57P01) closed, 1"})
+    void signalAbortsConcurrentRefresh(String signal, String response, int killed) throws Exception {
+        try (TestServer server = new TestServer();
+                WireClient victim = server.logIn()) {
+            server.run("CREATE TABLE t AS SELECT 0 x; CREATE MATERIALIZED VIEW m AS SELECT x FROM t, pg_sleep(x);"
+                    + " CREATE UNIQUE INDEX ON m (x); INSERT INTO t VALUES (600)");
+            victim.send('Q', "REFRESH MATERIALIZED VIEW CONCURRENTLY m").flush();
+            String phase = "SELECT phase FROM information_schema.tarn_jobs WHERE name = 'm'";
+            server.await("SCANNING", phase);
+            server.run("SELECT pg_" + signal + "_backend(" + victim.processId() + ")");
+            assertEquals(response, victim.until('Z'));
+            server.await("CANCELED", phase);
+            server.await(
+                    "1,1," + killed + ",0,0,t",
+                    "SELECT sessions, least(xact_rollback, 1), sessions_killed, sessions_abandoned, sessions_fatal,"
+                            + " (active_time > 0 AND session_time >= active_time)::text::\"char\""
+                            + " FROM pg_stat_database WHERE datname = current_database()");
+        }
+    }
+
     @Test
     void predefinedRolesAllowSignalsAndCheckpoints() throws Exception {
         try (TestServer server = new TestServer();

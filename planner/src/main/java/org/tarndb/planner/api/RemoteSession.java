@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -29,6 +30,9 @@ public interface RemoteSession extends AutoCloseable {
 
     /** Returns the value of {@code pg_backend_pid()}. */
     int processId();
+
+    /** Records why the connection ends without the client's request, for {@code pg_stat_database}. */
+    void recordFailure(ErrorCode cause);
 
     /** Records the encryption of the connection, for {@code pg_stat_ssl}. */
     void setTls(SSLSession encryption);

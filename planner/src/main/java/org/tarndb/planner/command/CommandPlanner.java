@@ -105,21 +105,25 @@ public final class CommandPlanner {
     public static CommandPlan show(ShowVariable node) {
         String name = node.name().toString().toLowerCase(Locale.ROOT);
         List<ResultColumn> columns = node.isAll()
-                ? List.of(ListRows.text("name"), ListRows.text("value"))
+                ? List.of(ListRows.text("name"), ListRows.text("setting"), ResultColumn.of("description", SqlType.TEXT))
                 : List.of(ResultColumn.of(name, SqlType.TEXT));
         return Command.reading(columns, session -> {
             SessionServices settings = session.context().session().services();
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (node.isAll()) {
-                for (String variable : settings.settingNames()) {
-                    rows.add(new @Nullable Object[] {variable, settings.setting(variable)});
+                for (SessionServices.SettingInfo info : settings.settings()) {
+                    rows.add(new @Nullable Object[] {info.name(), info.shown(), info.description()});
                 }
                 return new ListRows(columns, rows);
             }
             String value = settings.setting(name);
             if (value == null) {
                 throw errorAt(node, ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
-                        .withHint(Suggestions.didYouMean(name, settings.settingNames()));
+                        .withHint(Suggestions.didYouMean(
+                                name,
+                                settings.settings().stream()
+                                        .map(SessionServices.SettingInfo::name)
+                                        .toList()));
             }
             rows.add(new @Nullable Object[] {value});
             return new ListRows(columns, rows);

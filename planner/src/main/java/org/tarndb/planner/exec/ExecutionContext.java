@@ -23,6 +23,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.memory.Reservation;
 import org.tarndb.txn.snapshot.SnapshotTable;
@@ -55,6 +56,7 @@ public final class ExecutionContext implements PooledContext {
         private Runnable mainStatementEnd = () -> {};
         private @Nullable Profile profile;
         private IntConsumer readListener = rows -> {};
+        private SessionActivity activity = SessionActivity.NONE;
         private @Nullable Reservation valueMemory;
     }
 
@@ -121,6 +123,14 @@ public final class ExecutionContext implements PooledContext {
     /** Reports rows that an operator has read from a table, before any filter. Throws if they exceed a limit. */
     public void onRowsRead(int rows) {
         bindings.readListener.accept(rows);
+    }
+
+    public SessionActivity activity() {
+        return bindings.activity;
+    }
+
+    public void setActivity(SessionActivity activity) {
+        bindings.activity = activity;
     }
 
     public ReadView view() {

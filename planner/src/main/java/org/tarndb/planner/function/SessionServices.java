@@ -5,6 +5,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
 import org.tarndb.storage.catalog.Authorizer;
@@ -14,8 +15,10 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.Database;
 import org.tarndb.txn.LockStatus;
 import org.tarndb.txn.SessionLocks;
+import org.tarndb.txn.activity.DatabaseActivity;
 import org.tarndb.txn.cluster.Cluster;
 
 /**
@@ -32,7 +35,9 @@ public interface SessionServices {
             Instant created,
             boolean fromSql,
             List<Long> parameterOids,
-            @Nullable List<Long> resultOids) {}
+            @Nullable List<Long> resultOids,
+            long genericPlans,
+            long customPlans) {}
 
     /** A row of {@code pg_cursors}. */
     record Cursor(String name, String sql, Instant created, boolean holdable, boolean binary, boolean scrollable) {}
@@ -76,14 +81,30 @@ public interface SessionServices {
         throw noSession();
     }
 
-    /** A setting as {@code pg_settings} shows it. A number is in the unit, if there is one. */
-    record SettingInfo(String value, @Nullable String unit, String type, String context) {}
+    /**
+     * A row of {@code pg_settings}.
+     *
+     * @param shown the value as SHOW prints it. The other values are plain numbers if there is a unit.
+     */
+    record SettingInfo(
+            String name,
+            String shown,
+            String value,
+            @Nullable String unit,
+            String category,
+            @Nullable String description,
+            @Nullable String remark,
+            String context,
+            String type,
+            String source,
+            @Nullable String min,
+            @Nullable String max,
+            @Nullable List<String> choices,
+            String bootValue,
+            String resetValue) {}
 
-    default SettingInfo describeSetting(String name) {
-        throw noSession();
-    }
-
-    default List<String> settingNames() {
+    /** Returns the settings that SHOW ALL lists, in name order. */
+    default List<SettingInfo> settings() {
         return List.of();
     }
 
@@ -125,9 +146,21 @@ public interface SessionServices {
         return List.of();
     }
 
+    /** Returns the server's open databases by their OIDs. */
+    default Map<Long, Database> openDatabases() {
+        return Map.of();
+    }
+
     /** Returns the held and awaited locks of the server's open databases, by the OID of the database. */
     default Map<Long, List<LockStatus>> lockStatuses() {
-        return Map.of();
+        Map<Long, List<LockStatus>> locks = new TreeMap<>();
+        openDatabases().forEach((oid, database) -> locks.put(oid, database.lockStatuses()));
+        return locks;
+    }
+
+    /** Returns the activity counters of the session's database. */
+    default DatabaseActivity activity() {
+        throw noSession();
     }
 
     default Collection<Prepared> preparedStatements() {

@@ -4,6 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.Copy;
@@ -23,6 +24,7 @@ import org.tarndb.planner.analyzer.Routines;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -143,6 +145,14 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         Job build = database.jobs().find(name);
         if (build != null) {
             user.requireOwner(user.catalog().addressOfTable(build.tableId()));
+        }
+    }
+
+    /** The job of a refresh has the name of its view. */
+    public void alterJob(AlterJob node) {
+        if (find(node.name())
+                .noneMatch(view -> view.kind() == ObjectKind.MATERIALIZED_VIEW && user.has(view, Privilege.MAINTAIN))) {
+            requireOwner(ObjectType.INDEX, node.name());
         }
     }
 

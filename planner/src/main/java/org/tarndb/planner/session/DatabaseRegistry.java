@@ -73,7 +73,7 @@ public final class DatabaseRegistry implements SessionFactory {
         try {
             session.setIsolation(parsed.isolation());
             session.setReadOnly(parsed.readOnly());
-            parsed.sessionDefaults().forEach(session.settings()::setDefault);
+            session.settings().setDefaults(parsed.sessionDefaults(), "client");
             T opened = start.apply(session);
             if (settings.isSet(ConnectionProperty.ISOLATION)) {
                 session.setIsolation(parsed.isolation());
@@ -83,7 +83,8 @@ public final class DatabaseRegistry implements SessionFactory {
                 if (settings.isSet(property)) {
                     session.applyTrustedDefault(
                             property.key(),
-                            Objects.requireNonNull(parsed.sessionDefaults().get(property.key())));
+                            Objects.requireNonNull(parsed.sessionDefaults().get(property.key())),
+                            "client");
                 }
             }
             String schema = parsed.schema();

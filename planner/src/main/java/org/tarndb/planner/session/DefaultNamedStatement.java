@@ -38,6 +38,10 @@ final class DefaultNamedStatement implements NamedStatement {
     private final int[] declaredOids;
     private long planBytes;
 
+    // The numbers of executions whose plan was chosen without and with regard to the parameter values.
+    long genericPlans;
+    long customPlans;
+
     /** Wraps a statement, which is null if the text is empty. More parameters may be declared than it uses. */
     DefaultNamedStatement(@Nullable DefaultPreparedSql prepared, List<@Nullable SqlType> declared, int[] declaredOids) {
         this.prepared = prepared;
@@ -109,6 +113,11 @@ final class DefaultNamedStatement implements NamedStatement {
             return Result.ofCount(0);
         }
         int used = prepared.parameterTypes().size();
+        if (used == 0 || prepared.planned().guards().isEmpty()) {
+            genericPlans++;
+        } else {
+            customPlans++;
+        }
         return prepared.session()
                 .executor()
                 .execute(

@@ -10,6 +10,7 @@ import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.StartTransaction;
@@ -29,8 +30,11 @@ import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.txn.activity.Counter;
+import org.tarndb.txn.activity.DatabaseActivity;
 
 /** The implementation of {@link RemoteSession}. */
 final class DefaultRemoteSession implements RemoteSession, ClientConnection {
@@ -46,9 +50,12 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     private final InetSocketAddress server;
     private final Clock clock;
     private final Instant connected;
+    private final DatabaseActivity counters;
     private final LongSupplier idleTimeoutNanos;
     private final LongSupplier idleInTransactionTimeoutNanos;
     private Cancellation.@Nullable Registration timer;
+    /** The time up to which {@link #countTime} has accounted. */
+    private Instant countedUntil;
 
     // The state that other sessions read
     private volatile @Nullable Cancellation running;
@@ -73,6 +80,10 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         this.clock = session.engine().database().env().clock();
         this.connected = clock.now();
         this.idleStart = connected;
+        this.countedUntil = connected;
+        this.counters = session.engine().database().activity();
+        counters.add(Counter.SESSIONS, 1);
+        session.executor().endsAtSync = true;
         this.idleTimeoutNanos = session.settings().defineDuration("idle_session_timeout");
         this.idleInTransactionTimeoutNanos = session.settings().defineDuration("idle_in_transaction_session_timeout");
     }
@@ -113,7 +124,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     @Override
     public void setDefault(String name, String value) {
-        session.settings().setDefault(name, value);
+        session.settings().setDefault(name, value, "client");
     }
 
     @Override
@@ -283,6 +294,8 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         stopTimer();
         cancellation.throwIfCancelled();
         Instant now = clock.now();
+        countTime(now);
+        transaction.activity().beginStatement(transaction.commitsEachStatement());
         if (transactionStart == null) {
             transactionStart = now;
         }
@@ -345,9 +358,21 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         if (!transaction.isInBlock()) {
             transactionStart = null;
         }
+        Instant now = clock.now();
+        countTime(now);
         lastState = state();
-        idleStart = clock.now();
+        idleStart = now;
         running = null;
+    }
+
+    /** Counts the time in the state that is about to end. */
+    private void countTime(Instant now) {
+        long micros = Math.max(0, DateTimes.toMicros(now) - DateTimes.toMicros(countedUntil));
+        countedUntil = now;
+        counters.add(Counter.SESSION_MICROS, micros);
+        if (running != null || lastState != State.IDLE) {
+            counters.add(running != null ? Counter.ACTIVE_MICROS : Counter.IDLE_IN_TRANSACTION_MICROS, micros);
+        }
     }
 
     @Override
@@ -399,7 +424,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
             case FAILED -> "idle in transaction (aborted)";
         };
         return new Activity(
-                session.settings().applicationName(),
+                Identifier.truncate(session.settings().applicationName()),
                 client,
                 server,
                 connected,
@@ -429,7 +454,19 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     }
 
     @Override
+    public void recordFailure(ErrorCode cause) {
+        counters.add(
+                switch (cause) {
+                    case CONNECTION_CLOSED -> Counter.SESSIONS_ABANDONED;
+                    case ADMIN_SHUTDOWN -> Counter.SESSIONS_KILLED;
+                    default -> Counter.SESSIONS_FATAL;
+                },
+                1);
+    }
+
+    @Override
     public void close() {
+        countTime(clock.now());
         stopTimer();
         session.close();
     }

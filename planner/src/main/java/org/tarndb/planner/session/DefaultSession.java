@@ -126,7 +126,7 @@ public final class DefaultSession implements Session {
 
     /** Returns an action that opens, on any thread, a session with the current users and settings of this one. */
     Supplier<DefaultSession> copyFor(RefreshJob background) {
-        Map<String, String> values = settings.inheritable();
+        Map<String, SessionSettings.Saved> values = settings.inheritable();
         Consumer<SessionIdentity> users = identity.copier();
         ExternalAccess access = executor.access();
         int id = processId;
@@ -150,7 +150,16 @@ public final class DefaultSession implements Session {
     @Override
     public PreparedSql prepare(String sql, long timeoutNanos, Cancellation cancellation) {
         requireOpen();
-        return preparer.prepare(sql, timeoutNanos, cancellation);
+        try {
+            return preparer.prepare(sql, timeoutNanos, cancellation);
+        } catch (TarnException e) {
+            if (transaction.commitsEachStatement() && !executor.isNested()) {
+                // PostgreSQL parses a statement within its transaction.
+                transaction.activity().beginStatement(true);
+                transaction.activity().endTransaction(false);
+            }
+            throw e;
+        }
     }
 
     @Override
@@ -375,6 +384,7 @@ public final class DefaultSession implements Session {
 
     private void afterTransaction(boolean committed) {
         inheritedModes = null;
+        transaction.activity().endTransaction(committed);
         objects.endTransaction(committed);
         settings.endTransaction(committed);
     }
@@ -488,9 +498,9 @@ public final class DefaultSession implements Session {
     }
 
     /** Applies a default whose author has the necessary privileges. Only the right to assume a role is checked. */
-    void applyTrustedDefault(String name, String value) {
+    void applyTrustedDefault(String name, String value, String source) {
         identity.runAs(UserDef.BUILT_IN, () -> {
-            settings.setDefault(name, value);
+            settings.setDefault(name, value, source);
             return null;
         });
     }
@@ -500,11 +510,16 @@ public final class DefaultSession implements Session {
         Map<String, String> defaults = new TreeMap<>(definition().settings());
         UserDef user = Objects.requireNonNullElse(
                 transaction.latestCatalog().access().user(identity.sessionUser().id()), identity.sessionUser());
-        defaults.putAll(user.settingsIn(0));
-        defaults.putAll(user.settingsIn(definition().oid()));
+        Map<String, String> ofUser = user.settingsIn(0);
+        Map<String, String> ofBoth = user.settingsIn(definition().oid());
+        defaults.putAll(ofUser);
+        defaults.putAll(ofBoth);
         defaults.forEach((name, value) -> {
             try {
-                applyTrustedDefault(name, value);
+                applyTrustedDefault(
+                        name,
+                        value,
+                        ofBoth.containsKey(name) ? "database user" : ofUser.containsKey(name) ? "user" : "database");
             } catch (TarnException e) {
                 warn(e.primaryMessage()); // An error would keep everyone from connecting to correct the setting.
             }
@@ -689,6 +704,7 @@ public final class DefaultSession implements Session {
                 settings.releaseMemory();
                 memory.close();
                 transaction.rollback();
+                transaction.activity().endTransaction(false);
                 transaction.locks().releaseSessionLocks();
 
                 settings.dropTemporarySchema();

@@ -18,8 +18,8 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.Database;
-import org.tarndb.txn.LockStatus;
 import org.tarndb.txn.SessionLocks;
+import org.tarndb.txn.activity.DatabaseActivity;
 import org.tarndb.txn.cluster.Cluster;
 
 /** The adapter through which SQL functions access their session. Not thread-safe. */
@@ -76,17 +76,22 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
-    public Map<Long, List<LockStatus>> lockStatuses() {
-        Map<Long, List<LockStatus>> locks = new TreeMap<>();
+    public Map<Long, Database> openDatabases() {
+        Map<Long, Database> open = new TreeMap<>();
         for (long oid : catalog.catalog().access().shared().databases().keySet()) {
             Database database = oid == session.definition().oid()
                     ? session.engine().database()
                     : session.engine().server().databases.find(oid);
             if (database != null) {
-                locks.put(oid, database.lockStatuses());
+                open.put(oid, database);
             }
         }
-        return locks;
+        return open;
+    }
+
+    @Override
+    public DatabaseActivity activity() {
+        return session.engine().database().activity();
     }
 
     @Override
@@ -150,14 +155,8 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
-    public SettingInfo describeSetting(String name) {
-        return StoredSettings.describe(
-                name, Objects.requireNonNull(setting(name)), session.settings().isReadOnly(name));
-    }
-
-    @Override
-    public List<String> settingNames() {
-        return session.settings().names();
+    public List<SettingInfo> settings() {
+        return session.settings().describeAll();
     }
 
     @Override

@@ -39,7 +39,7 @@ record ServerHost(SqlEngine engine, ExternalAccess access, Map<String, String> s
             Consumer<TarnException> onTerminate) {
         DefaultSession session = engine.server().engine(database).openSession(access, List.of(), () -> {});
         try {
-            sessionDefaults.forEach(session.settings()::setDefault);
+            session.settings().setDefaults(sessionDefaults, "command line");
             session.logIn(user);
             return DefaultRemoteSession.attach(session, client, server, onTerminate);
         } catch (RuntimeException | Error e) {

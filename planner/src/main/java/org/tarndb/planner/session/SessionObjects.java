@@ -85,7 +85,9 @@ final class SessionObjects {
                                 ? null
                                 : statement.columns().stream()
                                         .map(column -> (long) TypeOids.of(column.type()))
-                                        .toList()));
+                                        .toList(),
+                        statement.genericPlans,
+                        statement.customPlans));
             }
         });
         return list;

@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import static org.tarndb.planner.analyzer.SettingValues.parseBoolean;
 
 import java.math.BigDecimal;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -12,6 +13,7 @@ import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -19,6 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -31,13 +34,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Extension;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.planner.function.SessionServices.SettingInfo;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.function.search.Configuration;
+import org.tarndb.planner.session.StoredSettings.Definition;
+import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
@@ -52,6 +59,7 @@ import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TextStyle.DateFormat;
 import org.tarndb.storage.type.TextStyle.DateOrder;
 import org.tarndb.storage.type.TimeZones;
+import org.tarndb.txn.Database;
 import org.tarndb.txn.schema.OnlineDdl;
 
 /** A session's configuration parameters, as read by SHOW and changed by SET. Not thread-safe. */
@@ -67,6 +75,8 @@ final class SessionSettings {
 
     static final String DEFERRABLE = "transaction_deferrable";
 
+    private static final String APPLICATION_NAME = "application_name";
+
     private enum ReplicationRole {
         ORIGIN,
         REPLICA,
@@ -77,13 +87,19 @@ final class SessionSettings {
     private record Parameter(
             String defaultValue, Supplier<String> getter, Supplier<String> saver, Consumer<String> setter) {}
 
+    /** The state of a parameter, and whether SET rather than a default has determined it. */
+    record Saved(String value, boolean assigned) {}
+
+    /** The value that RESET restores, as SHOW prints it, and its source as {@code pg_settings} names it. */
+    private record Reset(String value, String source) {}
+
     /** The parameters that a transaction had changed at some point, and the values that SET LOCAL had hidden. */
-    record Snapshot(Map<String, String> values, Map<String, String> afterCommit) {
+    record Snapshot(Map<String, Saved> values, Map<String, Saved> afterCommit) {
         static final Snapshot EMPTY = new Snapshot(Map.of(), Map.of());
 
         long sizeBytes() {
             return Stream.concat(values.values().stream(), afterCommit.values().stream())
-                    .mapToLong(value -> (long) Character.BYTES * value.length() + BYTES_PER_VALUE)
+                    .mapToLong(saved -> (long) Character.BYTES * saved.value.length() + BYTES_PER_VALUE)
                     .sum();
         }
     }
@@ -94,14 +110,21 @@ final class SessionSettings {
     /** The values of the parameters that the engine stores but does not use. */
     private final Map<String, String> storedValues = new HashMap<>();
     /** The values to restore when the transaction rolls back. */
-    private final Map<String, String> afterRollback = new HashMap<>();
+    private final Map<String, Saved> afterRollback = new HashMap<>();
     /** The values that SET LOCAL has hidden. */
-    private final Map<String, String> afterCommit = new HashMap<>();
+    private final Map<String, Saved> afterCommit = new HashMap<>();
+    /** The defaults that override those of the table. */
+    private final Map<String, Reset> resets = new HashMap<>();
+    /** The parameters that have been set since their last reset. */
+    private final Set<String> assigned = new HashSet<>();
 
     /** The cached result of {@link #snapshot}, or null after a change. */
     private @Nullable Snapshot snapshot;
 
     private final Set<String> readOnly = new HashSet<>();
+    /** The stored parameters that only administrators may set. */
+    private final Set<String> restricted = new HashSet<>();
+
     private volatile String applicationName = "";
     private int version;
     private long reservedBytes;
@@ -123,6 +146,7 @@ final class SessionSettings {
         // The default is a constant because quoting names would load the parser before the first statement.
         define("search_path", "\"$user\", public", () -> print(info().searchPath()), this::setSearchPath);
         define("timezone", "LOCAL", this::timeZone, this::setTimeZone);
+        resets.put("timezone", new Reset(timeZone(), "default"));
         define(
                 "statement_timeout",
                 "0",
@@ -231,7 +255,7 @@ final class SessionSettings {
 
     /** Defines the parameters that pg_dump and client libraries set, with the values that match Tarn's behavior. */
     private void defineCompatibilityParameters() {
-        define("application_name", "", this::applicationName, text -> applicationName = text);
+        define(APPLICATION_NAME, "", this::applicationName, text -> applicationName = text);
         define(
                 "client_encoding",
                 "UTF8",
@@ -244,26 +268,12 @@ final class SessionSettings {
                 () -> variableConflict.name().toLowerCase(Locale.ROOT),
                 this::setVariableConflict);
 
-        defineConstant("track_counts", "off");
-
+        Database database = session.engine().database();
+        defineReadOnly("in_hot_standby", () -> onOff(!database.isLeader()));
+        defineReadOnly("fsync", () -> onOff(database.syncsJournal()));
         defineReadOnly(
-                "in_hot_standby", () -> onOff(!session.engine().database().isLeader()));
-        Map.of(
-                        "integer_datetimes",
-                        "on",
-                        "max_prepared_transactions",
-                        "0",
-                        "shared_preload_libraries",
-                        "",
-                        "max_identifier_length",
-                        "63",
-                        "server_encoding",
-                        "UTF8",
-                        "server_version",
-                        "18.0",
-                        "server_version_num",
-                        "180000")
-                .forEach(this::defineConstant);
+                "archive_mode",
+                () -> onOff(database.confirmedVersion().catalog().property(DatabaseProperty.ARCHIVE) != null));
         session.engine().serverParameters().forEach(this::defineConstant);
     }
 
@@ -359,12 +369,26 @@ final class SessionSettings {
     }
 
     /** Sets a parameter and the value that RESET restores. */
-    void setDefault(String name, String value) {
+    void setDefault(String name, String value, String source) {
         set(name, value);
         Parameter parameter = require(name);
+        assigned.remove(name);
+        resets.put(name, new Reset(parameter.getter.get(), source));
         // A partial DateStyle such as "ISO" would keep the current field order at RESET.
-        String complete = name.equals("datestyle") ? dateStyle() : value;
+        String complete =
+                name.equals("datestyle") ? dateStyle() : name.equals(APPLICATION_NAME) ? applicationName : value;
         parameters.put(name, new Parameter(complete, parameter.getter, parameter.saver, parameter.setter));
+    }
+
+    /** Applies the connection properties that are also parameters. */
+    void setDefaults(Map<String, String> properties, String source) {
+        properties.forEach((name, value) -> {
+            String before = get(name);
+            setDefault(name, value, source);
+            if (Objects.equals(before, get(name))) {
+                resets.computeIfPresent(name, (key, reset) -> new Reset(reset.value, "default"));
+            }
+        });
     }
 
     /** Restores all defaults, including those that RESET ALL keeps. */
@@ -414,15 +438,36 @@ final class SessionSettings {
         replicationRole = role;
     }
 
-    boolean isReadOnly(String name) {
-        return readOnly.contains(name);
+    /** Returns the rows of {@code pg_settings}, which omit the custom parameters that no extension declares. */
+    List<SettingInfo> describeAll() {
+        Set<String> names = new TreeSet<>(StoredSettings.names());
+        names.addAll(parameters.keySet());
+        List<SettingInfo> rows = new ArrayList<>();
+        for (String name : names) {
+            Definition entry = StoredSettings.find(name);
+            Extension.Setting added = entry == null ? declared(name) : null;
+            entry = added == null ? entry : Definition.of(added);
+            String value = get(name);
+            if (entry != null && value != null && !entry.flags().contains("hidden")) {
+                rows.add(describe(name, entry, value));
+            }
+        }
+        return rows;
     }
 
-    List<String> names() {
-        return Stream.concat(parameters.keySet().stream(), StoredSettings.names().stream())
-                .distinct()
-                .sorted()
-                .toList();
+    private SettingInfo describe(String name, Definition entry, String value) {
+        String boot = name.equals("lock_timeout")
+                ? printDuration(session.engine().database().lockTimeoutNanos())
+                : Objects.requireNonNullElse(entry.defaultValue(), value);
+        if (readOnly.contains(name)) {
+            return entry.describe(value, value.equals(boot) ? "default" : "override", value);
+        }
+        Reset reset = resets.getOrDefault(name, new Reset(boot, "default"));
+        // The JDBC methods of a connection change some parameters without SET.
+        String source = name.matches("transaction_(isolation|read_only|deferrable)")
+                ? "override"
+                : assigned.contains(name) || !value.equals(reset.value) ? "session" : reset.source;
+        return entry.describe(value, source, reset.value);
     }
 
     @Nullable
@@ -434,11 +479,39 @@ final class SessionSettings {
 
     /** Sets a parameter regardless of the transaction. A null value restores the default. */
     void set(String name, @Nullable String value) {
-        Parameter parameter = require(name);
-        parameter.setter.accept(value == null ? parameter.defaultValue : value);
+        assign(name, require(name), value);
         String changed = isTransactionMode(name) ? "default_" + name : name;
         afterRollback.remove(changed);
         afterCommit.remove(changed);
+    }
+
+    private void assign(String name, Parameter parameter, @Nullable String value) {
+        if (value == null) {
+            parameter.setter.accept(parameter.defaultValue);
+            assigned.remove(name);
+        } else {
+            if (restricted.contains(name)) {
+                session.identity().authorizer().requireAdministrator("set parameter \"" + name + "\"");
+            }
+            parameter.setter.accept(name.equals(APPLICATION_NAME) ? cleanName(value) : value);
+            assigned.add(name);
+        }
+    }
+
+    /** Truncates a name like an identifier, and then escapes the bytes that are not printable ASCII. */
+    private static String cleanName(String name) {
+        StringBuilder clean = new StringBuilder();
+        for (byte b : Identifier.truncate(name).getBytes(StandardCharsets.UTF_8)) {
+            clean.append(
+                    b >= ' ' && b <= '~'
+                            ? Character.toString(b)
+                            : "\\x" + HexFormat.of().toHexDigits(b));
+        }
+        return clean.toString();
+    }
+
+    private Saved save(String name) {
+        return new Saved(Objects.requireNonNull(parameters.get(name)).saver.get(), assigned.contains(name));
     }
 
     /** Executes SET, SET LOCAL or RESET. A rollback undoes the change, except for {@code autocommit} and durability. */
@@ -461,11 +534,11 @@ final class SessionSettings {
         if (name.equals("role") || name.equals("session_authorization")) {
             session.identity().requireNoDefiner(name);
         }
-        requireRoom(name, value == null ? 0 : value.length());
+        requireRoom(name, value == null || name.equals(APPLICATION_NAME) ? 0 : value.length());
         Parameter parameter = require(name);
-        String before = parameter.saver.get();
-        String role = session.identity().role();
-        parameter.setter.accept(value == null ? parameter.defaultValue : value);
+        Saved before = save(name);
+        Saved role = save("role");
+        assign(name, parameter, value);
         remember(name, before, local || name.equals(DEFERRABLE));
         if (name.equals("session_authorization")) {
             remember("role", role, local);
@@ -515,7 +588,8 @@ final class SessionSettings {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "parameter \"" + name + "\" cannot be set for a routine");
         }
-        String before = require(name).saver.get();
+        require(name);
+        Saved before = save(name);
         boolean wasHidden = afterCommit.containsKey(name);
         boolean wasChanged = afterRollback.containsKey(name);
         setInTransaction(name, value, true);
@@ -533,7 +607,7 @@ final class SessionSettings {
     }
 
     /** Records the value to restore when the transaction ends. */
-    private void remember(String name, String before, boolean local) {
+    private void remember(String name, Saved before, boolean local) {
         if (local) {
             afterCommit.putIfAbsent(name, before);
         } else {
@@ -590,18 +664,18 @@ final class SessionSettings {
     }
 
     /** Returns the values for the session of a background job. They exclude its users and its transaction control. */
-    Map<String, String> inheritable() {
-        Map<String, String> values = new HashMap<>();
+    Map<String, Saved> inheritable() {
+        Map<String, Saved> values = new HashMap<>();
         parameters.forEach((name, parameter) -> {
             if (!readOnly.contains(name)
                     && !name.matches("autocommit|transaction_(isolation|read_only)|role|session_authorization")) {
-                values.put(name, parameter.saver.get());
+                values.put(name, save(name));
             }
         });
         return values;
     }
 
-    void inherit(Map<String, String> values) {
+    void inherit(Map<String, Saved> values) {
         restore(values);
     }
 
@@ -611,9 +685,8 @@ final class SessionSettings {
             return Snapshot.EMPTY;
         }
         if (snapshot == null) {
-            Map<String, String> values = new HashMap<>(afterRollback);
-            values.replaceAll((name, before) ->
-                    Objects.requireNonNull(parameters.get(name)).saver.get());
+            Map<String, Saved> values = new HashMap<>(afterRollback);
+            values.replaceAll((name, before) -> save(name));
             snapshot = new Snapshot(values, Map.copyOf(afterCommit));
         }
         return snapshot;
@@ -622,7 +695,7 @@ final class SessionSettings {
     /** Undoes the changes that the current transaction has made since a snapshot. */
     void rollbackTo(Snapshot target) {
         if (!target.equals(snapshot())) {
-            Map<String, String> values = new HashMap<>(afterRollback);
+            Map<String, Saved> values = new HashMap<>(afterRollback);
             values.replaceAll(target.values::getOrDefault);
             afterCommit.clear();
             afterCommit.putAll(target.afterCommit);
@@ -640,12 +713,18 @@ final class SessionSettings {
     }
 
     /** Keeps a current value if the earlier one has become invalid. An error would misreport a successful commit. */
-    private void restore(Map<String, String> values) {
+    private void restore(Map<String, Saved> values) {
         // This order restores session_authorization, which resets the role, before role.
         for (String name :
                 values.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
             try {
-                require(name).setter.accept(values.get(name));
+                Saved saved = Objects.requireNonNull(values.get(name));
+                require(name).setter.accept(saved.value);
+                if (saved.assigned) {
+                    assigned.add(name);
+                } else {
+                    assigned.remove(name);
+                }
             } catch (TarnException e) {
                 session.warn("could not restore parameter \"" + name + "\": " + e.primaryMessage());
             }
@@ -659,32 +738,46 @@ final class SessionSettings {
         version++;
         snapshot = null;
         if (!parameters.containsKey(name)
-                && (StoredSettings.find(name) != null
-                        || (name.contains(".") && parameters.size() < MAX_CUSTOM_PARAMETERS))) {
+                && (stored(name) != null || (name.contains(".") && parameters.size() < MAX_CUSTOM_PARAMETERS))) {
             defineStored(name);
         }
         Parameter parameter = parameters.get(name);
         if (parameter == null) {
             throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
-                    .withHint(Suggestions.didYouMean(name, names()));
+                    .withHint(Suggestions.didYouMean(name, List.copyOf(new TreeSet<>(StoredSettings.names()))));
         }
         return parameter;
     }
 
     private static Extension.@Nullable Setting declared(String name) {
-        Extension.Setting stored = StoredSettings.find(name);
+        Extension.Setting stored = stored(name);
         return stored == null && name.contains(".") ? AvailableExtension.setting(name) : stored;
+    }
+
+    private static Extension.@Nullable Setting stored(String name) {
+        Definition entry = StoredSettings.find(name);
+        return entry == null || entry.defaultValue() == null
+                ? null
+                : new Extension.Setting(name, entry.defaultValue(), entry::parse);
     }
 
     /** Defines a stored parameter on its first assignment. An undeclared parameter accepts any value. */
     private void defineStored(String name) {
         Extension.Setting setting =
                 Objects.requireNonNullElse(declared(name), new Extension.Setting(name, "", text -> text));
+        Definition entry = StoredSettings.find(name);
+        if (entry != null && entry.isReadOnly()) {
+            defineConstant(name, setting.defaultValue());
+            return;
+        }
         define(
                 name,
                 setting.defaultValue(),
                 () -> storedValues.getOrDefault(name, setting.defaultValue()),
                 text -> storedValues.put(name, validate(name, text, setting.parser())));
+        if (entry != null && entry.context().equals("superuser")) {
+            restricted.add(name);
+        }
     }
 
     private static <T> T validate(String name, String text, Function<String, T> parser) {

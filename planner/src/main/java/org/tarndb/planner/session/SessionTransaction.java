@@ -36,6 +36,7 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.Transaction;
+import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
@@ -62,6 +63,7 @@ final class SessionTransaction {
     private final Consumer<Cancellation> deferredTriggers;
     private final Runnable onAbort;
     private final SessionLocks locks;
+    private final SessionActivity activity;
     private final NewestRoutines newestRoutines = new NewestRoutines();
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
 
@@ -122,6 +124,11 @@ final class SessionTransaction {
         this.database = database;
         this.rowEvaluator = rowEvaluator;
         this.locks = database.newSessionLocks(processId);
+        this.activity = new SessionActivity(database.activity());
+    }
+
+    SessionActivity activity() {
+        return activity;
     }
 
     ReadConsistency consistency() {
@@ -576,6 +583,7 @@ final class SessionTransaction {
                 readOnly(),
                 rowEvaluator);
         locks.attach(transaction);
+        transaction.setActivity(activity);
         transaction.setLockTimeoutNanos(lockTimeoutNanos);
         transaction.setDurability(durability());
         clearNextModes();
@@ -586,6 +594,7 @@ final class SessionTransaction {
     Transaction beginRetry(Transaction failed) {
         Transaction transaction = database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator);
         locks.attach(transaction);
+        transaction.setActivity(activity);
         transaction.setLockTimeoutNanos(lockTimeoutNanos);
         transaction.setDurability(failed.durability());
         implicit = transaction;
@@ -607,6 +616,7 @@ final class SessionTransaction {
 
     /** Takes the start time of the transaction from its first statement, even if that statement accesses no data. */
     void beforeStatement(StatementContext context) {
+        activity.beginStatement(commitsEachStatement());
         if (startTime == null && !commitsEachStatement()) {
             startTime = context.statementTime();
         }

@@ -113,6 +113,9 @@ final class StatementExecutor {
     @Nullable
     BinaryCopyStream binaryCopy;
 
+    /** Whether the client reports the end of each auto-commit statement, which can still fail while it sends rows. */
+    boolean endsAtSync;
+
     /** The innermost running statement, or null. */
     private @Nullable StatementContext running;
     /** The client's running statement. It is null while the client fetches the rows of a streaming query. */
@@ -149,7 +152,12 @@ final class StatementExecutor {
         this.access = access;
         this.readOnlyAccess = access.asReadOnly();
         this.host = new StatementContext.Host(
-                engine.database(), session.memory(), session::warn, transaction::onRowsRead, Nested::new);
+                engine.database(),
+                session.memory(),
+                session::warn,
+                transaction::onRowsRead,
+                transaction.activity(),
+                Nested::new);
     }
 
     Result execute(PreparedScript script, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
@@ -337,6 +345,9 @@ final class StatementExecutor {
             undo.run();
         }
         if (transaction.commitsEachStatement()) {
+            if (!endsAtSync) {
+                transaction.activity().endTransaction(succeeded);
+            }
             settings.endTransaction(succeeded);
             transaction.locks().releaseTransactionLocksAfter(0);
         }

@@ -316,7 +316,7 @@ final class StatementTable {
 
     private static void indexes() {
         define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::new));
-        define(AlterJob.class, "ALTER JOB", owner(ObjectType.INDEX, AlterJob::name), plan(DdlPlanner::alterJob));
+        define(AlterJob.class, "ALTER JOB", StatementRules::alterJob, plan(DdlPlanner::alterJob));
         define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::new));
     }
 

@@ -16,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.SystemRelation;
+import org.tarndb.planner.function.SessionServices.SettingInfo;
 import org.tarndb.planner.function.search.Configuration;
 import org.tarndb.planner.function.search.Dictionary;
 import org.tarndb.planner.function.search.TextParser;
@@ -61,6 +62,7 @@ final class PgCatalog {
                                 TriggerViews.pgTrigger()),
                         OperatorViews.all(),
                         SessionViews.all(),
+                        StatisticsViews.all(),
                         textSearchViews(),
                         PgRelationViews.all(),
                         PgConstraintViews.all(),
@@ -122,7 +124,7 @@ final class PgCatalog {
                 .column("datacl", (database, scan) -> scan.objects().aclItems(database.address()));
     }
 
-    private static Stream<DatabaseDef> databases(ViewBuilder.Scan scan) {
+    static Stream<DatabaseDef> databases(ViewBuilder.Scan scan) {
         return scan.objects().catalog().access().shared().databases().values().stream();
     }
 
@@ -275,20 +277,21 @@ final class PgCatalog {
     }
 
     private static ViewBuilder<?> settings() {
-        return view("pg_settings", scan -> scan.services().settingNames().stream())
-                .column("name", PgCatalog::settingName)
-                .column(
-                        "setting",
-                        (name, scan) -> scan.services().describeSetting(name).value())
-                .column(
-                        "unit",
-                        (name, scan) -> scan.services().describeSetting(name).unit())
-                .column(
-                        "vartype",
-                        (name, scan) -> scan.services().describeSetting(name).type())
-                .column(
-                        "context",
-                        (name, scan) -> scan.services().describeSetting(name).context());
+        return view("pg_settings", scan -> scan.services().settings().stream())
+                .column("name", SettingInfo::name)
+                .column("setting", SettingInfo::value)
+                .column("unit", SettingInfo::unit)
+                .column("category", SettingInfo::category)
+                .column("short_desc", SettingInfo::description)
+                .column("extra_desc", SettingInfo::remark)
+                .column("context", SettingInfo::context)
+                .column("vartype", SettingInfo::type)
+                .column("source", SettingInfo::source)
+                .column("min_val", SettingInfo::min)
+                .column("max_val", SettingInfo::max)
+                .column("enumvals", SettingInfo::choices)
+                .column("boot_val", SettingInfo::bootValue)
+                .column("reset_val", SettingInfo::resetValue);
     }
 
     private static ViewBuilder<?> descriptions() {

@@ -173,7 +173,7 @@ final class PgRelationViews {
                         TableStatistics.sampleColumn(rows, table, i)));
     }
 
-    private static boolean hasIndex(PgRelation relation) {
+    static boolean hasIndex(PgRelation relation) {
         return relation.isStored()
                 && (relation.table().hasPrimaryKey()
                         || !relation.table().indexes().stream().allMatch(IndexDef::isOwnedByForeignKey));

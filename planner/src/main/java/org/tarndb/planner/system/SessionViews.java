@@ -67,7 +67,9 @@ final class SessionViews {
                         .column("prepare_time", Prepared::created)
                         .column("parameter_types", (statement, scan) -> types(statement.parameterOids(), scan))
                         .column("result_types", (statement, scan) -> types(statement.resultOids(), scan))
-                        .column("from_sql", Prepared::fromSql),
+                        .column("from_sql", Prepared::fromSql)
+                        .column("generic_plans", Prepared::genericPlans)
+                        .column("custom_plans", Prepared::customPlans),
                 view("pg_cursors", scan -> scan.services().cursors().stream())
                         .column("name", Cursor::name)
                         .column("statement", Cursor::sql)

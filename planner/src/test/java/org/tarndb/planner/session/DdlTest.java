@@ -176,7 +176,9 @@ class DdlTest {
     void showAllListsEveryVariable() {
         client.run("SET statement_timeout = 600500");
         List<List<@Nullable Object>> all = client.rows("SHOW ALL");
-        assertTrue(all.contains(List.of("statement_timeout", "600500ms")), all::toString);
+        assertTrue(
+                all.stream().anyMatch(row -> row.subList(0, 2).equals(List.of("statement_timeout", "600500ms"))),
+                all::toString);
         for (List<@Nullable Object> variable : all) {
             assertEquals(variable.get(1), client.value("SHOW " + variable.get(0)));
         }

@@ -284,7 +284,7 @@ class PrivilegeRulesTest {
     void settingsHaveLimitedSize() {
         assertEquals(
                 ErrorCode.LIMIT_EXCEEDED,
-                failure("SELECT set_config('application_name', repeat('x', 30000), false)")
+                failure("SELECT set_config('search_path', repeat('x', 30000), false)")
                         .code());
         assertEquals(
                 ErrorCode.LIMIT_EXCEEDED,

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
 import java.util.function.Supplier;
@@ -38,6 +39,7 @@ public final class SortFiles {
     private final Queue<Path> leftovers;
 
     private final Set<SpillFile> openFiles = ConcurrentHashMap.newKeySet();
+    private final AtomicInteger newFiles = new AtomicInteger();
     private final LongConsumer onGrowth;
 
     private SortFiles(FileSystem files, SpillDirectory directory, String prefix) {
@@ -66,7 +68,13 @@ public final class SortFiles {
         openFiles.forEach(SpillFile::close);
     }
 
+    /** Returns the number of files that this group has created since the last call. */
+    public int takeNewFileCount() {
+        return newFiles.getAndSet(0);
+    }
+
     void register(SpillFile file) {
+        newFiles.incrementAndGet();
         openFiles.add(file);
     }
 

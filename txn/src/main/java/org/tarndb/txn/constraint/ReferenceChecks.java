@@ -36,6 +36,7 @@ final class ReferenceChecks {
      */
     void requireKeyExists(ForeignKeyMapping mapping, byte[] referencedKey) {
         RowLookup rows = mapping.rowsWith(referencedKey);
+        rows.count(statement, 1);
         byte[] lockedRow = mapping.key().referencesPrimaryKey() ? lockRow(rows, referencedKey) : null;
         while (rows.firstInWriteSet(statement) == null) {
             DatabaseVersion confirmed = statement.confirmed();
@@ -159,6 +160,7 @@ final class ReferenceChecks {
         if (rows == null) {
             return;
         }
+        rows.count(statement, 0);
         byte[] waitedFor = null;
         while (true) {
             DatabaseVersion tip = statement.tip();

@@ -160,10 +160,12 @@ final class ReferentialActions {
             StatementTriggers.@Nullable Operation triggers) {
         TableDef table = mapping.referencing();
         LockMode mode = removal.deletesRows() ? LockMode.KEY_WRITE : LockMode.WRITE;
+        long[] visited = {0};
         // A row that has changed during the wait may now reference the key under a new primary key.
         for (AtomicBoolean search = new AtomicBoolean(true); search.getAndSet(false); ) {
             rows.forEach(statement, statement.tip(), found -> {
                 statement.throwIfCancelled();
+                visited[0]++;
                 byte[] current = target.lockLatest(table, found.key(), mode);
                 if (!Arrays.equals(current, found.row())) {
                     search.set(true);
@@ -173,6 +175,7 @@ final class ReferentialActions {
                 }
             });
         }
+        rows.count(statement, visited[0]);
     }
 
     private boolean isMatching(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {

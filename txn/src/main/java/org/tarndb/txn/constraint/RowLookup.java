@@ -37,6 +37,11 @@ record RowLookup(
         this(table, index, List.of(prefix), null);
     }
 
+    /** Adds this lookup to the activity counters, once however often it was repeated. */
+    void count(RunningStatement statement, long rows) {
+        statement.transaction().activity().onIndexScan(table, index == null ? null : index.index(), 1, rows, rows);
+    }
+
     /** Returns the first match in the write set, or null. */
     @Nullable
     FoundRow firstInWriteSet(RunningStatement statement) {

@@ -24,6 +24,7 @@ public final class MemoryAccount {
     private final long limitBytes;
     private final AtomicLong queryBytes;
     private final AtomicLong spilledBytes = new AtomicLong();
+    private final AtomicLong spilledFiles = new AtomicLong();
     private final AtomicLong spilledStatements = new AtomicLong();
     private final AtomicLong transactionBytes;
     private final AtomicLong allHistoryBytes;
@@ -138,11 +139,16 @@ public final class MemoryAccount {
         return spilledBytes.get();
     }
     /** Returns the number of statements that have written temporary files since the database opened. */
+    public long spilledFiles() {
+        return spilledFiles.get();
+    }
+
     public long spilledStatements() {
         return spilledStatements.get();
     }
 
-    void recordSpill(long bytes, boolean firstOfStatement) {
+    void recordSpill(long bytes, int newFiles, boolean firstOfStatement) {
+        spilledFiles.addAndGet(newFiles);
         spilledBytes.addAndGet(bytes);
         if (firstOfStatement) {
             spilledStatements.incrementAndGet();

@@ -68,7 +68,7 @@ public final class SessionMemory implements AutoCloseable {
         }
 
         private void onSpill(long written) {
-            account.recordSpill(written, spilledBytes == 0);
+            account.recordSpill(written, group.takeNewFileCount(), spilledBytes == 0);
             spilledBytes += written;
         }
 

@@ -23,6 +23,7 @@ import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.LargeValues;
+import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
@@ -66,6 +67,7 @@ public final class TransactionState extends ActiveTransaction {
     /** The innermost running statement, or null between statements. */
     private @Nullable StatementFrame frame;
 
+    private SessionActivity activity = SessionActivity.NONE;
     private @Nullable Runnable writeListener;
     private @Nullable SortFiles commitFiles;
 
@@ -504,6 +506,14 @@ public final class TransactionState extends ActiveTransaction {
         if (firstCatalog == null) {
             firstCatalog = context.pipeline.tipFor(this).catalog();
         }
+    }
+
+    public SessionActivity activity() {
+        return activity;
+    }
+
+    public void setActivity(SessionActivity activity) {
+        this.activity = activity;
     }
 
     public void setWriteListener(@Nullable Runnable listener) {

@@ -166,6 +166,20 @@ public record IndexSearch(
                 .toList();
     }
 
+    /** Returns the indexes that the search reads. */
+    public List<IndexDef> indexes() {
+        List<IndexDef> found = new ArrayList<>(1);
+        addIndexesTo(found);
+        return found;
+    }
+
+    private void addIndexesTo(List<IndexDef> found) {
+        if (index != null && !found.contains(index)) {
+            found.add(index);
+        }
+        operands.forEach(operand -> operand.addIndexesTo(found));
+    }
+
     /** Visits leaves such that any row that the search could find has an entry in one of them. Prefers rare keys. */
     void forEachNecessaryLeaf(TableView table, Consumer<IndexSearch> action) {
         if (index != null) {

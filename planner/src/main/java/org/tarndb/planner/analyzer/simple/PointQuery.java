@@ -78,6 +78,7 @@ public final class PointQuery implements QueryPlan {
         }
         TableView rows = view.table(table);
         byte[] row = rows.get(encoded);
+        context.activity().onLookup(table, null, row != null);
         @Nullable Object[] values = null;
         if (row != null && LargeValue.isReferencedBy(row)) {
             // The result may outlive the files that hold the large values.

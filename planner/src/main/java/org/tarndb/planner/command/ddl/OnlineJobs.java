@@ -12,7 +12,9 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.job.Job;
@@ -65,7 +67,10 @@ final class OnlineJobs {
                             .withHint("The view information_schema.tarn_jobs lists the jobs.");
         }
         Authorizer user = session.authorizer();
-        user.requireOwner(user.catalog().addressOfTable(job.tableId()));
+        ObjectAddress table = user.catalog().addressOfTable(job.tableId());
+        if (job.kind() != JobKind.REFRESH || !user.has(table, Privilege.MAINTAIN)) {
+            user.requireOwner(table);
+        }
         return job;
     }
 
@@ -92,7 +97,8 @@ final class OnlineJobs {
      * Waits until the job has taken effect.
      *
      * <p>Canceling the statement or reaching its timeout also cancels the job. If the job has already completed by
-     * then, the statement succeeds. An interrupt or a closed session ends only the wait, and the job continues.
+     * then, the statement succeeds. An interrupt or a closed session ends only the wait, and the job continues,
+     * except that terminating the connection cancels a refresh.
      *
      * @throws TarnException OUTCOME_UNKNOWN unless the job is known to have left nothing behind
      */
@@ -100,7 +106,7 @@ final class OnlineJobs {
         try {
             job.await(session.cancellation(), session.jobListener()::onProgress);
         } catch (TarnException e) {
-            if (isStatementCanceled(e)) {
+            if (isStatementCanceled(e) || (job.kind() == JobKind.REFRESH && e.code() == ErrorCode.ADMIN_SHUTDOWN)) {
                 job.cancel(statement + " was aborted: " + e.primaryMessage());
                 job.awaitRemoval();
             }

@@ -32,6 +32,7 @@ public record CountRows(TableDef table) implements Plan {
         return new SingleBatchOperator(() -> {
             LongVector count = new LongVector(1);
             count.values()[0] = context.table(table).count();
+            context.activity().onSequentialScan(table, 1, count.values()[0]);
             return Batch.of(new ColumnVector[] {count}, 1);
         });
     }

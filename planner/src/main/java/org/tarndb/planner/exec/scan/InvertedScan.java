@@ -9,6 +9,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.RuntimeFilter;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.sort.SortOptions;
@@ -51,6 +52,7 @@ public record InvertedScan(
         TableView view = context.table(table);
         IndexSearch search = condition.resolve(context).withoutWideRanges(view);
         Rows rows = search.exact() ? exact : recheck;
+        List<IndexDef> indexes = search.indexes();
         Runnable check = context.cancellation()::throwIfCancelled;
         List<EntrySorter> sorters = new ArrayList<>();
         Reservation memory = context.memory().newReservation();
@@ -76,7 +78,15 @@ public record InvertedScan(
                         },
                         check),
                 new RowDecoder(table, view.largeValues(), rows.columns),
-                rows.filter);
+                rows.filter,
+                (scans, found) -> {
+                    if (search == IndexSearch.ALL) {
+                        context.activity().onSequentialScan(table, scans, found);
+                    }
+                    for (int i = 0; i < indexes.size(); i++) {
+                        context.activity().onIndexScan(table, indexes.get(i), scans, found, i == 0 ? found : 0);
+                    }
+                });
         return new Operator() {
             @Override
             public @Nullable Batch next() {

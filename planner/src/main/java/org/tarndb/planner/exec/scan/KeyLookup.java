@@ -49,7 +49,11 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
 
     @Override
     public Operator createOperator(ExecutionContext context) {
-        return new SingleBatchOperator(() -> read(table, encodeKey(table.keyCodec(), key, context), columns, context));
+        return new SingleBatchOperator(() -> {
+            Batch found = read(table, encodeKey(table.keyCodec(), key, context), columns, context);
+            context.activity().onLookup(table, null, found != null);
+            return found;
+        });
     }
 
     /** Reads the row with an encoded key. Returns null if there is none, or the key is null. */

@@ -28,7 +28,13 @@ final class ScanOperator implements Operator {
     /** The maximum number of rows between checks of a block's size in bytes. */
     private static final int MAX_STEP = 32;
 
+    /** A receiver of the numbers of ranges that a scan has opened and of rows that it has read since the last call. */
+    interface Listener {
+        void onRead(long ranges, long rows);
+    }
+
     private final ExecutionContext context;
+    private final Listener listener;
     private final Iterator<KeyRange> ranges;
     private final Function<KeyRange, RowCursor> cursors;
     private final ScanDecoder decoder;
@@ -44,6 +50,7 @@ final class ScanOperator implements Operator {
 
     private byte[][] rows = {};
     private int blockRows;
+    private long openedRanges;
     private int step = 1;
     private @Nullable RowCursor cursor;
 
@@ -52,7 +59,9 @@ final class ScanOperator implements Operator {
             Iterator<KeyRange> ranges,
             Function<KeyRange, RowCursor> cursors,
             ScanDecoder decoder,
-            @Nullable CompiledExpr filter) {
+            @Nullable CompiledExpr filter,
+            Listener listener) {
+        this.listener = listener;
         this.context = context;
         this.ranges = ranges;
         this.cursors = cursors;
@@ -83,13 +92,14 @@ final class ScanOperator implements Operator {
         long skipped = 0;
         while (skipped < count && conditions.isEmpty() && (cursor != null || ranges.hasNext())) {
             context.cancellation().throwIfCancelled();
-            RowCursor source = cursor == null ? cursors.apply(ranges.next()) : cursor;
+            RowCursor source = cursor == null ? openRange() : cursor;
             cursor = source.next() ? source : null;
             if (cursor != null) {
                 skipped++;
                 context.onRowsRead(1);
             }
         }
+        report(skipped);
         blockRows = skipped > 0 && goal - skipped < blockRows ? (int) Math.max(1, goal - skipped) : blockRows;
         return skipped;
     }
@@ -105,6 +115,7 @@ final class ScanOperator implements Operator {
         for (long rejected = 0; ; ) {
             context.cancellation().throwIfCancelled();
             int count = read();
+            report(count);
             if (count == 0) {
                 return null;
             }
@@ -119,13 +130,26 @@ final class ScanOperator implements Operator {
             }
         }
     }
+
+    private RowCursor openRange() {
+        openedRanges++;
+        return cursors.apply(ranges.next());
+    }
+
+    private void report(long rowCount) {
+        if (openedRanges > 0 || rowCount > 0) {
+            listener.onRead(openedRanges, rowCount);
+            openedRanges = 0;
+        }
+    }
+
     /** Reads the next block, advancing to the next range if necessary. Returns the row count, or 0 at the end. */
     private int read() {
         rows = new byte[blockRows][];
         keys = stepKeys == null ? keys : new byte[blockRows][];
         int count = 0;
         for (long bytes = 0; count < blockRows && bytes < Batch.MAX_BYTES && (cursor != null || ranges.hasNext()); ) {
-            RowCursor source = cursor == null ? cursors.apply(ranges.next()) : cursor;
+            RowCursor source = cursor == null ? openRange() : cursor;
             int wanted = Math.min(step, blockRows - count);
             int found = source.read(stepKeys, stepRows, wanted);
             long stepBytes = append(stepRows, rows, count, found)

@@ -14,6 +14,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
@@ -100,7 +101,17 @@ public record TableScan(
                 index != null && indexOnly
                         ? new EntryDecoder(table, index, columns)
                         : new RowDecoder(table, view.largeValues(), columns),
-                filter);
+                filter,
+                (scans, rows) -> count(context.activity(), scans, rows));
+    }
+
+    /** The primary key is the table, so it counts as an index only if the scan uses it to skip rows or to go backward. */
+    private void count(SessionActivity activity, long scans, long rows) {
+        if (index == null && bounds.isAll() && !order.descending() && order.groupParts() == 0) {
+            activity.onSequentialScan(table, scans, rows);
+        } else {
+            activity.onIndexScan(table, index, scans, rows, indexOnly ? 0 : rows);
+        }
     }
 
     private RowCursor open(TableView view, KeyRange range, boolean entriesOnly) {

@@ -34,6 +34,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.memory.Reservation;
@@ -55,6 +56,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
             SessionMemory memory,
             Consumer<String> warnings,
             IntConsumer readListener,
+            SessionActivity activity,
             Function<StatementContext, NestedStatements> nesting) {}
 
     private final Host host;
@@ -193,12 +195,17 @@ public final class StatementContext implements PooledContext, VersionResolver {
         this.view = view;
     }
 
+    public SessionActivity activity() {
+        return host.activity;
+    }
+
     /** Creates an operator context. */
     public ExecutionContext execution(ReadView view) {
         ExecutionContext execution = new ExecutionContext(
                 view, parameters, cancellation, statementTime(), memory(), this::session, env().entropy(), this);
         execution.setProfile(profile);
         execution.setReadListener(host.readListener);
+        execution.setActivity(host.activity);
         return execution;
     }
 

@@ -6,18 +6,21 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
+import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Inet;
 import org.tarndb.txn.SessionLocks;
+import org.tarndb.txn.activity.DatabaseActivity;
 
-/** Functions that identify, notify, cancel and terminate connections. */
+/** Functions that identify, notify, cancel and terminate connections, and that reset their activity counters. */
 final class ConnectionFunctions implements FunctionLibrary {
     @Override
     public void declare(Declarations d) {
@@ -75,6 +78,34 @@ final class ConnectionFunctions implements FunctionLibrary {
                         "Whether this node is a follower.",
                         a -> "on".equals(SystemFunctions.services(a).setting("in_hot_standby")))
                 .volatileResult();
+        d.scalar("pg_stat_reset() -> void", "Resets the activity counters of the database. For administrators.", a -> {
+                    activityToReset(a).reset();
+                    return "";
+                })
+                .volatileResult();
+        d.scalar(
+                        "pg_stat_reset_single_table_counters(oid) -> void",
+                        "Resets the activity counters of a table or an index. For administrators.",
+                        ConnectionFunctions::resetRelation)
+                .volatileResult();
+    }
+
+    private static DatabaseActivity activityToReset(Arguments a) {
+        SessionServices services = SystemFunctions.services(a);
+        services.authorizer().requireAdministrator("reset statistics");
+        return services.activity();
+    }
+
+    private static String resetRelation(Arguments a) {
+        DatabaseActivity activity = activityToReset(a);
+        SessionCatalog catalog = SystemFunctions.services(a).catalog();
+        PgRelation relation = catalog.describe(catalog.catalog()).relation(a.integer(0));
+        if (relation != null && relation.index() != null) {
+            activity.resetIndex(relation.table(), relation.requireIndex());
+        } else if (relation != null && relation.isStored()) {
+            activity.resetTable(relation.table());
+        }
+        return "";
     }
 
     private static void declareEndpoint(

@@ -451,8 +451,8 @@ final class ObjectFunctions implements FunctionLibrary {
                 "Always false.",
                 a -> false);
         d.scalar(
-                        "pg_stat_clear_snapshot pg_stat_force_next_flush pg_stat_reset() -> void",
-                        "Does nothing: no statistics are collected.",
+                        "pg_stat_clear_snapshot pg_stat_force_next_flush() -> void",
+                        "Does nothing: the activity counters are always current.",
                         a -> "")
                 .volatileResult();
         d.scalar(

@@ -1,0 +1,97 @@
+package org.tarndb.txn.activity;
+
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.TableDef;
+
+/** A session's recorder of activity. Other sessions see the counts at once. Not thread-safe. */
+public final class SessionActivity {
+    /** Records nothing. Thread-safe as long as no statement begins. */
+    public static final SessionActivity NONE = new SessionActivity(null);
+
+    private final @Nullable DatabaseActivity database;
+    private boolean inTransaction;
+    private @Nullable Instant statementTime;
+    /** The counts of the current transaction by table ID, or null in auto-commit mode. */
+    private @Nullable Map<Long, long[]> own;
+
+    public SessionActivity(@Nullable DatabaseActivity database) {
+        this.database = database;
+    }
+
+    /** Notes the start of a statement, which is also the start of a transaction unless one is open. */
+    public void beginStatement(boolean autoCommits) {
+        inTransaction = true;
+        statementTime = null;
+        if (!autoCommits && own == null) {
+            own = new HashMap<>();
+        }
+    }
+
+    /** Counts the outcome, unless no statement has begun since the last call. */
+    public void endTransaction(boolean committed) {
+        if (inTransaction && database != null) {
+            database.add(committed ? Counter.COMMITS : Counter.ROLLBACKS, 1);
+        }
+        inTransaction = false;
+        own = null;
+    }
+
+    /** Returns the current transaction's count for a table and its indexes. */
+    public long inTransaction(TableDef table, Counter counter) {
+        long[] counts = own == null ? null : own.get(table.id());
+        return counts == null ? 0 : counts[counter.ordinal()];
+    }
+
+    /** Counts the scans of a whole table that have started, and the rows that such scans have read. */
+    public void onSequentialScan(TableDef table, long scans, long rows) {
+        if (database != null) {
+            Counters counters = scanned(database, table.id(), table, scans);
+            add(counters, Counter.SEQUENTIAL_SCANS, scans);
+            add(counters, Counter.SEQUENTIAL_ROWS, rows);
+        }
+    }
+
+    /** Counts searches of an index or, for null, of the primary key, with the entries and table rows that they read. */
+    public void onIndexScan(TableDef table, @Nullable IndexDef index, long scans, long entries, long rows) {
+        if (database != null) {
+            Counters counters = scanned(database, DatabaseActivity.keyOf(table, index), table, scans);
+            add(counters, Counter.INDEX_SCANS, scans);
+            add(counters, Counter.INDEX_ENTRIES, entries);
+            add(counters, Counter.INDEX_ROWS, rows);
+        }
+    }
+
+    /** Counts one search for a single row. */
+    public void onLookup(TableDef table, @Nullable IndexDef index, boolean found) {
+        onIndexScan(table, index, 1, found ? 1 : 0, found ? 1 : 0);
+    }
+
+    /** Counts inserted, updated or deleted rows. */
+    public void onWrite(long tableId, Counter counter, long rows) {
+        if (database != null) {
+            add(database.counters(tableId, tableId), counter, rows);
+        }
+    }
+
+    private Counters scanned(DatabaseActivity shared, long key, TableDef table, long scans) {
+        Counters counters = shared.counters(key, table.id());
+        if (scans > 0) {
+            if (statementTime == null) {
+                statementTime = shared.clock.now();
+            }
+            counters.onScan(statementTime);
+        }
+        return counters;
+    }
+
+    private void add(Counters counters, Counter counter, long amount) {
+        counters.add(counter, amount);
+        if (own != null && amount != 0) {
+            own.computeIfAbsent(counters.tableId, id -> new long[Counter.PER_RELATION])[counter.ordinal()] += amount;
+        }
+    }
+}
