@@ -149,6 +149,7 @@ final class Timeline {
             }
             chart.getStyler()
                     .setYAxisLogarithmic(latency)
+                    .setYAxisDecimalPattern("0.#")
                     .setXAxisMin(0.0)
                     .setXAxisMax(minutes)
                     .setYAxisMin(latency ? 0.1 : 0.0)
@@ -157,17 +158,10 @@ final class Timeline {
                     .setAnnotationLineColor(Color.GRAY)
                     .setAnnotationLineStroke(
                             new BasicStroke(1, BasicStroke.CAP_BUTT, BasicStroke.JOIN_MITER, 1, new float[] {6, 6}, 0));
-            chart.getStyler().setyAxisTickLabelsFormattingFunction(Timeline::tickLabel);
             chart.getStyler().setPlotContentSize(0.98);
             kills.forEach(minute -> chart.addAnnotation(new AnnotationLine(minute, true, false)));
             charts.add(chart);
         }
         Charts.write(charts, file);
-    }
-
-    /** Pads a number with spaces as wide as digits, so that the time axes of all panels line up. */
-    private static String tickLabel(double value) {
-        String number = value == Math.rint(value) ? Long.toString((long) value) : Float.toString((float) value);
-        return String.format(Locale.ROOT, "%5s", number).replace(' ', '\u2007');
     }
 }

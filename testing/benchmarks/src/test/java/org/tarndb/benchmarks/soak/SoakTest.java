@@ -44,6 +44,7 @@ class SoakTest {
                 .execute(
                         "--minutes=0.01",
                         "--kills=1",
+                        "--seed=0",
                         "--rows=200",
                         "--rate=20",
                         "--cycle=0",
