@@ -203,7 +203,9 @@ public final class ColumnReader {
                 if (!Double.isFinite(value)) {
                     throw outOfRange(value, "numeric");
                 }
-                yield kind == TypeKind.REAL ? new BigDecimal(Float.toString((float) value)) : BigDecimal.valueOf(value);
+                // The digits of Double.toString differ between JDKs.
+                yield new BigDecimal(
+                        (kind == TypeKind.REAL ? SqlType.REAL : SqlType.DOUBLE).format(value, ZoneOffset.UTC));
             }
             case CHAR, VARCHAR, TEXT -> parse(rows, column, "numeric", BigDecimal::new);
             default -> throw cannotConvert("numeric");

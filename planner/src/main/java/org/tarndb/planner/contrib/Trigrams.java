@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.Locale;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.TsQueryType;
+import org.tarndb.storage.type.Unicode;
 
 /**
  * The trigrams of a text, in order. A word is a run of letters and digits, in lower case, with two spaces before it and
@@ -67,8 +68,8 @@ final class Trigrams {
     }
 
     private void append(int codePoint) {
-        int lower = Character.toLowerCase(codePoint);
-        int third = Character.isAlphabetic(lower) || Character.isDigit(lower) ? lower : ' ';
+        int lower = Unicode.toLowerCase(codePoint);
+        int third = Unicode.isAlphabetic(lower) || Unicode.isDigit(lower) ? lower : ' ';
         if (first != 0 && (second != ' ' || third != ' ')) {
             if (second == ' ') {
                 starts.set(size);

@@ -67,7 +67,7 @@ public enum Collation {
     public static String lower(String text) {
         StringBuilder result = new StringBuilder(text.length());
         for (int i = 0; i < text.length(); i += Character.charCount(text.codePointAt(i))) {
-            result.appendCodePoint(Character.toLowerCase(text.codePointAt(i)));
+            result.appendCodePoint(Unicode.toLowerCase(text.codePointAt(i)));
         }
         return result.toString();
     }

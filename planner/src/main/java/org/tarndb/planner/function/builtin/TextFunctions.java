@@ -19,6 +19,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.Unicode;
 
 /** Functions on character strings. Positions start at 1 and count code points. */
 final class TextFunctions implements FunctionLibrary {
@@ -63,7 +64,7 @@ final class TextFunctions implements FunctionLibrary {
         d.scalar(
                 "is_normalized(text, form text = 'NFC') -> boolean",
                 "Implements `IS NORMALIZED`.",
-                a -> Normalizer.isNormalized(a.text(0), normalForm(a.text(1))));
+                a -> normalize(a).equals(a.text(0)));
     }
 
     private static void substrings(Declarations d) {
@@ -128,12 +129,12 @@ final class TextFunctions implements FunctionLibrary {
         d.scalar(
                 "upper ucase(text) -> text",
                 "Converts to upper case.",
-                a -> mapCase(a.text(0), Character::toUpperCase, a));
+                a -> mapCase(a.text(0), Unicode::toUpperCase, a));
         d.scalar("lower lcase(text) -> text", "Converts to lower case.", a -> lower(a.text(0), a));
         d.scalar(
                 "casefold(text) -> text",
                 "Removes case distinctions.",
-                a -> lower(mapCase(a.text(0), Character::toUpperCase, a), a));
+                a -> lower(mapCase(a.text(0), Unicode::toUpperCase, a), a));
         d.scalar("initcap(text) -> text", "Capitalizes each word.", a -> capitalize(a.text(0), a.hasAsciiRules()));
         d.scalar(
                 "reverse(text) -> text",
@@ -341,7 +342,7 @@ final class TextFunctions implements FunctionLibrary {
 
     /** Converts to lower case in the collation of a call. */
     static String lower(String text, Arguments a) {
-        return mapCase(text, Character::toLowerCase, a);
+        return mapCase(text, Unicode::toLowerCase, a);
     }
 
     private static String mapCase(String text, IntUnaryOperator mapping, Arguments a) {
@@ -374,8 +375,8 @@ final class TextFunctions implements FunctionLibrary {
         int limit = ascii ? 0x80 : Integer.MAX_VALUE;
         text.codePoints().forEach(c -> {
             int previous = result.isEmpty() ? ' ' : result.codePointBefore(result.length());
-            boolean inWord = previous < limit && Character.isLetterOrDigit(previous);
-            result.appendCodePoint(c >= limit ? c : inWord ? Character.toLowerCase(c) : Character.toUpperCase(c));
+            boolean inWord = previous < limit && Unicode.isLetterOrDigit(previous);
+            result.appendCodePoint(c >= limit ? c : inWord ? Unicode.toLowerCase(c) : Unicode.toUpperCase(c));
         });
         return result.toString();
     }
@@ -383,7 +384,7 @@ final class TextFunctions implements FunctionLibrary {
     private static String normalize(Arguments a) {
         // A character decomposes into at most 18 others (Unicode Standard Annex 15).
         ResultSize.check(a.text(0).chars().mapToLong(c -> c < 0x80 ? 1 : 18).sum());
-        return Normalizer.normalize(a.text(0), normalForm(a.text(1)));
+        return Unicode.normalize(a.text(0), normalForm(a.text(1)));
     }
 
     private static Normalizer.Form normalForm(String name) {

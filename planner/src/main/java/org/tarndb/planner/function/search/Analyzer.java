@@ -7,6 +7,7 @@ import org.tarndb.storage.type.TextScanner;
 import org.tarndb.storage.type.TsQuery;
 import org.tarndb.storage.type.TsQuery.Kind;
 import org.tarndb.storage.type.TsVector;
+import org.tarndb.storage.type.Unicode;
 
 /** The conversion of text to documents and queries with a configuration, for one function call. Not thread-safe. */
 public final class Analyzer {
@@ -150,7 +151,7 @@ public final class Analyzer {
             return false;
         }
         int next = text.codePointAt(at + 2);
-        if (next == '-' || next == '_' || Character.isLetterOrDigit(next)) {
+        if (next == '-' || next == '_' || Unicode.isLetterOrDigit(next)) {
             return false;
         }
         int rest = at + 2 + Character.charCount(next);

@@ -2,6 +2,7 @@ package org.tarndb.planner.function.search;
 
 import java.nio.charset.StandardCharsets;
 import org.tarndb.storage.type.NamedOid;
+import org.tarndb.storage.type.Unicode;
 
 /**
  * A cursor over the tokens of a text, which it splits like PostgreSQL's default parser in a Unicode locale. A
@@ -455,10 +456,10 @@ public final class TextParser {
         for (int i = at + 1; i < next; i++) {
             c = c << 6 | (text[i] & 0x3F);
         }
-        if (Character.isAlphabetic(c) || Character.isDigit(c)) {
+        if (Unicode.isAlphabetic(c) || Unicode.isDigit(c)) {
             return OTHER_LETTER;
         }
-        return switch (Character.getType(c)) {
+        return switch (Unicode.getType(c)) {
             case Character.NON_SPACING_MARK,
                     Character.ENCLOSING_MARK,
                     Character.COMBINING_SPACING_MARK,
