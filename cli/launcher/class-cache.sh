@@ -4,13 +4,16 @@
 # process then adds them to the archive. The JVM ignores an archive that it cannot use.
 # shellcheck shell=sh disable=SC2086 # TARN_JAVA_OPTS and the class path are split on purpose.
 
+# Without these options, JDK 24 and later print warnings about JLine, Zstandard and Netty.
+library_options='--enable-native-access=ALL-UNNAMED -Dsun.misc.unsafe.memory.access=allow'
+
 # Usage: exec_with_class_cache CACHE_DIRECTORY JAVA CLASS_PATH COMMAND_NAME [JVM_OPTION...] MAIN_CLASS [ARGUMENT...]
 # The class path must consist of JAR files.
 exec_with_class_cache() {
     caches=$1 java=$2 classpath=$3 name=$4 terminal=false
     shift 4
     [ ! -t 1 ] || terminal=true
-    set -- ${TARN_JAVA_OPTS:-} -Dtarn.terminal=$terminal -cp "$classpath" "$@"
+    set -- $library_options ${TARN_JAVA_OPTS:-} -Dtarn.terminal=$terminal -cp "$classpath" "$@"
     [ "${TARN_CLASS_CACHE:-on}" != off ] || exec "$java" "$@"
 
     key=$(IFS=:; ls -lLi "$(command -v "$java")" $classpath | cksum)
@@ -45,8 +48,8 @@ update_class_cache() {
             SELECT t.name, count(*) FROM t JOIN t u USING (id) WHERE u.name LIKE 'A%' GROUP BY 1 ORDER BY 2 LIMIT 5"
     # Class IDs are local to a list. Only the classes of custom loaders, which have a source, refer to them.
     sed -e '/ source: /d' -e 's/ id: [0-9]*//' "$cache"/*.classes | awk '!seen[$0]++' >"$cache/$$.merged"
-    nice "$java" -Xshare:dump -XX:SharedClassListFile="$cache/$$.merged" -XX:SharedArchiveFile="$cache/$$.jsa" \
-        -cp "$classpath" && mv -f "$cache/$$.jsa" "$cache/classes.jsa"
+    nice "$java" $library_options -Xshare:dump -XX:SharedClassListFile="$cache/$$.merged" \
+        -XX:SharedArchiveFile="$cache/$$.jsa" -cp "$classpath" && mv -f "$cache/$$.jsa" "$cache/classes.jsa"
     rm -f "$cache/$$".*
     # Delete the archives of earlier installations.
     find "$caches"/[0-9]* -prune -mtime +30 -exec rm -rf {} +

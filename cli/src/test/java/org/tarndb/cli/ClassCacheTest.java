@@ -17,6 +17,8 @@ import java.util.jar.JarOutputStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Tests the launchers' class data sharing. A small program stands in for Tarn, whose classes are not in jars yet. */
@@ -47,6 +49,7 @@ class ClassCacheTest {
 
     @Test
     @Tag("slow")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires a POSIX shell")
     void sharesClassesFromSecondRunUntilJarChanges() throws Exception {
         Path jar = directory.resolve("program.jar");
         String entry = Program.class.getName().replace('.', '/') + ".class";

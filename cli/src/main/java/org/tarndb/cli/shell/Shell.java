@@ -17,6 +17,7 @@ import org.tarndb.cli.shell.input.ScriptReader;
 import org.tarndb.cli.shell.output.Format;
 import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.support.Commands;
+import org.tarndb.storage.env.UserPath;
 import picocli.CommandLine.ExitCode;
 
 /** The interpreter for scripts and typed input. */
@@ -105,7 +106,7 @@ final class Shell {
             throw new IllegalArgumentException("scripts are nested too deeply");
         }
         scriptDepth++;
-        try (InputStream in = Files.newInputStream(Commands.expandHome(name))) {
+        try (InputStream in = Files.newInputStream(UserPath.of(name))) {
             runScript(new ScriptReader(LineSource.of(in), null), name);
         } finally {
             scriptDepth--;
@@ -201,11 +202,11 @@ final class Shell {
                 timed(new CsvImport(
                         client,
                         output,
-                        Commands.expandHome(first),
+                        UserPath.of(first),
                         call.argument(1, ""),
                         call.arguments().subList(2, call.arguments().size()))::run);
             case I -> include(first);
-            case O -> output.redirect(first.isEmpty() ? null : Commands.expandHome(first));
+            case O -> output.redirect(first.isEmpty() ? null : UserPath.of(first));
             case G -> runEntry(currentStatement(script), script, name);
             case WATCH -> watch(call, script, name);
             case FORMAT -> output.setFormat(format(first));

@@ -19,6 +19,9 @@ import picocli.CommandLine.ParameterException;
 
 /** Factory methods for running a command in this JVM or in a child JVM. */
 public final class Commands {
+    private static final List<String> BROKEN_PIPE_MESSAGES =
+            List.of("Broken pipe", "The pipe is being closed", "The pipe has been ended");
+
     private Commands() {}
 
     /** Creates a parser that adds {@code --help} and {@code --version} and prints errors without a stack trace. */
@@ -86,19 +89,16 @@ public final class Commands {
     /** Returns whether a write failed because the next program in a pipeline, such as {@code head}, has exited. */
     public static boolean isBrokenPipe(@Nullable Throwable error) {
         return error != null
-                && ((error instanceof IOException && "Broken pipe".equals(error.getMessage()))
+                && ((error instanceof IOException && BROKEN_PIPE_MESSAGES.contains(String.valueOf(error.getMessage())))
                         || isBrokenPipe(error.getCause()));
-    }
-
-    /** Converts a file name in which a leading {@code ~/} stands for the home directory. */
-    public static Path expandHome(String name) {
-        return name.startsWith("~/") ? Path.of(System.getProperty("user.home"), name.substring(2)) : Path.of(name);
     }
 
     /** Returns a mutable command line for a JVM with this JVM's class path and class data sharing archive. */
     public static List<String> javaCommand() {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "--enable-native-access=ALL-UNNAMED", // As in the launchers.
+                "-Dsun.misc.unsafe.memory.access=allow",
                 "-cp",
                 System.getProperty("java.class.path")));
         ManagementFactory.getRuntimeMXBean().getInputArguments().stream()

@@ -9,14 +9,13 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.cli.cluster.LocalCluster;
 
@@ -83,15 +82,19 @@ class ArchiveIT {
         try (FileSystem zip = FileSystems.newFileSystem(archive, Map.of("enablePosixFileAttributes", true));
                 Stream<Path> entries = Files.walk(zip.getPath("tarn-" + VERSION))) {
             for (Path entry : entries.toList()) {
-                Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(entry);
-                Files.setPosixFilePermissions(Files.copy(entry, directory.resolve(entry.toString())), permissions);
+                Path copy = Files.copy(entry, directory.resolve(entry.toString()));
+                if (!OS.WINDOWS.isCurrentOs()) {
+                    Files.setPosixFilePermissions(copy, Files.getPosixFilePermissions(entry));
+                }
             }
         }
     }
 
     /** Runs the command, checks that it succeeds, and returns its standard output and error. */
     private String tarn(String... arguments) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder(directory + "/tarn-" + VERSION + "/bin/tarn");
+        String launcher = OS.WINDOWS.isCurrentOs() ? "bin/tarn.cmd" : "bin/tarn";
+        ProcessBuilder builder = new ProcessBuilder(
+                directory.resolve("tarn-" + VERSION).resolve(launcher).toString());
         builder.command().addAll(List.of(arguments));
         builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
         builder.environment().put("TARN_CLASS_CACHE", "off");
@@ -103,7 +106,7 @@ class ArchiveIT {
         Process process =
                 builder.directory(home().toFile()).redirectErrorStream(true).start();
         process.getOutputStream().close();
-        String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+        String output = new String(process.getInputStream().readAllBytes(), UTF_8).replace("\r\n", "\n");
         assertEquals(0, process.waitFor(), output);
         return output;
     }

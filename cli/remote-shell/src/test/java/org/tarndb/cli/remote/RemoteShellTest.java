@@ -17,6 +17,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.cli.ShellRun;
 import org.tarndb.cli.TarnCommand;
@@ -142,6 +144,7 @@ class RemoteShellTest {
 
     @Test
     @Tag("slow")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires signals")
     void stopsCleanlyOnSigtermWith500OpenTransactions() throws Exception {
         ShellDriver driver = new RemoteDriver.Factory().forAddress(address);
         List<Connection> connections = new ArrayList<>();
