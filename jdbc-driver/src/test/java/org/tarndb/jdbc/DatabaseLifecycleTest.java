@@ -26,6 +26,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.storage.testkit.ChildJvm;
 
@@ -95,6 +97,7 @@ class DatabaseLifecycleTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires symbolic links")
     void equivalentPathsShareDatabase() throws Exception {
         Files.createDirectories(directory.resolve("db"));
         Path link = Files.createSymbolicLink(directory.resolve("link"), directory.resolve("db"));

@@ -401,7 +401,7 @@ class JobModelTest {
                     used,
                     files.allFiles().stream()
                             .filter(file -> file.toString().endsWith(".run")
-                                    || file.toString().contains("/tmp/"))
+                                    || file.getParent().endsWith("tmp"))
                             .count(),
                     () -> files.allFiles().toString());
         }

@@ -506,7 +506,7 @@ class RecoveryTest {
 
     private long bytesIn(String directory) {
         return files.allFiles().stream()
-                .filter(file -> file.toString().contains("/" + directory + "/"))
+                .filter(file -> file.getParent().endsWith(directory))
                 .mapToLong(file -> files.contents(file).length)
                 .sum();
     }
@@ -545,7 +545,7 @@ class RecoveryTest {
 
     private Path lastJournal() {
         return files.allFiles().stream()
-                .filter(file -> file.toString().contains("/journal/"))
+                .filter(file -> file.getParent().endsWith("journal"))
                 .reduce((first, second) -> second)
                 .orElseThrow();
     }

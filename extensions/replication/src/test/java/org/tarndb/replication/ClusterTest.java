@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.extension.TestExecutionExceptionHandler;
 import org.junit.jupiter.api.io.TempDir;
@@ -425,6 +427,7 @@ class ClusterTest {
 
     @Test
     @Tag("slow")
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires symbolic links")
     void leaderStepsDownUntilItCanWriteItsLog() throws Exception {
         cluster.startAll("a", PATIENT);
         cluster.run("a", "CREATE TABLE t AS SELECT 'kept' AS v");

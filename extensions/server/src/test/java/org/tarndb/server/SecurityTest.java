@@ -22,6 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,7 +49,9 @@ class SecurityTest {
         try (Connection first = DriverManager.getConnection(url)) {
             assertTrue(first.getWarnings().toString().contains("admin.password"));
         }
-        assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        if (!OS.WINDOWS.isCurrentOs()) {
+            assertEquals("rw-------", PosixFilePermissions.toString(Files.getPosixFilePermissions(file)));
+        }
         String password = Files.readString(file).strip();
         DriverManager.getConnection(url).close();
         Files.delete(file);

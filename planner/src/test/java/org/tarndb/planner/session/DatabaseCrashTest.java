@@ -74,6 +74,9 @@ class DatabaseCrashTest {
         AtomicInteger done = new AtomicInteger();
         for (long cut = 0; done.get() < STEPS.size(); cut += 5 * Sweep.stride(3)) {
             SimulatedFileSystem files = initial.kill();
+            if (cut % 2 == 0) {
+                files.allowDeletingOpenFiles(); // The copy then links the template's files.
+            }
             String name = "power cut at change " + cut;
             done.set(0);
             files.cutPowerAt(cut);
@@ -109,7 +112,7 @@ class DatabaseCrashTest {
                 }
                 assertEquals(
                         databases.size() + 1,
-                        after.list(Path.of("/db/databases")).size(),
+                        after.list(Path.of("/db/databases").toAbsolutePath()).size(),
                         name);
             });
         }

@@ -31,7 +31,7 @@ import org.tarndb.txn.DatabaseOptions;
 
 /** Tests the durability of sequences and the other catalog objects on a file system that simulates power loss. */
 class SequenceCrashTest {
-    private static final Path DIRECTORY = Path.of("/db");
+    private static final Path DIRECTORY = Path.of("/db").toAbsolutePath();
 
     /** Runs an action on a deterministic schedule. The database is not closed unless the action closes it. */
     static void withDatabase(SimulatedFileSystem files, Consumer<Client> action) {

@@ -35,7 +35,7 @@ class SpillTest {
     private static InMemoryDatabase open(SimulatedFileSystem files) {
         return new InMemoryDatabase(
                 Database.open(
-                        Path.of("/db"),
+                        Path.of("/db").toAbsolutePath(),
                         Env.system().withFiles(files),
                         DatabaseOptions.defaults().withMemoryLimitBytes(1 << 20)),
                 SqlEngine.PlanningPath.SIMPLE_FIRST);
@@ -120,9 +120,9 @@ class SpillTest {
     void restartDeletesFiles() {
         SimulatedFileSystem copy = new SimulatedFileSystem();
         open(copy).close();
-        copy.createDirectories(Path.of("/db/tmp"));
+        copy.createDirectories(Path.of("/db/tmp").toAbsolutePath());
         try (Rows rows = start(SORT)) {
-            files.list(Path.of("/db/tmp"))
+            files.list(Path.of("/db/tmp").toAbsolutePath())
                     .forEach(file -> copy.open(file, FileSystem.OpenMode.CREATE).close());
         }
         assertTrue(hasSpillFiles(copy));

@@ -21,6 +21,9 @@ import java.util.Optional;
  *       TOO_MANY_OPEN_FILES if descriptors are, and IO_ERROR otherwise. The message names the operation and the file.
  * </ul>
  *
+ * <p>Callers follow the rules of Windows on every platform. They never delete, rename or replace a file that they have
+ * open or locked, never open a locked file, and never rely on the case of a name to distinguish two files.
+ *
  * <p>Implementations are thread-safe. They do not normalize paths, so callers should pass absolute paths.
  */
 public interface FileSystem {
@@ -79,6 +82,11 @@ public interface FileSystem {
 
     /** Deletes a file, which must not be open. */
     void delete(Path file);
+
+    /** Returns whether a file can be deleted while another user has it open, even through another hard link. */
+    default boolean canDeleteOpenFiles() {
+        return false;
+    }
 
     /** Makes all changes to the directory's entries durable. */
     void syncDirectory(Path directory);

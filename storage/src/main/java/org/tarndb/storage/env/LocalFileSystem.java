@@ -2,13 +2,16 @@ package org.tarndb.storage.env;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.io.FileDescriptor;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.channels.AsynchronousFileChannel;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -24,6 +27,8 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileSystem.OpenMode;
@@ -35,6 +40,13 @@ enum LocalFileSystem implements FileSystem {
     private static final boolean WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
     private static final boolean MAC_OS = System.getProperty("os.name", "").startsWith("Mac");
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
+    private static final long SHARING_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final long SHARING_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+
+    @FunctionalInterface
+    private interface FileOperation<T> {
+        T run() throws IOException;
+    }
 
     @Override
     public FileHandle open(Path file, OpenMode mode) {
@@ -51,13 +63,8 @@ enum LocalFileSystem implements FileSystem {
         try {
             if (mode == OpenMode.CREATE) {
                 Files.createFile(file);
-            } else if (!Files.isRegularFile(file)) {
-                // RandomAccessFile would create a missing file in "rw" mode.
-                throw Files.exists(file)
-                        ? new IOException("not a regular file")
-                        : new NoSuchFileException(file.toString());
             }
-            RandomAccessFile opened = new RandomAccessFile(file.toFile(), mode == OpenMode.READ ? "r" : "rw");
+            RandomAccessFile opened = retryWhileInUse(() -> openExisting(file, mode));
             try {
                 return new LocalFile(
                         file,
@@ -72,6 +79,49 @@ enum LocalFileSystem implements FileSystem {
         } catch (IOException e) {
             throw IoErrors.of(mode == OpenMode.CREATE ? "create" : "open", file, e);
         }
+    }
+
+    private static RandomAccessFile openExisting(Path file, OpenMode mode) throws IOException {
+        // RandomAccessFile would create a missing file in "rw" mode.
+        if (mode != OpenMode.CREATE && !Files.isRegularFile(file)) {
+            throw Files.exists(file) ? new IOException("not a regular file") : new NoSuchFileException(file.toString());
+        }
+        return new RandomAccessFile(file.toFile(), mode == OpenMode.READ ? "r" : "rw");
+    }
+
+    /**
+     * Runs an operation, and on Windows repeats it while the file may be in use. Virus scanners and readers of published
+     * tables open files briefly, which blocks deleting and renaming. A rename in turn blocks opening.
+     */
+    private static <T> T retryWhileInUse(FileOperation<T> operation) throws IOException {
+        long startNanos = System.nanoTime();
+        boolean interrupted = false;
+        try {
+            while (true) {
+                try {
+                    return operation.run();
+                } catch (IOException e) {
+                    if (!WINDOWS
+                            || !mayBeSharingViolation(e)
+                            || System.nanoTime() - startNanos > SHARING_TIMEOUT_NANOS) {
+                        throw e;
+                    }
+                }
+                interrupted |= Thread.interrupted();
+                LockSupport.parkNanos(SHARING_RETRY_NANOS);
+            }
+        } finally {
+            if (interrupted) {
+                Thread.currentThread().interrupt();
+            }
+        }
+    }
+
+    /** The JDK has no exception class for a sharing violation, and the message is localized. */
+    private static boolean mayBeSharingViolation(IOException e) {
+        return e.getClass() == FileSystemException.class
+                || e instanceof AccessDeniedException
+                || e instanceof FileNotFoundException;
     }
 
     @Override
@@ -179,7 +229,7 @@ enum LocalFileSystem implements FileSystem {
             if (!Files.isDirectory(directory, LinkOption.NOFOLLOW_LINKS)) {
                 throw new NotDirectoryException(directory.toString());
             }
-            Files.delete(directory);
+            deleteEntry(directory);
         } catch (IOException e) {
             throw IoErrors.of("delete directory", directory, e);
         }
@@ -188,16 +238,19 @@ enum LocalFileSystem implements FileSystem {
     @Override
     public void rename(Path from, Path to) {
         try {
-            Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            retryWhileInUse(
+                    () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING));
         } catch (IOException e) {
             throw IoErrors.of("rename \"" + from + "\" to", to, e);
         }
+        forceName(to);
     }
 
     @Override
     public boolean link(Path file, Path name) {
         try {
             Files.createLink(name, file);
+            forceName(name);
             return true;
         } catch (FileAlreadyExistsException e) {
             return false;
@@ -208,16 +261,37 @@ enum LocalFileSystem implements FileSystem {
         }
     }
 
+    /** Makes a file's new name durable on Windows. Forcing a file there also forces the volume's metadata log. */
+    private void forceName(Path path) {
+        if (WINDOWS && Files.isRegularFile(path)) {
+            try (FileHandle file = open(path, OpenMode.READ_WRITE)) {
+                file.force();
+            }
+        }
+    }
+
     @Override
     public void delete(Path file) {
         try {
-            Files.delete(file);
+            deleteEntry(file);
         } catch (IOException e) {
             throw IoErrors.of("delete", file, e);
         }
     }
 
-    /** Does nothing on Windows, where Java cannot sync a directory. */
+    private static void deleteEntry(Path path) throws IOException {
+        retryWhileInUse(() -> {
+            Files.delete(path);
+            return path;
+        });
+    }
+
+    @Override
+    public boolean canDeleteOpenFiles() {
+        return !WINDOWS;
+    }
+
+    /** Does nothing on Windows, where Java cannot open a directory. See {@link #forceName}. */
     @Override
     public void syncDirectory(Path directory) {
         if (WINDOWS) {

@@ -1,5 +1,6 @@
 package org.tarndb.storage.env;
 
+import java.io.File;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;
@@ -21,7 +22,7 @@ public final class UserPath {
      * @throws java.nio.file.InvalidPathException if the path is invalid
      */
     public static Path of(String text) {
-        if (text.equals("~") || text.startsWith("~/")) {
+        if (text.equals("~") || text.startsWith("~/") || text.startsWith("~" + File.separator)) {
             return Path.of(System.getProperty("user.home"), text.substring(1));
         }
         return Path.of(text);

@@ -20,6 +20,11 @@ public final class FileErrors {
 
     /** Creates the FILE_CORRUPTED error for a missing file. The detail is a sentence that explains why it is needed. */
     public static TarnException missing(Path file, String detail) {
+        return missing(file.toString(), detail);
+    }
+
+    /** Creates the same error for a glob, which is not a valid path on Windows. */
+    public static TarnException missing(String file, String detail) {
         return corrupted("file \"" + file + "\" is missing").withDetail(detail);
     }
 

@@ -137,7 +137,7 @@ public final class FileJournal implements Journal {
     public static void requireSegment(FileSystem files, Path directory) {
         if (SegmentName.list(files, directory).isEmpty()) {
             throw FileErrors.missing(
-                    directory.resolve("*.journal"), "Every database has at least one journal segment.");
+                    SegmentName.pattern(directory), "Every database has at least one journal segment.");
         }
     }
 

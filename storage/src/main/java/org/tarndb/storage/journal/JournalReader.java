@@ -60,7 +60,7 @@ public final class JournalReader implements AutoCloseable {
         List<SegmentName> segments = SegmentName.list(files, directory);
         if (segments.isEmpty() && afterCsn > 0) {
             throw FileErrors.missing(
-                    directory.resolve("*.journal"),
+                    SegmentName.pattern(directory),
                     "A checkpoint exists at CSN " + afterCsn + ", but the journal has no segments.");
         }
         int first = firstNeeded(files, segments, location.databaseId(), afterCsn);

@@ -1,5 +1,6 @@
 package org.tarndb.storage.journal;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -22,8 +23,13 @@ record SegmentName(Path path, long sequence, long firstCsn) {
     }
 
     /** Returns a glob for the segment numbered {@code sequence + offset}, for use in error messages. */
-    Path siblingPattern(int offset) {
-        return path.resolveSibling(String.format(Locale.ROOT, "%010d-*.journal", sequence + offset));
+    String siblingPattern(int offset) {
+        return path.getParent() + File.separator + String.format(Locale.ROOT, "%010d-*.journal", sequence + offset);
+    }
+
+    /** Returns a glob for all segments in a directory, for use in error messages. */
+    static String pattern(Path directory) {
+        return directory + File.separator + "*.journal";
     }
 
     /** Returns the path that is used until the segment's header is durable. */

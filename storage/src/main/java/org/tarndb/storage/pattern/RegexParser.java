@@ -14,6 +14,7 @@ import org.tarndb.storage.pattern.RegexNode.Group;
 import org.tarndb.storage.pattern.RegexNode.Preference;
 import org.tarndb.storage.pattern.RegexNode.Repetition;
 import org.tarndb.storage.pattern.RegexNode.Sequence;
+import org.tarndb.storage.type.Unicode;
 
 /** A single-use parser for PostgreSQL's regular expressions. Character classes are those of {@code pg_c_utf8}. */
 final class RegexParser {
@@ -269,8 +270,8 @@ final class RegexParser {
         IntPredicate range = c -> low <= c && c <= high;
         return ignoreCase
                 ? c -> range.test(c)
-                        || hasCase(range, Character.toLowerCase(c), c)
-                        || hasCase(range, Character.toUpperCase(c), c)
+                        || hasCase(range, Unicode.toLowerCase(c), c)
+                        || hasCase(range, Unicode.toUpperCase(c), c)
                 : range;
     }
 
@@ -283,7 +284,7 @@ final class RegexParser {
         if (ascii && Math.max(member, c) >= 0x80) {
             return c == member;
         }
-        return c == Character.toLowerCase(member) || c == Character.toUpperCase(member);
+        return c == Unicode.toLowerCase(member) || c == Unicode.toUpperCase(member);
     }
 
     private IntPredicate single(int member) {
@@ -296,12 +297,12 @@ final class RegexParser {
             name.appendCodePoint(next());
         }
         IntPredicate members = switch (name.toString()) {
-            case "alpha" -> Character::isAlphabetic;
+            case "alpha" -> Unicode::isAlphabetic;
             case "alnum" -> c -> c != '_' && isWord(c);
             case "word" -> RegexParser::isWord;
-            case "upper" -> ignoreCase ? Character::isAlphabetic : Character::isUpperCase;
-            case "lower" -> ignoreCase ? Character::isAlphabetic : Character::isLowerCase;
-            case "print" -> c -> isGraphic(c) || Character.getType(c) == Character.SPACE_SEPARATOR;
+            case "upper" -> ignoreCase ? Unicode::isAlphabetic : Unicode::isUpperCase;
+            case "lower" -> ignoreCase ? Unicode::isAlphabetic : Unicode::isLowerCase;
+            case "print" -> c -> isGraphic(c) || Unicode.getType(c) == Character.SPACE_SEPARATOR;
             case "graph" -> RegexParser::isGraphic;
             case "ascii" -> c -> c < 0x80;
             case "blank" -> c -> c == ' ' || c == '\t';
@@ -330,7 +331,7 @@ final class RegexParser {
             return null;
         }
         index++;
-        return Character.isUpperCase(next()) ? restrict(members).negate() : restrict(members);
+        return Unicode.isUpperCase(next()) ? restrict(members).negate() : restrict(members);
     }
 
     private static boolean isDigit(int c) {
@@ -338,7 +339,7 @@ final class RegexParser {
     }
 
     private static boolean isWord(int c) {
-        return Character.isAlphabetic(c) || isDigit(c) || c == '_';
+        return Unicode.isAlphabetic(c) || isDigit(c) || c == '_';
     }
 
     private static boolean isSpace(int c) {
@@ -346,15 +347,15 @@ final class RegexParser {
     }
 
     private static boolean isGraphic(int c) {
-        return Character.isDefined(c) && !Character.isISOControl(c) && !isSpace(c);
+        return Unicode.isDefined(c) && !Character.isISOControl(c) && !isSpace(c);
     }
 
     /** Tests for punctuation or a symbol. Java numbers these categories consecutively. */
     private static boolean isPunctuation(int c) {
-        int category = Character.getType(c);
+        int category = Unicode.getType(c);
         return category >= Character.DASH_PUNCTUATION
                 && category <= Character.FINAL_QUOTE_PUNCTUATION
-                && !Character.isAlphabetic(c);
+                && !Unicode.isAlphabetic(c);
     }
 
     /** Reads a character, which may be written as an escape sequence. */

@@ -17,6 +17,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -52,6 +54,7 @@ class DatabaseFilesTest {
 
     /** The lock must also apply when the directory is reached through a symbolic link. */
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires symbolic links")
     void rejectsSecondOpenInSameProcess() throws IOException {
         Env env = Env.system();
         Path path = temporary.resolve("db");

@@ -1,5 +1,6 @@
 package org.tarndb.storage.env;
 
+import java.io.File;
 import java.nio.file.FileSystems;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
@@ -19,7 +20,8 @@ final class FaultRule {
             long failCount,
             SimulatedFileSystem.Fault fault) {
         this.operation = operation;
-        this.paths = FileSystems.getDefault().getPathMatcher("glob:" + glob);
+        // An absolute path starts with a drive on Windows.
+        this.paths = FileSystems.getDefault().getPathMatcher("glob:{,?:}" + glob.replace(File.separatorChar, '/'));
         this.skipCount = skipCount;
         this.failCount = failCount;
         this.fault = fault;

@@ -164,11 +164,12 @@ class FileSystemContractTest {
             file.force();
             files.createDirectories(parent.resolve("sub"));
             files.syncDirectory(parent);
-            files.rename(parent.resolve("file"), parent.resolve("renamed"));
+            create(files, parent.resolve("closed"), "x");
+            files.rename(parent.resolve("closed"), parent.resolve("renamed"));
             assertEquals(3, file.size());
             assertEquals("abc", read(file, 0, 3));
             file.truncate(1);
-            assertEquals(3, files.list(parent).size());
+            assertEquals(4, files.list(parent).size());
             assertThrows(TarnException.class, () -> files.lock(parent.resolve("lock"), "still held"));
         } finally {
             assertTrue(Thread.interrupted());

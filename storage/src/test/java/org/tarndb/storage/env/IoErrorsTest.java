@@ -36,7 +36,9 @@ class IoErrorsTest {
         TarnException e = IoErrors.of("lock", Path.of("/db/f"), cause);
         String message = String.valueOf(e.getMessage());
         assertEquals(ErrorCode.IO_ERROR, e.code());
-        assertTrue(message.startsWith("could not lock \"/db/f\": ") && message.contains(reason), message);
+        assertTrue(
+                message.startsWith("could not lock \"" + Path.of("/db/f") + "\": ") && message.contains(reason),
+                message);
         assertFalse(message.contains("FileNotFound"), message);
     }
 

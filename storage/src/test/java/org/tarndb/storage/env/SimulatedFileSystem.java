@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -27,6 +28,10 @@ import org.tarndb.storage.error.TarnException;
  *   <li>{@link #cutPowerAt} simulates power loss. The chosen operation is applied but is not durable, and it and all
  *       later operations throw.
  * </ul>
+ *
+ * <p>It also enforces the rules of Windows. Deleting, renaming or replacing an open or locked file, opening a locked
+ * file, and creating a file whose name is invalid there or differs from another only in case throw {@link
+ * IllegalStateException}, which no error handler mistakes for a disk failure.
  *
  * <p>{@link #crash} and {@link #kill} return a new instance, so threads that still use the old one cannot affect
  * recovery. Thread-safe.
@@ -67,6 +72,9 @@ public final class SimulatedFileSystem implements FileSystem {
 
     private static final int STALE_FILES = 8;
 
+    private static final Pattern INVALID_ON_WINDOWS =
+            Pattern.compile("(?is).*[<>:\"|?*\\\\\\x00-\\x1f].*|.*[. ]|(con|prn|aux|nul|com\\d|lpt\\d)(\\..*)?");
+
     /** A modification time far in the future, so that age-based cleanup never deletes files that are in use. */
     private static final Instant MODIFIED = Instant.parse("9999-01-01T00:00:00Z");
 
@@ -84,6 +92,7 @@ public final class SimulatedFileSystem implements FileSystem {
     private final List<byte[]> stale = new ArrayList<>();
 
     private boolean deletesOpenFiles;
+    private boolean syncsDirectories = true;
     private volatile long usableBytes = Long.MAX_VALUE;
 
     @GuardedBy("this")
@@ -222,9 +231,11 @@ public final class SimulatedFileSystem implements FileSystem {
             if (exists(file)) {
                 throw failure(Fault.IO_ERROR, Operation.CREATE, file, "file exists");
             }
+            requirePortableName(file);
             SimulatedDirectory parentDirectory = directory(file);
             perform(Operation.CREATE, file, () -> parentDirectory.link(name(file), new SimulatedFile()), () -> {});
         } else {
+            requireUnlocked(file, "opened");
             perform(Operation.OPEN, file, () -> {}, () -> {});
         }
         SimulatedFile opened = requireFile(file);
@@ -312,8 +323,12 @@ public final class SimulatedFileSystem implements FileSystem {
             throw new IllegalArgumentException("cannot rename across directories: " + from + " to " + to);
         }
         requireFile(from);
+        requireClosed(from, "renamed");
+        requireClosed(to, "replaced");
+        requirePortableName(to);
         SimulatedDirectory parentDirectory = directory(from);
         perform(Operation.RENAME, from, () -> parentDirectory.rename(name(from), name(to)), () -> {});
+        forceMetadataLog();
     }
 
     @Override
@@ -322,14 +337,16 @@ public final class SimulatedFileSystem implements FileSystem {
         if (exists(name)) {
             return false;
         }
+        requirePortableName(name);
         SimulatedDirectory parentDirectory = directory(name);
         perform(Operation.LINK, name, () -> parentDirectory.link(name(name), linked), () -> {});
+        forceMetadataLog();
         return true;
     }
 
     /**
-     * Allows open files to be deleted, as POSIX does. Use this for files that other processes read; a database must
-     * never delete its own files while they are open.
+     * Allows open files to be deleted and replaced, as POSIX does. Use this for files that other processes read or
+     * share; a database must never delete its own files while they are open.
      */
     public synchronized SimulatedFileSystem allowDeletingOpenFiles() {
         deletesOpenFiles = true;
@@ -337,11 +354,30 @@ public final class SimulatedFileSystem implements FileSystem {
     }
 
     @Override
+    public synchronized boolean canDeleteOpenFiles() {
+        return deletesOpenFiles;
+    }
+
+    /**
+     * Makes {@link #syncDirectory} do nothing, as on Windows. Directory entries then become durable when any file is
+     * forced, which {@link LocalFileSystem} also does after a rename or a link.
+     */
+    public synchronized SimulatedFileSystem withoutDirectorySync() {
+        syncsDirectories = false;
+        return this;
+    }
+
+    @GuardedBy("this")
+    private void forceMetadataLog() {
+        if (!syncsDirectories) {
+            directories.values().forEach(SimulatedDirectory::sync);
+        }
+    }
+
+    @Override
     public synchronized void delete(Path file) {
         SimulatedFile deleted = requireFile(file);
-        if (deleted.openHandles > 0 && hasSingleLink(deleted) && !deletesOpenFiles) {
-            throw new IllegalStateException(file + " is deleted while it is open");
-        }
+        requireClosed(file, "deleted");
         SimulatedDirectory parentDirectory = directory(file);
         perform(Operation.DELETE, file, () -> parentDirectory.unlink(name(file)), () -> {});
         stale.add(deleted.current.toArray());
@@ -350,16 +386,31 @@ public final class SimulatedFileSystem implements FileSystem {
         }
     }
 
-    /**
-     * Returns whether the file has exactly one link. Otherwise its handles may have been opened through another link.
-     */
+    /** A handle counts even if it was opened through another link. */
     @GuardedBy("this")
-    private boolean hasSingleLink(SimulatedFile file) {
-        return directories.values().stream()
-                        .flatMap(directory -> directory.current.values().stream())
-                        .filter(named -> named == file)
-                        .count()
-                == 1;
+    private void requireClosed(Path path, String action) {
+        requireUnlocked(path, action);
+        SimulatedFile file = directory(path).find(name(path));
+        if (file != null && file.openHandles > 0 && !deletesOpenFiles) {
+            throw new IllegalStateException(path + " is " + action + " while it is open");
+        }
+    }
+
+    @GuardedBy("this")
+    private void requireUnlocked(Path path, String action) {
+        if (locks.containsKey(path)) {
+            throw new IllegalStateException(path + " is " + action + " while it is locked");
+        }
+    }
+
+    @GuardedBy("this")
+    private void requirePortableName(Path path) {
+        String name = name(path);
+        if (INVALID_ON_WINDOWS.matcher(name).matches()
+                || directory(path).current.keySet().stream()
+                        .anyMatch(other -> other.equalsIgnoreCase(name) && !other.equals(name))) {
+            throw new IllegalStateException(path + " is not a portable name");
+        }
     }
 
     @Override
@@ -368,7 +419,7 @@ public final class SimulatedFileSystem implements FileSystem {
         if (synced == null) {
             throw failure(Fault.IO_ERROR, Operation.SYNC_DIRECTORY, directory, "no such directory");
         }
-        perform(Operation.SYNC_DIRECTORY, directory, synced::sync, () -> {});
+        perform(Operation.SYNC_DIRECTORY, directory, syncsDirectories ? synced::sync : () -> {}, () -> {});
     }
 
     @Override
@@ -502,6 +553,7 @@ public final class SimulatedFileSystem implements FileSystem {
             synchronized (SimulatedFileSystem.this) {
                 checkOpen(true);
                 perform(Operation.FORCE, path, file::force, file::loseDirty);
+                forceMetadataLog();
             }
         }
 

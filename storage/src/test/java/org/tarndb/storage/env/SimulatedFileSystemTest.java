@@ -136,6 +136,27 @@ class SimulatedFileSystemTest {
         assertThrows(TarnException.class, () -> files.list(DIRECTORY));
     }
 
+    @Test
+    void enforcesRulesOfWindows() {
+        Path other = DIRECTORY.resolve("other");
+        Path link = DIRECTORY.resolve("link");
+        Path lock = DIRECTORY.resolve("lock");
+        files.setContents(other, filled(1, 1));
+        try (FileHandle file = files.open(FILE, OpenMode.CREATE);
+                FileLease lease = files.lock(lock, "owner")) {
+            files.link(FILE, link);
+            for (Path busy : List.of(FILE, link, lock)) {
+                assertThrows(IllegalStateException.class, () -> files.delete(busy));
+                assertThrows(IllegalStateException.class, () -> files.rename(busy, other));
+                assertThrows(IllegalStateException.class, () -> files.rename(other, busy));
+            }
+            assertThrows(IllegalStateException.class, () -> files.open(lock, OpenMode.READ));
+        }
+        for (String name : List.of("FILE", "nul.txt", "trailing.")) {
+            assertThrows(IllegalStateException.class, () -> files.open(DIRECTORY.resolve(name), OpenMode.CREATE));
+        }
+    }
+
     private void writeForced(byte[] content) {
         try (FileHandle file = files.open(FILE, OpenMode.CREATE)) {
             file.write(0, content, 0, content.length);

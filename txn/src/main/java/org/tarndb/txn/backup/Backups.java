@@ -186,7 +186,7 @@ public final class Backups {
         }
     }
 
-    /** Creates a database in an empty directory from a pinned version. The two share their runs through hard links. */
+    /** Creates a database in an empty directory from a pinned version. The two share their runs if possible. */
     public void copy(DatabaseVersion version, Path directory, Cancellation cancellation) {
         FileSystem files = env.files();
         DatabaseVersion forked = BackupJob.withFixedLayers(version);
@@ -200,9 +200,7 @@ public final class Backups {
                 for (Run run : shared) {
                     stores.directory().reserveNumber(run.number());
                     Path link = copy.checkpointDirectory().resolve(run.path().getFileName());
-                    try {
-                        files.link(run.path(), link);
-                    } catch (TarnException e) { // The file system may lack hard links.
+                    if (!tryLink(files, run.path(), link)) {
                         DirectoryStore.writeFile(
                                 files,
                                 link,
@@ -223,6 +221,15 @@ public final class Backups {
                 stores.directory().close(checkpoints.neededRuns());
             }
         });
+    }
+
+    private static boolean tryLink(FileSystem files, Path run, Path link) {
+        try {
+            // On Windows, neither database could delete a shared run while the other has it open.
+            return files.canDeleteOpenFiles() && files.link(run, link);
+        } catch (TarnException e) {
+            return false; // The file system may lack hard links.
+        }
     }
 
     /** Returns the bytes that the running operations have copied or verified, or null if there are none. */

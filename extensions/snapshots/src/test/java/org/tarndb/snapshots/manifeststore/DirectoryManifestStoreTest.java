@@ -26,7 +26,7 @@ import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 
 class DirectoryManifestStoreTest extends ManifestStoreContract {
-    private static final Path SIMULATED = Path.of("/rows");
+    private static final Path SIMULATED = Path.of("/rows").toAbsolutePath();
 
     @TempDir
     private Path directory;

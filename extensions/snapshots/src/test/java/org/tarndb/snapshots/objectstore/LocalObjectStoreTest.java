@@ -31,7 +31,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 class LocalObjectStoreTest extends ObjectStoreContract {
-    private static final Path SIMULATED = Path.of("/objects");
+    private static final Path SIMULATED = Path.of("/objects").toAbsolutePath();
     private static final byte[] OLD = "the old content".getBytes(UTF_8);
     private static final byte[] NEW = "new content".getBytes(UTF_8);
 

@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -75,6 +77,7 @@ class ExternalAccessSqlTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires symbolic links")
     void deniesEverySpellingOfOutsideLocation() throws Exception {
         Files.createSymbolicLink(allowed.resolve("link"), outside);
         Files.createSymbolicLink(allowed.resolve("dangling"), outside.resolve("new"));
@@ -138,6 +141,7 @@ class ExternalAccessSqlTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"t", "t/data", "t/metadata"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires symbolic links")
     void checksSymbolicLinksAtEveryExecution(String moved) throws Exception {
         String publish = "PUBLISH TABLE t TO '" + allowed + "/t'";
         owner.run(publish, "INSERT INTO t VALUES (3)");
@@ -164,7 +168,7 @@ class ExternalAccessSqlTest {
         owner.run("PUBLISH TABLE t TO " + location, "DELETE FROM t", "PUBLISH TABLE t TO " + location);
         List<Path> victims = tree(outside.resolve("t"));
         Path manifestList = victims.stream()
-                .filter(file -> file.toString().contains("/snap-"))
+                .filter(file -> file.getFileName().toString().startsWith("snap-"))
                 .findFirst()
                 .orElseThrow();
         for (String name : List.of("v1.metadata.json", "v2.metadata.json")) {
