@@ -69,7 +69,7 @@
     <commons-text.version>1.15.0</commons-text.version>
     <fastcsv.version>4.4.0</fastcsv.version>
     <guava.version>33.4.8-jre</guava.version>
-    <hadoop.version>3.4.1</hadoop.version>
+    <hadoop.version>3.4.3</hadoop.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <iceberg.version>1.10.1</iceberg.version>

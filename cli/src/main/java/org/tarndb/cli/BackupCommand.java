@@ -17,8 +17,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.support.BaseCommand;
+import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.DatabaseUrl;
-import org.tarndb.storage.env.UserPath;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -42,7 +42,7 @@ abstract class BackupCommand extends BaseCommand {
     private static String allowedEntry(String location) {
         String uri = location.matches("\\w{2,}:/.*")
                 ? location
-                : UserPath.of(location).toUri().toString();
+                : Commands.expandHome(location).toUri().toString();
         return uri.replace(",", "%2C").replace(";", "%3B");
     }
 

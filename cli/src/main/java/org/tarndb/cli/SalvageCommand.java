@@ -1,9 +1,9 @@
 package org.tarndb.cli;
 
 import org.tarndb.cli.support.BaseCommand;
+import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.Console;
 import org.tarndb.storage.env.Env;
-import org.tarndb.storage.env.UserPath;
 import org.tarndb.txn.backup.Salvage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -27,7 +27,7 @@ final class SalvageCommand extends BaseCommand {
     public Integer call() {
         Salvage.Report report;
         try {
-            report = Salvage.run(Env.system(), UserPath.of(source), UserPath.of(target));
+            report = Salvage.run(Env.system(), Commands.expandHome(source), Commands.expandHome(target));
         } catch (OutOfMemoryError e) {
             throw new IllegalStateException(
                     "out of memory; increase the heap size, for example with TARN_JAVA_OPTS=-Xmx4g", e);

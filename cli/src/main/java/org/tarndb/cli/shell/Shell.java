@@ -17,7 +17,6 @@ import org.tarndb.cli.shell.input.ScriptReader;
 import org.tarndb.cli.shell.output.Format;
 import org.tarndb.cli.shell.output.Output;
 import org.tarndb.cli.support.Commands;
-import org.tarndb.storage.env.UserPath;
 import picocli.CommandLine.ExitCode;
 
 /** The interpreter for scripts and typed input. */
@@ -106,7 +105,7 @@ final class Shell {
             throw new IllegalArgumentException("scripts are nested too deeply");
         }
         scriptDepth++;
-        try (InputStream in = Files.newInputStream(UserPath.of(name))) {
+        try (InputStream in = Files.newInputStream(Commands.expandHome(name))) {
             runScript(new ScriptReader(LineSource.of(in), null), name);
         } finally {
             scriptDepth--;
@@ -202,11 +201,11 @@ final class Shell {
                 timed(new CsvImport(
                         client,
                         output,
-                        UserPath.of(first),
+                        Commands.expandHome(first),
                         call.argument(1, ""),
                         call.arguments().subList(2, call.arguments().size()))::run);
             case I -> include(first);
-            case O -> output.redirect(first.isEmpty() ? null : UserPath.of(first));
+            case O -> output.redirect(first.isEmpty() ? null : Commands.expandHome(first));
             case G -> runEntry(currentStatement(script), script, name);
             case WATCH -> watch(call, script, name);
             case FORMAT -> output.setFormat(format(first));

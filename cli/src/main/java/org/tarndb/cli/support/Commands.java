@@ -93,6 +93,11 @@ public final class Commands {
                         || isBrokenPipe(error.getCause()));
     }
 
+    /** Converts a file name in which a leading {@code ~/} stands for the home directory. */
+    public static Path expandHome(String name) {
+        return name.startsWith("~/") ? Path.of(System.getProperty("user.home"), name.substring(2)) : Path.of(name);
+    }
+
     /** Returns a mutable command line for a JVM with this JVM's class path and class data sharing archive. */
     public static List<String> javaCommand() {
         List<String> command = new ArrayList<>(List.of(

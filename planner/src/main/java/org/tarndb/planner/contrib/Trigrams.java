@@ -4,9 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Locale;
+import org.tarndb.storage.pattern.Unicode;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.TsQueryType;
-import org.tarndb.storage.type.Unicode;
 
 /**
  * The trigrams of a text, in order. A word is a run of letters and digits, in lower case, with two spaces before it and

@@ -28,7 +28,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileSystem.OpenMode;
@@ -41,7 +40,7 @@ enum LocalFileSystem implements FileSystem {
     private static final boolean MAC_OS = System.getProperty("os.name", "").startsWith("Mac");
     private static final Set<PosixFilePermission> OWNER_ONLY = PosixFilePermissions.fromString("rwx------");
     private static final long SHARING_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
-    private static final long SHARING_RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(5);
+    private static final long SHARING_RETRY_MILLIS = 5;
 
     @FunctionalInterface
     private interface FileOperation<T> {
@@ -107,8 +106,11 @@ enum LocalFileSystem implements FileSystem {
                         throw e;
                     }
                 }
-                interrupted |= Thread.interrupted();
-                LockSupport.parkNanos(SHARING_RETRY_NANOS);
+                try {
+                    Thread.sleep(SHARING_RETRY_MILLIS);
+                } catch (InterruptedException e) {
+                    interrupted = true;
+                }
             }
         } finally {
             if (interrupted) {

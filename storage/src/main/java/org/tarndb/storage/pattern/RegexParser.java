@@ -14,7 +14,6 @@ import org.tarndb.storage.pattern.RegexNode.Group;
 import org.tarndb.storage.pattern.RegexNode.Preference;
 import org.tarndb.storage.pattern.RegexNode.Repetition;
 import org.tarndb.storage.pattern.RegexNode.Sequence;
-import org.tarndb.storage.type.Unicode;
 
 /** A single-use parser for PostgreSQL's regular expressions. Character classes are those of {@code pg_c_utf8}. */
 final class RegexParser {

@@ -3,6 +3,7 @@ package org.tarndb.storage.type;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
+import org.tarndb.storage.pattern.Unicode;
 
 /**
  * The rules for case conversion and character classes of a string type. They do not affect comparisons. The

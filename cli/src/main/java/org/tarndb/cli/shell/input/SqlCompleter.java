@@ -22,9 +22,9 @@ import org.jline.reader.Completer;
 import org.jline.reader.CompletingParsedLine;
 import org.jline.reader.LineReader;
 import org.jline.reader.ParsedLine;
+import org.tarndb.cli.support.Commands;
 import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.script.Highlighter;
-import org.tarndb.storage.env.UserPath;
 
 /** Completion of commands, file names, keywords, tables and columns. Names are looked up on each request. */
 final class SqlCompleter implements Completer {
@@ -90,7 +90,7 @@ final class SqlCompleter implements Completer {
     }
 
     private static List<String> files(String directory) throws IOException {
-        try (Stream<Path> files = Files.list(UserPath.of(directory))) {
+        try (Stream<Path> files = Files.list(Commands.expandHome(directory))) {
             return files.map(file -> directory + file.getFileName() + (Files.isDirectory(file) ? "/" : ""))
                     .toList();
         }

@@ -16,10 +16,10 @@ import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.pattern.Unicode;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.Unicode;
 
 /** Functions on character strings. Positions start at 1 and count code points. */
 final class TextFunctions implements FunctionLibrary {

@@ -3,11 +3,11 @@ package org.tarndb.planner.function.search;
 import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.pattern.Unicode;
 import org.tarndb.storage.type.TextScanner;
 import org.tarndb.storage.type.TsQuery;
 import org.tarndb.storage.type.TsQuery.Kind;
 import org.tarndb.storage.type.TsVector;
-import org.tarndb.storage.type.Unicode;
 
 /** The conversion of text to documents and queries with a configuration, for one function call. Not thread-safe. */
 public final class Analyzer {

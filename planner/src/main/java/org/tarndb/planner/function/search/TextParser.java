@@ -1,8 +1,8 @@
 package org.tarndb.planner.function.search;
 
 import java.nio.charset.StandardCharsets;
+import org.tarndb.storage.pattern.Unicode;
 import org.tarndb.storage.type.NamedOid;
-import org.tarndb.storage.type.Unicode;
 
 /**
  * A cursor over the tokens of a text, which it splits like PostgreSQL's default parser in a Unicode locale. A

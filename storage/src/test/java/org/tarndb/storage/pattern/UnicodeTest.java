@@ -1,4 +1,4 @@
-package org.tarndb.storage.type;
+package org.tarndb.storage.pattern;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -17,7 +17,7 @@ import org.tarndb.storage.error.TarnException;
 
 /** Tests that character properties are the same on every JDK. JDK 24 and 25 implement Unicode 16.0. */
 class UnicodeTest {
-    private static final Path TABLE = Path.of("src/main/resources/org/tarndb/storage/type/unicode.txt");
+    private static final Path TABLE = Path.of("src/main/resources/org/tarndb/storage/pattern/unicode.txt");
 
     private static final String HEADER = """
             # Character properties of Unicode 16.0. UnicodeTest writes this file on JDK 25 with -Drecord=true.

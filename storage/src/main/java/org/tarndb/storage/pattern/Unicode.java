@@ -1,4 +1,4 @@
-package org.tarndb.storage.type;
+package org.tarndb.storage.pattern;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
