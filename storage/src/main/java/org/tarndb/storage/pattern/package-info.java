@@ -1,4 +1,4 @@
-/** LIKE, SIMILAR TO and regular expressions. Matching takes polynomial time and can be canceled. */
+/** Character properties, LIKE, SIMILAR TO and regular expressions. Matching takes polynomial time and can be canceled. */
 @NullMarked
 package org.tarndb.storage.pattern;
 
