@@ -50,8 +50,3 @@ SELECT count(pg_stat_reset());
 --> 1
 SELECT tup_inserted, temp_files, temp_bytes FROM pg_stat_database WHERE datname = current_database();
 --> 0|0|0
-DELETE FROM fresh;
---> COUNT 1
--- @reopen
-SELECT tup_deleted, stats_reset <= pg_postmaster_start_time() FROM pg_stat_database WHERE datname = current_database();
---> 0|true

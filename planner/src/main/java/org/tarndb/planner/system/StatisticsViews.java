@@ -133,7 +133,9 @@ final class StatisticsViews {
                 .column("indexrelname", r -> r.name().name())
                 .column("idx_scan", ofIndex(index -> index.get(Counter.INDEX_SCANS)))
                 .column("last_idx_scan", ofIndex(Counters::lastScan))
-                .column("idx_tup_read", ofIndex(index -> index.get(Counter.INDEX_ENTRIES)))
+                .column(
+                        "idx_tup_read",
+                        ofIndex(index -> index.get(Counter.INDEX_ONLY_ENTRIES) + index.get(Counter.INDEX_ROWS)))
                 .column("idx_tup_fetch", ofIndex(index -> index.get(Counter.INDEX_ROWS)))
                 .key(Key.OID, "indexrelid", "relid")
                 .key(Key.NAME, "indexrelname", "relname");
@@ -152,7 +154,11 @@ final class StatisticsViews {
                         (row, scan) -> scan.services().connections().stream()
                                 .filter(connection -> connection.database().oid() == row.oid())
                                 .count())
-                .column("tup_returned", row -> row.total(Counter.SEQUENTIAL_ROWS) + row.total(Counter.INDEX_ENTRIES))
+                .column(
+                        "tup_returned",
+                        row -> row.total(Counter.SEQUENTIAL_ROWS)
+                                + row.total(Counter.INDEX_ONLY_ENTRIES)
+                                + row.total(Counter.INDEX_ROWS))
                 .column("temp_files", row -> row.metric("spill.files"))
                 .column("temp_bytes", row -> row.metric("spill.written"))
                 .column("deadlocks", row -> row.metric("locks.deadlocks"))

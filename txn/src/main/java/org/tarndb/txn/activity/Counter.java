@@ -5,7 +5,8 @@ public enum Counter {
     SEQUENTIAL_SCANS,
     SEQUENTIAL_ROWS,
     INDEX_SCANS,
-    INDEX_ENTRIES,
+    /** The index entries that scans have read without fetching a row. */
+    INDEX_ONLY_ENTRIES,
     /** The table rows that index scans have fetched. */
     INDEX_ROWS,
     ROWS_INSERTED,

@@ -25,7 +25,7 @@ public final class Counters {
         return counter.ordinal() < values.length ? values[counter.ordinal()].sum() : 0;
     }
 
-    /** Returns the time of the last scan to within a millisecond, or null. */
+    /** Returns the time of the last scan to within two milliseconds, or null. */
     public @Nullable Instant lastScan() {
         return lastScan;
     }

@@ -12,9 +12,14 @@ public final class SessionActivity {
     /** Records nothing. Thread-safe as long as no statement begins. */
     public static final SessionActivity NONE = new SessionActivity(null);
 
+    private static final long MAX_TIME_AGE_NANOS = 1_000_000;
+
     private final @Nullable DatabaseActivity database;
     private boolean inTransaction;
-    private @Nullable Instant statementTime;
+    /** A recent reading of the wall clock, which is too slow to read for every lookup. */
+    private @Nullable Instant time;
+
+    private long timeNanos;
     /** The counts of the current transaction by table ID, or null in auto-commit mode. */
     private @Nullable Map<Long, long[]> own;
 
@@ -25,7 +30,6 @@ public final class SessionActivity {
     /** Notes the start of a statement, which is also the start of a transaction unless one is open. */
     public void beginStatement(boolean autoCommits) {
         inTransaction = true;
-        statementTime = null;
         if (!autoCommits && own == null) {
             own = new HashMap<>();
         }
@@ -60,7 +64,7 @@ public final class SessionActivity {
         if (database != null) {
             Counters counters = scanned(database, DatabaseActivity.keyOf(table, index), table, scans);
             add(counters, Counter.INDEX_SCANS, scans);
-            add(counters, Counter.INDEX_ENTRIES, entries);
+            add(counters, Counter.INDEX_ONLY_ENTRIES, entries - rows);
             add(counters, Counter.INDEX_ROWS, rows);
         }
     }
@@ -80,10 +84,12 @@ public final class SessionActivity {
     private Counters scanned(DatabaseActivity shared, long key, TableDef table, long scans) {
         Counters counters = shared.counters(key, table.id());
         if (scans > 0) {
-            if (statementTime == null) {
-                statementTime = shared.clock.now();
+            long nanos = shared.clock.nanoTime();
+            if (time == null || nanos - timeNanos > MAX_TIME_AGE_NANOS) {
+                time = shared.clock.now();
+                timeNanos = nanos;
             }
-            counters.onScan(statementTime);
+            counters.onScan(time);
         }
         return counters;
     }
