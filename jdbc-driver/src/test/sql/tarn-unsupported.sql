@@ -95,3 +95,12 @@ ALTER DATABASE tarn SET search_path FROM CURRENT;
 --> ERROR 0A000
 CREATE TABLE toasted (a text) WITH (toast.autovacuum_enabled = false);
 --> ERROR 0A000
+CREATE AGGREGATE sized(int) (SFUNC = int4pl, STYPE = int, SSPACE = 16);
+--> ERROR 0A000
+CREATE TABLE filled (a int);
+CREATE UNIQUE INDEX filled_index ON filled (a) WITH (fillfactor = 60);
+ALTER TABLE filled ADD PRIMARY KEY USING INDEX filled_index;
+--> ERROR 0A000
+CREATE DOMAIN ascii_text AS text COLLATE "C";
+ALTER TABLE filled ADD b ascii_text COLLATE "default";
+--> ERROR 0A000

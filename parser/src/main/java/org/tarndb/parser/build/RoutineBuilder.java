@@ -78,6 +78,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
     public Statement visitCreateAggregate(TarnParser.CreateAggregateContext context) {
         Position position = source.position(context);
         Map<String, TypeName> names = new HashMap<>();
+        List<RoutineOption> options = new ArrayList<>();
         Expression initial = new Literal.NullLiteral(position);
         for (TarnParser.AggregateOptionContext option : context.aggregateOption()) {
             String key = builders.names.identifier(option.identifier()).text();
@@ -90,7 +91,12 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
                         position);
             } else if (key.matches("sfunc|stype|finalfunc") && option.typeName() != null) {
                 names.put(key, builders.types.type(option.typeName()));
-            } else if (!key.matches("parallel|sspace")) { // These options only affect the choice of a plan.
+            } else if (key.equals("parallel") && option.EQUAL() != null) {
+                String mode = option.STRING() != null
+                        ? LiteralBuilder.unquote(option.STRING())
+                        : option.getStop().getText().toLowerCase(Locale.ROOT);
+                options.add(parallel(mode, option));
+            } else {
                 throw source.unsupported(option, "this form of aggregate option " + key);
             }
         }
@@ -127,7 +133,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
                 List.copyOf(parameters),
                 null,
                 false,
-                List.of(),
+                List.copyOf(options),
                 new CreateRoutine.Body(false, List.of(body), position),
                 position);
     }
@@ -225,12 +231,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
             case TarnParser.EXTERNAL, TarnParser.SECURITY ->
                 option(Kind.SECURITY_DEFINER, context.DEFINER() != null, context);
             case TarnParser.NOT, TarnParser.LEAKPROOF -> option(Kind.LEAKPROOF, context.NOT() == null, context);
-            case TarnParser.PARALLEL -> {
-                if (!lastWord.matches("safe|restricted|unsafe")) {
-                    throw source.error(context, "PARALLEL must be SAFE, RESTRICTED, or UNSAFE", null);
-                }
-                yield option(Kind.PARALLEL, lastWord, context);
-            }
+            case TarnParser.PARALLEL -> parallel(lastWord, context);
             case TarnParser.COST, TarnParser.ROWS ->
                 option(
                         context.COST() == null ? Kind.ROWS : Kind.COST,
@@ -238,6 +239,13 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
                         context);
             default -> setting(context);
         };
+    }
+
+    private RoutineOption parallel(String mode, ParserRuleContext context) {
+        if (!mode.matches("safe|restricted|unsafe")) {
+            throw source.error(context, "PARALLEL must be SAFE, RESTRICTED, or UNSAFE", null);
+        }
+        return option(Kind.PARALLEL, mode, context);
     }
 
     private RoutineOption option(Kind kind, Object value, ParserRuleContext context) {

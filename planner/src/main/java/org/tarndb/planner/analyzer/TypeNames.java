@@ -68,6 +68,12 @@ public final class TypeNames {
             type = builtin(name);
         }
         Collation collation = Collation.named(String.valueOf(name.collation()), Collation.DEFAULT);
+        if (name.collation() != null
+                && !collation.isAscii()
+                && found instanceof DomainDef
+                && Collation.of(type).isAscii()) {
+            throw StatementErrors.unsupported("replacing the collation of a domain with the default", name);
+        }
         type = collation.isAscii() ? collate(type, collation) : type;
         return new ColumnDef("value", name.array() ? SqlType.array(type) : type, true, null)
                 .withDomain(found instanceof DomainDef domain ? new DomainDef.Use(domain, name.array()) : null);

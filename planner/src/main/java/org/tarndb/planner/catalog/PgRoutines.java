@@ -123,6 +123,9 @@ public final class PgRoutines {
             return sql + " (SFUNC = " + print(body.step().name()) + ", STYPE = "
                     + SqlPrinter.print(body.initial().type())
                     + (body.initialText() == null ? "" : ", INITCOND = " + quoteLiteral(body.initialText()))
+                    + (routine.attributes().parallel().equals("unsafe")
+                            ? ""
+                            : ", PARALLEL = " + routine.attributes().parallel())
                     + (body.finish() == null
                             ? ""
                             : ", FINALFUNC = " + print(body.finish().name())) + ")\n";

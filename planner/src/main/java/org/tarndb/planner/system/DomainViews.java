@@ -6,10 +6,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.system.ViewBuilder.Key;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The views of {@code information_schema} that describe domains. */
 final class DomainViews {
@@ -32,10 +35,21 @@ final class DomainViews {
 
     private static ViewBuilder<?> domains() {
         ViewBuilder<DomainDef> view = view("domains", DomainViews::visible).name("domain", DomainDef::name);
-        InformationSchema.addDataType(view, DomainViews::column);
+        InformationSchema.addModifiers(view, DomainViews::column).column("data_type", DomainViews::dataType);
         return InformationSchema.addUnderlyingType(view, DomainViews::column)
                 .column("domain_default", (domain, scan) -> scan.definitions().defaultOf(domain.value(), null))
                 .key(Key.NAME, "domain_name");
+    }
+
+    /** Unlike a column, a domain over an array is not described as ARRAY. */
+    private static String dataType(DomainDef domain) {
+        SqlType type = domain.value().type();
+        if (type.kind() != TypeKind.ARRAY) {
+            return InformationSchema.dataType(column(domain));
+        }
+        return InformationSchema.underlyingType(column(domain)).schema().equals(Catalog.PG_CATALOG)
+                ? InformationSchema.dataType(type.baseType()) + "[]"
+                : "USER-DEFINED";
     }
 
     /** Returns a column of the domain, which the standard describes by the domain's immediate base type. */

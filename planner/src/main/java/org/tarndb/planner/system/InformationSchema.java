@@ -296,10 +296,12 @@ public final class InformationSchema {
                                 ? null
                                 : scan.definitions().defaultOf(c.column, c.table))
                 .yesNo("is_nullable", c -> c.column.isReportedNullable());
-        addDataType(view, TableColumn::column).name("domain", c -> {
-            DomainDef domain = c.column.scalarDomain();
-            return domain == null ? null : domain.name();
-        });
+        addModifiers(view, TableColumn::column)
+                .column("data_type", c -> dataType(c.column))
+                .name("domain", c -> {
+                    DomainDef domain = c.column.scalarDomain();
+                    return domain == null ? null : domain.name();
+                });
         return addUnderlyingType(view, TableColumn::column)
                 .text("is_generated", c -> c.column.isGenerated() ? "ALWAYS" : "NEVER")
                 .column(
@@ -354,11 +356,12 @@ public final class InformationSchema {
                 .column("dtd_identifier", c -> Integer.toString(c.table.columnNumber(c.ordinal)))
                 .column("ordinal_position int4", c -> c.table.columnNumber(c.ordinal))
                 .yesNo("is_nullable", c -> c.column.isReportedNullable());
-        // Unlike a column, an attribute is described by its domain rather than by the base type.
+        // Unlike a column, an attribute has the type name of its domain rather than that of the base type.
         Function<TableColumn, ColumnDef> declared = c -> c.column.scalarDomain() == null
                 ? c.column
                 : c.column.withDomain(new DomainDef.Use(new DomainDef(0, c.table.name(), c.column, List.of()), false));
-        return addDataType(view, declared)
+        return addModifiers(view, TableColumn::column)
+                .column("data_type", c -> dataType(declared.apply(c)))
                 .name("attribute_udt", c -> underlyingType(declared.apply(c)))
                 .key(Key.NAME, "udt_name");
     }
@@ -378,8 +381,8 @@ public final class InformationSchema {
         return c -> c.sequence == null ? null : Long.toString(option.applyAsLong(c.sequence.options()));
     }
 
-    /** Adds the name of a data type and its modifiers. */
-    static <T> ViewBuilder<T> addDataType(ViewBuilder<T> view, Function<T, ColumnDef> column) {
+    /** Adds the modifiers and the collation of a data type. */
+    static <T> ViewBuilder<T> addModifiers(ViewBuilder<T> view, Function<T, ColumnDef> column) {
         Function<T, SqlType> type = column.andThen(found -> {
             DomainDef.Use domain = underlyingDomain(found);
             return domain == null || domain.array() ? found.type() : SqlType.UNKNOWN;
@@ -387,20 +390,17 @@ public final class InformationSchema {
         for (TypeFacet facet : TypeFacet.values()) {
             view.column(facet.name().toLowerCase(Locale.ROOT), optional(type, facet::of));
         }
-        return view.column("data_type", item -> {
-                    DomainDef.Use underlying = underlyingDomain(column.apply(item));
-                    return (underlying != null && !underlying.array())
-                                    || type.apply(item).compositeDef() != null
-                            ? "USER-DEFINED"
-                            : dataType(type.apply(item));
-                })
-                .name(
-                        "collation",
-                        item -> Collation.of(type.apply(item)).isAscii()
-                                ? new ObjectName(
-                                        Catalog.PG_CATALOG,
-                                        Collation.of(type.apply(item)).sqlName())
-                                : null);
+        return view.name("collation", item -> {
+            Collation collation = Collation.of(column.apply(item).type());
+            return collation.isAscii() ? new ObjectName(Catalog.PG_CATALOG, collation.sqlName()) : null;
+        });
+    }
+
+    static String dataType(ColumnDef column) {
+        DomainDef.Use underlying = underlyingDomain(column);
+        return (underlying != null && !underlying.array()) || column.type().compositeDef() != null
+                ? "USER-DEFINED"
+                : dataType(column.type());
     }
 
     static String dataType(SqlType type) {
@@ -420,7 +420,7 @@ public final class InformationSchema {
         return domain == null ? column.domain() : domain.value().domain();
     }
 
-    private static ObjectName underlyingType(ColumnDef column) {
+    static ObjectName underlyingType(ColumnDef column) {
         DomainDef.Use domain = underlyingDomain(column);
         if (domain != null) {
             ObjectName name = domain.definition().name();

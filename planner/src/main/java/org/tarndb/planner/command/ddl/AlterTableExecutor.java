@@ -523,7 +523,11 @@ final class AlterTableExecutor {
     private void alterIdentity(AlterTableAction.AlterIdentity alter, ColumnDef column) {
         require(column.isIdentity(), alter, ErrorCode.OBJECT_NOT_IN_STATE, "is not an identity column");
         new SequenceCommands(ddl, alter.options())
-                .reject(SequenceOption.Kind.AS, SequenceOption.Kind.OWNED_BY, SequenceOption.Kind.SEQUENCE_NAME)
+                .reject(
+                        SequenceOption.Kind.AS,
+                        SequenceOption.Kind.OWNED_BY,
+                        SequenceOption.Kind.SEQUENCE_NAME,
+                        SequenceOption.Kind.UNLOGGED)
                 .alter(sequenceOf(column), column.type());
         if (alter.always() != null) {
             change(column.withGeneration(ColumnDefinitions.identity(alter.always())));
