@@ -1,6 +1,7 @@
 <?xml version="1.0" encoding="UTF-8"?>
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
-         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd"
+         child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>org.tarndb</groupId>
@@ -8,7 +9,8 @@
   <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Tarn</name>
-  <description>An embedded SQL database for the JVM with online index builds</description>
+  <description>An embedded SQL database for the JVM with online schema changes</description>
+  <url>${release.url}</url>
 
   <licenses>
     <license>
@@ -16,6 +18,16 @@
       <url>https://www.apache.org/licenses/LICENSE-2.0</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <name>${release.developer.name}</name>
+      <email>${release.developer.email}</email>
+    </developer>
+  </developers>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>scm:git:${release.git.url}</connection>
+    <url>${release.url}</url>
+  </scm>
 
   <modules>
     <module>parser</module>
@@ -49,12 +61,24 @@
     <module>packaging/bom</module>
     <module>packaging/jdbc-all</module>
     <module>packaging/archive</module>
+    <module>testing/distribution</module>
   </modules>
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
+
+    <!-- The maintainer supplies these for a release. See RELEASING.md. -->
+    <release.url/>
+    <release.git.url/>
+    <release.developer.name/>
+    <release.developer.email/>
+
+    <!-- Where a module that bundles libraries collects their licenses and its bill of materials. -->
+    <notices.directory>${project.build.outputDirectory}/META-INF/licenses</notices.directory>
+    <!-- The bills of materials take ten seconds, so only the strict and release profiles generate them. -->
+    <cyclonedx.phase>none</cyclonedx.phase>
 
     <antlr.version>4.13.2</antlr.version>
     <avro.version>1.12.2</avro.version>
@@ -76,7 +100,9 @@
     <jackson.version>2.21.10</jackson.version>
     <jline.version>4.6.0</jline.version>
     <jspecify.version>1.0.0</jspecify.version>
+    <lucene.version>9.12.3</lucene.version>
     <micrometer.version>1.18.0</micrometer.version>
+    <opennlp.version>2.5.13</opennlp.version>
     <parquet.version>1.18.2</parquet.version>
     <picocli.version>4.7.7</picocli.version>
     <tpch.version>1.2</tpch.version>
@@ -325,6 +351,29 @@
         <version>${commons-text.version}</version>
       </dependency>
       <dependency>
+        <!-- With these two, other stems would invalidate existing indexes: see docs/reference/text-search.md. -->
+        <groupId>org.apache.opennlp</groupId>
+        <artifactId>opennlp-tools</artifactId>
+        <version>${opennlp.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.lucene</groupId>
+        <artifactId>lucene-analysis-common</artifactId>
+        <version>${lucene.version}</version>
+        <exclusions>
+          <exclusion>
+            <groupId>*</groupId>
+            <artifactId>*</artifactId>
+          </exclusion>
+        </exclusions>
+      </dependency>
+      <dependency>
         <groupId>ch.obermuhlner</groupId>
         <artifactId>big-math</artifactId>
         <version>${big-math.version}</version>
@@ -348,6 +397,17 @@
         <groupId>com.github.ben-manes.caffeine</groupId>
         <artifactId>caffeine</artifactId>
         <version>${caffeine.version}</version>
+        <!-- Annotations only. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>error_prone_annotations</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.ongres.scram</groupId>
@@ -363,6 +423,13 @@
         <groupId>org.postgresql</groupId>
         <artifactId>postgresql</artifactId>
         <version>${pgjdbc.version}</version>
+        <!-- Annotations only. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.checkerframework</groupId>
+            <artifactId>checker-qual</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.zaxxer</groupId>
@@ -419,6 +486,21 @@
         <groupId>com.google.guava</groupId>
         <artifactId>guava</artifactId>
         <version>${guava.version}</version>
+        <!-- Annotations only. -->
+        <exclusions>
+          <exclusion>
+            <groupId>org.jspecify</groupId>
+            <artifactId>jspecify</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.errorprone</groupId>
+            <artifactId>error_prone_annotations</artifactId>
+          </exclusion>
+          <exclusion>
+            <groupId>com.google.j2objc</groupId>
+            <artifactId>j2objc-annotations</artifactId>
+          </exclusion>
+        </exclusions>
       </dependency>
       <dependency>
         <groupId>com.google.guava</groupId>
@@ -634,8 +716,133 @@
           <version>3.1.4</version>
         </plugin>
         <plugin>
+          <artifactId>maven-enforcer-plugin</artifactId>
+          <version>3.6.2</version>
+        </plugin>
+        <plugin>
+          <artifactId>maven-shade-plugin</artifactId>
+          <version>3.6.0</version>
+        </plugin>
+        <plugin>
+          <!-- Copies the license and notice files out of the bundled libraries, into one directory for each. -->
           <artifactId>maven-dependency-plugin</artifactId>
           <version>3.8.1</version>
+          <executions>
+            <execution>
+              <id>notices</id>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>unpack-dependencies</goal>
+              </goals>
+              <configuration>
+                <includeScope>runtime</includeScope>
+                <excludeGroupIds>org.tarndb</excludeGroupIds>
+                <includes>**/*LICENSE*,**/*NOTICE*</includes>
+                <outputDirectory>${notices.directory}</outputDirectory>
+                <useSubDirectoryPerArtifact>true</useSubDirectoryPerArtifact>
+                <stripVersion>true</stripVersion>
+                <stripType>true</stripType>
+                <overWriteReleases>true</overWriteReleases>
+                <fileMappers>
+                  <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                    <pattern>^META-INF/</pattern>
+                    <replacement>./</replacement>
+                  </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
+                </fileMappers>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>license-maven-plugin</artifactId>
+          <version>2.5.0</version>
+          <executions>
+            <execution>
+              <phase>prepare-package</phase>
+              <goals>
+                <goal>add-third-party</goal>
+              </goals>
+              <configuration>
+                <excludedScopes>test,provided</excludedScopes>
+                <excludedGroups>org\.tarndb</excludedGroups>
+                <failOnMissing>true</failOnMissing>
+                <force>true</force>
+                <!-- Both packaging modules are beside the template. -->
+                <fileTemplate>${project.basedir}/../third-party.ftl</fileTemplate>
+                <outputDirectory>${notices.directory}</outputDirectory>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <groupId>org.cyclonedx</groupId>
+          <artifactId>cyclonedx-maven-plugin</artifactId>
+          <version>2.9.3</version>
+          <executions>
+            <execution>
+              <phase>${cyclonedx.phase}</phase>
+              <goals>
+                <goal>makeBom</goal>
+              </goals>
+              <configuration>
+                <includeProvidedScope>false</includeProvidedScope>
+                <skipNotDeployed>false</skipNotDeployed>
+                <outputFormat>json</outputFormat>
+                <outputName>bom.cdx</outputName>
+                <outputDirectory>${notices.directory}</outputDirectory>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <!-- Adds a module descriptor to the finished jar, so that compilation and tests can use the class path. -->
+          <groupId>org.moditect</groupId>
+          <artifactId>moditect-maven-plugin</artifactId>
+          <version>1.1.0</version>
+          <executions>
+            <execution>
+              <phase>package</phase>
+              <goals>
+                <goal>add-module-info</goal>
+              </goals>
+              <configuration>
+                <jvmVersion>base</jvmVersion>
+                <overwriteExistingFiles>true</overwriteExistingFiles>
+                <module>
+                  <moduleInfoFile>${project.basedir}/src/main/module/module-info.java</moduleInfoFile>
+                </module>
+              </configuration>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
+          <!-- Writes a POM without a parent, properties and test dependencies, for installation and publication. -->
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.7.0</version>
+          <executions>
+            <execution>
+              <!-- After the shade plugin has removed the bundled dependencies. -->
+              <phase>pre-integration-test</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+              <configuration>
+                <outputDirectory>${project.build.directory}</outputDirectory>
+                <updatePomFile>true</updatePomFile>
+                <pomElements>
+                  <name>expand</name>
+                  <description>expand</description>
+                  <url>expand</url>
+                  <developers>expand</developers>
+                  <scm>expand</scm>
+                  <repositories>remove</repositories>
+                  <profiles>remove</profiles>
+                </pomElements>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <!-- Mutation testing, run on demand. See CONTRIBUTING.md. -->
@@ -690,6 +897,7 @@
       <id>strict</id>
       <properties>
         <test.shaded.groups>shaded-jar | shaded-jar-strict</test.shaded.groups>
+        <cyclonedx.phase>prepare-package</cyclonedx.phase>
       </properties>
       <build>
         <plugins>
@@ -728,7 +936,6 @@
           </plugin>
           <plugin>
             <artifactId>maven-enforcer-plugin</artifactId>
-            <version>3.6.2</version>
             <executions>
               <execution>
                 <goals>
@@ -854,11 +1061,141 @@
         <test.timeout>20m</test.timeout>
       </properties>
     </profile>
-    <!-- Attaches source and Javadoc jars. -->
+    <!-- Builds, signs and uploads the artifacts for Maven Central. packaging/release/publish runs it. -->
     <profile>
       <id>release</id>
+      <activation>
+        <property>
+          <name>tarn.release</name>
+        </property>
+      </activation>
+      <properties>
+        <cyclonedx.phase>prepare-package</cyclonedx.phase>
+        <maven.install.skip>true</maven.install.skip>
+        <javadoc.sources>${project.build.sourceDirectory}</javadoc.sources>
+      </properties>
       <build>
+        <pluginManagement>
+          <!-- Builds no tests, because Maven would publish the test jars. -->
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-testCompile</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default-test</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+            <plugin>
+              <artifactId>maven-jar-plugin</artifactId>
+              <executions>
+                <execution>
+                  <id>default</id>
+                  <phase>none</phase>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
         <plugins>
+          <plugin>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>release</id>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireReleaseVersion/>
+                    <requireJavaVersion>
+                      <version>[17,18)</version>
+                      <message>Releases are built with JDK 17, so that others can reproduce them.</message>
+                    </requireJavaVersion>
+                    <requireProperty>
+                      <property>release.url</property>
+                      <regex>https://.+</regex>
+                      <regexMessage>Set -Drelease.url to the project's web address. See RELEASING.md.</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.git.url</property>
+                      <regex>.+</regex>
+                      <regexMessage>Set -Drelease.git.url to the address for git clone. See RELEASING.md.</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.developer.name</property>
+                      <regex>.+</regex>
+                      <regexMessage>Set -Drelease.developer.name to the maintainer's name. See RELEASING.md.</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>release.developer.email</property>
+                      <regex>.+@.+</regex>
+                      <regexMessage>Set -Drelease.developer.email to the maintainer's email address. See RELEASING.md.</regexMessage>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>license</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}</directory>
+                      <includes>
+                        <include>LICENSE</include>
+                      </includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Maven Central requires a Javadoc jar. Javadoc overwrites this page if the module has an API. -->
+                <id>javadoc-placeholder</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.directory}/reports/apidocs</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}/packaging/release/javadoc</directory>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <artifactId>maven-source-plugin</artifactId>
             <version>3.3.1</version>
@@ -875,10 +1212,81 @@
             <version>3.11.2</version>
             <configuration>
               <doclint>all,-missing</doclint>
-              <excludePackageNames>org.tarndb.parser.grammar</excludePackageNames>
               <quiet>true</quiet>
               <legacyMode>true</legacyMode>
               <detectOfflineLinks>false</detectOfflineLinks>
+              <notimestamp>true</notimestamp>
+              <locale>en</locale>
+              <bottom>Licensed under the Apache License 2.0.</bottom>
+              <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+              <outputDirectory>${project.build.directory}/reports</outputDirectory>
+              <sourcepath>${javadoc.sources}</sourcepath>
+              <!-- Reads the other classes from the jar. JDK 17's Javadoc fails on an undocumented record's source. -->
+              <additionalOptions>-sourcepath none</additionalOptions>
+              <additionalDependencies>
+                <additionalDependency>
+                  <groupId>org.tarndb</groupId>
+                  <artifactId>${project.artifactId}</artifactId>
+                  <version>${project.version}</version>
+                </additionalDependency>
+              </additionalDependencies>
+              <groups>
+                <group>
+                  <title>Experimental</title>
+                  <packages>org.tarndb.planner.function:org.tarndb.storage.index:org.tarndb.storage.type:org.tarndb.snapshots.manifest*:org.tarndb.snapshots.objectstore</packages>
+                </group>
+                <group>
+                  <title>Stable</title>
+                  <packages>org.tarndb*</packages>
+                </group>
+              </groups>
+              <!-- The public API. PublicApiTest compares this list with docs/reference/compatibility.md. -->
+              <sourceFileIncludes>
+                <include>org/tarndb/hibernate/TarnDialect.java</include>
+                <include>org/tarndb/jdbc/CopyStreams.java</include>
+                <include>org/tarndb/jdbc/JobWatcher.java</include>
+                <include>org/tarndb/jdbc/Notifications.java</include>
+                <include>org/tarndb/jdbc/TarnDataSource.java</include>
+                <include>org/tarndb/jdbc/TarnDriver.java</include>
+                <include>org/tarndb/jdbc/TransactionProbe.java</include>
+                <include>org/tarndb/jdbc/error/SqlErrors.java</include>
+                <include>org/tarndb/junit/DatabaseSetup.java</include>
+                <include>org/tarndb/junit/TarnDatabase.java</include>
+                <include>org/tarndb/micrometer/TarnMetrics.java</include>
+                <include>org/tarndb/planner/api/JobListener.java</include>
+                <include>org/tarndb/planner/api/JobProgress.java</include>
+                <include>org/tarndb/planner/api/Notification.java</include>
+                <include>org/tarndb/planner/api/NotificationListener.java</include>
+                <include>org/tarndb/planner/function/Arguments.java</include>
+                <include>org/tarndb/planner/function/Declarations.java</include>
+                <include>org/tarndb/planner/function/Extension.java</include>
+                <include>org/tarndb/planner/function/FunctionLibrary.java</include>
+                <include>org/tarndb/planner/function/ScalarFunction.java</include>
+                <include>org/tarndb/planner/function/SetReturningFunction.java</include>
+                <include>org/tarndb/server/InProcessDataSource.java</include>
+                <include>org/tarndb/server/InProcessSocketFactory.java</include>
+                <include>org/tarndb/snapshots/catalog/TarnCatalog.java</include>
+                <include>org/tarndb/snapshots/manifest/ExternalManifestStore.java</include>
+                <include>org/tarndb/snapshots/manifest/ManifestClaim.java</include>
+                <include>org/tarndb/snapshots/manifest/ManifestRow.java</include>
+                <include>org/tarndb/snapshots/manifeststore/ManifestStoreProvider.java</include>
+                <include>org/tarndb/snapshots/objectstore/NotWrittenException.java</include>
+                <include>org/tarndb/snapshots/objectstore/ObjectInfo.java</include>
+                <include>org/tarndb/snapshots/objectstore/ObjectNotFoundException.java</include>
+                <include>org/tarndb/snapshots/objectstore/ObjectReader.java</include>
+                <include>org/tarndb/snapshots/objectstore/ObjectStore.java</include>
+                <include>org/tarndb/snapshots/objectstore/ObjectStoreProvider.java</include>
+                <include>org/tarndb/snapshots/objectstore/PutBatch.java</include>
+                <include>org/tarndb/snapshots/objectstore/StoreCancellation.java</include>
+                <include>org/tarndb/spring/TarnAutoConfiguration.java</include>
+                <include>org/tarndb/storage/error/ErrorCode.java</include>
+                <include>org/tarndb/storage/error/TarnException.java</include>
+                <include>org/tarndb/storage/index/KeyQuery.java</include>
+                <include>org/tarndb/storage/index/OperatorClass.java</include>
+                <include>org/tarndb/storage/type/DataType.java</include>
+                <include>org/tarndb/storage/type/Interval.java</include>
+                <include>org/tarndb/storage/type/Json.java</include>
+              </sourceFileIncludes>
             </configuration>
             <executions>
               <execution>
@@ -887,6 +1295,36 @@
                 </goals>
               </execution>
             </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.sonatype.central</groupId>
+            <artifactId>central-publishing-maven-plugin</artifactId>
+            <version>0.12.0</version>
+            <extensions>true</extensions>
+            <configuration>
+              <deploymentName>Tarn ${project.version}</deploymentName>
+              <!-- These are built only for the sake of the archive, or as the parent. -->
+              <excludeArtifacts>
+                <artifact>tarn</artifact>
+                <artifact>tarn-archive</artifact>
+                <artifact>tarn-cluster-demo</artifact>
+              </excludeArtifacts>
+            </configuration>
           </plugin>
         </plugins>
       </build>

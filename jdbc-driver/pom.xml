@@ -14,6 +14,7 @@
   <properties>
     <module.name>org.tarndb.jdbc</module.name>
     <test.forks>2</test.forks>
+    <javadoc.sources>${project.basedir}/../jdbc-driver/src/main/java:${project.basedir}/../planner/src/main/java:${project.basedir}/../storage/src/main/java</javadoc.sources>
   </properties>
   <dependencies>
     <dependency>
@@ -69,6 +70,10 @@
     <plugins>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
+        <configuration>
+          <!-- Otherwise a second build would add the module descriptor to a jar that has one. -->
+          <forceCreation>true</forceCreation>
+        </configuration>
         <executions>
           <execution>
             <goals>
@@ -76,6 +81,10 @@
             </goals>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.moditect</groupId>
+        <artifactId>moditect-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -62,6 +62,11 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
+      <!-- Declared directly because Calcite's version is 1.7, which ignores current providers. -->
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>ch.obermuhlner</groupId>
       <artifactId>big-math</artifactId>
     </dependency>
@@ -191,6 +196,10 @@
         <exclusion>
           <groupId>org.apiguardian</groupId>
           <artifactId>apiguardian-api</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>org.jspecify</groupId>
+          <artifactId>jspecify</artifactId>
         </exclusion>
         <exclusion>
           <groupId>org.checkerframework</groupId>

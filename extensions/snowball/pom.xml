@@ -19,32 +19,23 @@
       <groupId>org.tarndb</groupId>
       <artifactId>tarn-planner</artifactId>
     </dependency>
-    <!-- A version with other stems invalidates existing indexes: see docs/reference/text-search.md. -->
     <dependency>
       <groupId>org.apache.opennlp</groupId>
       <artifactId>opennlp-tools</artifactId>
-      <version>2.5.13</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.lucene</groupId>
       <artifactId>lucene-analysis-common</artifactId>
-      <version>9.12.3</version>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <includeArtifactIds>opennlp-tools,lucene-analysis-common</includeArtifactIds>
+        </configuration>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -54,7 +45,6 @@
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.0</version>
         <executions>
           <execution>
             <goals>
@@ -75,7 +65,6 @@
               <includes>
                 <include>opennlp/tools/stemmer/Stemmer.class</include>
                 <include>opennlp/tools/stemmer/snowball/**</include>
-                <include>META-INF/NOTICE*</include>
               </includes>
             </filter>
             <filter>
@@ -90,8 +79,6 @@
                 <include>org/tartarus/snowball/ext/Serbian*</include>
                 <include>org/tartarus/snowball/ext/Tamil*</include>
                 <include>org/apache/lucene/analysis/snowball/*_stop.txt</include>
-                <include>META-INF/LICENSE*</include>
-                <include>META-INF/NOTICE*</include>
               </includes>
             </filter>
           </filters>

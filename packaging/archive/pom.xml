@@ -13,6 +13,7 @@
   <description>The tarn command as a ZIP archive that needs only a Java runtime</description>
   <properties>
     <module.name>org.tarndb.archive</module.name>
+    <notices.directory>${project.build.directory}/licenses</notices.directory>
   </properties>
   <dependencies>
     <dependency>
@@ -52,6 +53,17 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- tarn-snowball contains parts of these two. They are declared for the notices and the bill of materials. -->
+      <groupId>org.apache.opennlp</groupId>
+      <artifactId>opennlp-tools</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-analysis-common</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>runtime</scope>
@@ -59,6 +71,17 @@
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <artifactId>maven-assembly-plugin</artifactId>
         <version>3.7.1</version>

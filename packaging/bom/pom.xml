@@ -2,13 +2,17 @@
 <project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
          xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
   <modelVersion>4.0.0</modelVersion>
-  <!-- No parent, so that importing this BOM does not also pin third-party versions. -->
-  <groupId>org.tarndb</groupId>
+  <parent>
+    <groupId>org.tarndb</groupId>
+    <artifactId>tarn</artifactId>
+    <version>0.1.0-SNAPSHOT</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
   <artifactId>tarn-bom</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Tarn BOM</name>
-  <description>The versions of all Tarn artifacts</description>
+  <description>The versions of all published Tarn artifacts</description>
+  <!-- A release publishes exactly these artifacts. -->
   <dependencyManagement>
     <dependencies>
       <dependency>
@@ -111,31 +115,21 @@
         <artifactId>tarn-snapshots-dynamodb</artifactId>
         <version>${project.version}</version>
       </dependency>
-      <dependency>
-        <groupId>org.tarndb</groupId>
-        <artifactId>tarn-snapshots-lance</artifactId>
-        <version>${project.version}</version>
-      </dependency>
-      <dependency>
-        <groupId>org.tarndb</groupId>
-        <artifactId>tarn-iceberg-catalog</artifactId>
-        <version>${project.version}</version>
-      </dependency>
     </dependencies>
   </dependencyManagement>
   <build>
-    <pluginManagement>
-      <plugins>
-        <plugin>
-          <artifactId>maven-install-plugin</artifactId>
-          <version>3.1.4</version>
-        </plugin>
-        <plugin>
-          <groupId>com.diffplug.spotless</groupId>
-          <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
-        </plugin>
-      </plugins>
-    </pluginManagement>
+    <plugins>
+      <plugin>
+        <!-- Removes the parent, so that importing this BOM does not also pin third-party versions. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <pomElements>
+            <dependencyManagement>keep</dependencyManagement>
+            <dependencies>remove</dependencies>
+          </pomElements>
+        </configuration>
+      </plugin>
+    </plugins>
   </build>
 </project>

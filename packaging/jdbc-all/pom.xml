@@ -13,6 +13,7 @@
   <description>The driver in one jar, with relocated dependencies</description>
   <properties>
     <module.name>org.tarndb.jdbc.all</module.name>
+    <javadoc.sources>${project.basedir}/../../jdbc-driver/src/main/java:${project.basedir}/../../planner/src/main/java:${project.basedir}/../../storage/src/main/java</javadoc.sources>
   </properties>
   <dependencies>
     <dependency>
@@ -31,26 +32,39 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- tarn-snowball contains parts of these two. They are declared for the notices and the bill of materials. -->
+      <groupId>org.apache.opennlp</groupId>
+      <artifactId>opennlp-tools</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.lucene</groupId>
+      <artifactId>lucene-analysis-common</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>runtime</scope>
     </dependency>
-    <dependency>
-      <groupId>org.tarndb</groupId>
-      <artifactId>tarn-jdbc</artifactId>
-      <version>${project.version}</version>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>org.tarndb</groupId>
-      <artifactId>tarn-storage</artifactId>
-      <type>test-jar</type>
-      <scope>test</scope>
-    </dependency>
   </dependencies>
   <build>
     <plugins>
+      <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <configuration>
+          <!-- tarn-snowball brings their notices. -->
+          <excludeArtifactIds>opennlp-tools,lucene-analysis-common</excludeArtifactIds>
+        </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>license-maven-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.cyclonedx</groupId>
+        <artifactId>cyclonedx-maven-plugin</artifactId>
+      </plugin>
       <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
@@ -60,7 +74,6 @@
       </plugin>
       <plugin>
         <artifactId>maven-shade-plugin</artifactId>
-        <version>3.6.0</version>
         <executions>
           <execution>
             <goals>
@@ -76,6 +89,18 @@
               <includes>
                 <include>**</include>
               </includes>
+            </filter>
+            <filter>
+              <artifact>org.apache.lucene:*</artifact>
+              <excludes>
+                <exclude>**</exclude>
+              </excludes>
+            </filter>
+            <filter>
+              <artifact>org.apache.opennlp:*</artifact>
+              <excludes>
+                <exclude>**</exclude>
+              </excludes>
             </filter>
             <filter>
               <!-- Caffeine loads its cache implementations by name. -->
@@ -100,16 +125,35 @@
               <excludes>
                 <exclude>META-INF/services/java.sql.Driver</exclude>
                 <exclude>codegen/**</exclude>
-                <exclude>org/apache/calcite/sql/parser/impl/SqlParserImplTokenManager*</exclude>
+                <!-- Features that Tarn never calls, although Calcite's other classes refer to them. -->
+                <exclude>org/apache/calcite/adapter/clone/**</exclude>
+                <exclude>org/apache/calcite/profile/**</exclude>
+                <exclude>org/apache/calcite/rel/metadata/janino/**</exclude>
+                <exclude>org/apache/calcite/rel/mutable/**</exclude>
+                <exclude>org/apache/calcite/rel/rel2sql/**</exclude>
+                <exclude>org/apache/calcite/rel/rules/materialize/**</exclude>
+                <exclude>org/apache/calcite/rel/stream/**</exclude>
+                <exclude>org/apache/calcite/sql/advise/**</exclude>
+                <exclude>org/apache/calcite/sql/parser/impl/**</exclude>
+                <exclude>org/apache/calcite/sql2rel/**</exclude>
+                <exclude>org/apache/calcite/util/format/**</exclude>
                 <exclude>org/apache/calcite/avatica/proto/**</exclude>
-                <exclude>org/apache/calcite/avatica/remote/Service*</exclude>
+                <exclude>org/apache/calcite/avatica/remote/**</exclude>
                 <exclude>*.proto</exclude>
               </excludes>
             </filter>
             <filter>
               <artifact>*:*</artifact>
               <excludes>
+                <!-- Calcite's function table needs only the types in the signatures of its JSON and spatial functions. -->
+                <exclude>com/jayway/jsonpath/internal/**</exclude>
+                <exclude>%regex[org/locationtech/jts/(?!geom/).*]</exclude>
+                <exclude>org/apache/commons/codec/language/bm/**</exclude>
                 <exclude>module-info.class</exclude>
+                <!-- META-INF/licenses has these files for each library. -->
+                <exclude>META-INF/*LICENSE*</exclude>
+                <exclude>META-INF/*NOTICE*</exclude>
+                <exclude>META-INF/README.txt</exclude>
                 <exclude>META-INF/versions/**</exclude>
                 <exclude>META-INF/maven/**</exclude>
                 <exclude>assets/**</exclude>
@@ -183,15 +227,16 @@
           </relocations>
           <transformers>
             <transformer implementation="org.apache.maven.plugins.shade.resource.ServicesResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.ApacheNoticeResourceTransformer"/>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
+            <transformer implementation="org.apache.maven.plugins.shade.resource.IncludeResourceTransformer">
               <resource>META-INF/LICENSE</resource>
-            </transformer>
-            <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
-              <resource>META-INF/LICENSE.txt</resource>
+              <file>${project.basedir}/../../LICENSE</file>
             </transformer>
           </transformers>
         </configuration>
+      </plugin>
+      <plugin>
+        <groupId>org.moditect</groupId>
+        <artifactId>moditect-maven-plugin</artifactId>
       </plugin>
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
@@ -205,6 +250,7 @@
         </executions>
         <configuration>
           <skipITs>${test.extended}</skipITs>
+          <useModulePath>false</useModulePath>
           <!-- Runs the SQL scripts with the shaded jar in place of all runtime dependencies. -->
           <classpathDependencyScopeExclude>runtime</classpathDependencyScopeExclude>
           <dependenciesToScan>
@@ -220,4 +266,30 @@
       </plugin>
     </plugins>
   </build>
+  <profiles>
+    <!-- A release builds no test jars. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <property>
+          <name>!tarn.release</name>
+        </property>
+      </activation>
+      <dependencies>
+        <dependency>
+          <groupId>org.tarndb</groupId>
+          <artifactId>tarn-jdbc</artifactId>
+          <version>${project.version}</version>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+        <dependency>
+          <groupId>org.tarndb</groupId>
+          <artifactId>tarn-storage</artifactId>
+          <type>test-jar</type>
+          <scope>test</scope>
+        </dependency>
+      </dependencies>
+    </profile>
+  </profiles>
 </project>

@@ -22,6 +22,22 @@
         <exclude>README.md</exclude>
       </excludes>
     </fileSet>
+    <fileSet>
+      <directory>${notices.directory}</directory>
+      <outputDirectory>licenses</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>src/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../jdbc-all/src/main/resources/META-INF/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+    </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../../extensions/snowball/src/main/resources/META-INF/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+    </fileSet>
   </fileSets>
   <files>
     <file>
@@ -36,6 +52,10 @@
     <dependencySet>
       <outputDirectory>lib</outputDirectory>
       <useProjectArtifact>false</useProjectArtifact>
+      <excludes>
+        <exclude>org.apache.lucene:*</exclude>
+        <exclude>org.apache.opennlp:*</exclude>
+      </excludes>
     </dependencySet>
   </dependencySets>
 </assembly>

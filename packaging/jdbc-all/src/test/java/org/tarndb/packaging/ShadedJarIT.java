@@ -25,7 +25,7 @@ class ShadedJarIT {
         assertTrue(file.getName().startsWith("tarn-jdbc-all"), file.getName());
         try (ZipFile jar = new ZipFile(file)) {
             assertEquals(
-                    List.of(),
+                    List.of("module-info.class"),
                     jar.stream()
                             .map(ZipEntry::getName)
                             .filter(name -> name.endsWith(".class") && !name.startsWith("org/tarndb/"))
