@@ -133,5 +133,5 @@ checkTable
     ;
 
 shutdown
-    : SHUTDOWN IMMEDIATELY?
+    : SHUTDOWN
     ;

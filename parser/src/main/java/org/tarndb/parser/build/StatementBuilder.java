@@ -327,7 +327,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitShutdown(TarnParser.ShutdownContext context) {
-        return new Shutdown(context.IMMEDIATELY() != null, source.position(context));
+        return new Shutdown(source.position(context));
     }
 
     @Override
