@@ -30,8 +30,8 @@ public final class SoakCommand extends BaseCommand {
     @Option(names = "--rows", paramLabel = "N", description = "Rows in the largest table (default: 50000).")
     int rows = 50_000;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Synced commits per second (default: 200).")
-    int rate = 200;
+    @Option(names = "--rate", paramLabel = "N", description = "Synced commits per second (default: 100).")
+    int rate = 100;
 
     @Option(
             names = "--cycle",
