@@ -375,7 +375,8 @@ final class TextFunctions implements FunctionLibrary {
         int limit = ascii ? 0x80 : Integer.MAX_VALUE;
         text.codePoints().forEach(c -> {
             int previous = result.isEmpty() ? ' ' : result.codePointBefore(result.length());
-            boolean inWord = previous < limit && Unicode.isLetterOrDigit(previous);
+            boolean inWord =
+                    previous < limit && (Unicode.isAlphabetic(previous) || (previous >= '0' && previous <= '9'));
             result.appendCodePoint(c >= limit ? c : inWord ? Unicode.toLowerCase(c) : Unicode.toUpperCase(c));
         });
         return result.toString();
