@@ -213,7 +213,9 @@ public final class TimeZones {
                 : DateTimeFormatter.ofPattern("z", Locale.US).format(time);
         // Java also uses some of these abbreviations for other zones, such as AST for Arabia.
         ZoneId meaning = find(name, time.getZone(), time.toEpochSecond() * DateTimes.MICROS_PER_SECOND);
+        // JDK 25 calls the summer time of the Azores GMT.
         return TZ_ABBREVIATIONS.matcher(name).matches()
+                        && !(name.equals("GMT") && rules.isDaylightSavings(time.toInstant()))
                         && (meaning == null
                                 || meaning.getRules()
                                         .getOffset(time.toInstant())
