@@ -19,19 +19,25 @@ public final class Charts {
     /** The Okabe-Ito palette, which is distinguishable with color blindness. */
     private static final int[] COLORS = {0x0072B2, 0xD55E00, 0x009E73, 0xCC79A7, 0xE69F00, 0x56B4E9};
 
+    static final int WIDTH = 1400;
+    static final Font FONT;
+
+    static {
+        System.setProperty("java.awt.headless", "true");
+        FONT = new Font(Font.SANS_SERIF, Font.PLAIN, 20);
+    }
+
     private Charts() {}
 
     /** Creates an empty chart that is 1,400 pixels wide. */
     public static XYChart create(String title, int height) {
-        System.setProperty("java.awt.headless", "true");
-        XYChart chart = new XYChart(1400, height);
+        XYChart chart = new XYChart(WIDTH, height);
         chart.setTitle(title);
         XYStyler style = chart.getStyler();
-        Font font = new Font(Font.SANS_SERIF, Font.PLAIN, 20);
-        style.setChartTitleFont(font.deriveFont(Font.BOLD, 22f));
-        style.setAxisTitleFont(font);
-        style.setAxisTickLabelsFont(font);
-        style.setLegendFont(font);
+        style.setChartTitleFont(FONT.deriveFont(Font.BOLD, 22f));
+        style.setAxisTitleFont(FONT);
+        style.setAxisTickLabelsFont(FONT);
+        style.setLegendFont(FONT);
         style.setLegendPosition(Styler.LegendPosition.OutsideS);
         style.setLegendBorderColor(Color.WHITE);
         style.setChartBackgroundColor(Color.WHITE);

@@ -1,5 +1,10 @@
 package org.tarndb.benchmarks.compare;
 
+import java.awt.Color;
+import java.awt.Font;
+import java.awt.Graphics2D;
+import java.awt.RenderingHints;
+import java.awt.image.BufferedImage;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -9,15 +14,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import org.knowm.xchart.AnnotationLine;
-import org.knowm.xchart.XYChart;
-import org.knowm.xchart.XYSeries;
-import org.knowm.xchart.style.Styler;
-import org.knowm.xchart.style.XYStyler;
+import javax.imageio.ImageIO;
 
 /** The measurements of several databases, presented as a Markdown table and a chart. */
 final class Comparison {
     private static final double TOLERATED_RATIO = 3;
+    private static final int LABEL_WIDTH = 460;
+    private static final int CELL_HEIGHT = 36;
 
     private final List<Engine> engines;
     private final Map<String, Map<Engine, Measurement>> workloads = new LinkedHashMap<>();
@@ -146,48 +149,62 @@ final class Comparison {
         return String.format(Locale.ROOT, value < 10 ? "%.2f" : "%,.0f", value);
     }
 
-    /** Writes a dot plot of Tarn's speed relative to each peer. It omits sizes and the individual TPC-H queries. */
+    /**
+     * Writes a table of colored cells that say how much faster or slower Tarn is than each peer. It omits sizes and the
+     * individual TPC-H queries.
+     */
     void writeChart(String title, Path file) throws IOException {
-        List<Map<Engine, Measurement>> lines = new ArrayList<>();
-        List<String> names = new ArrayList<>();
-        workloads.forEach((name, results) -> {
-            Measurement tarn = results.get(Engine.TARN);
-            if (tarn != null && tarn.unit().matches("ms|.*/s") && !name.startsWith("TPC-H Q")) {
-                lines.add(0, results);
-                names.add(0, name);
-            }
+        Map<String, Map<Engine, Measurement>> lines = new LinkedHashMap<>(workloads);
+        lines.entrySet().removeIf(line -> {
+            Measurement tarn = line.getValue().get(Engine.TARN);
+            return tarn == null || !tarn.unit().matches("ms|.*/s") || line.getKey().startsWith("TPC-H Q");
         });
-        XYChart chart = Charts.create(title, 240 + 36 * lines.size());
-        chart.setXAxisTitle("Tarn's speed as a multiple of the other database's; left of the line, Tarn is slower");
-        chart.addAnnotation(new AnnotationLine(1, true, false));
-        XYStyler style = chart.getStyler();
-        style.setDefaultSeriesRenderStyle(XYSeries.XYSeriesRenderStyle.Scatter);
-        style.setXAxisLogarithmic(true).setXAxisDecimalPattern("#,##0.###x");
-        style.setPlotGridHorizontalLinesVisible(true)
-                .setYAxisTickMarkSpacingHint(28)
-                .setMarkerSize(16);
-        style.setLegendLayout(Styler.LegendLayout.Horizontal);
-        // XChart drops ticks until all labels differ, so each unused tick gets a blank label of its own.
-        style.setyAxisTickLabelsFormattingFunction(y -> y % 1 == 0 && y >= 0 && y < names.size()
-                ? names.get(y.intValue())
-                : " ".repeat(Math.max(0, y.intValue() + 5)));
-        engines.stream().filter(engine -> engine != Engine.TARN).forEach(engine -> addSeries(chart, engine, lines));
-        Charts.write(chart, file);
+        List<Engine> peers =
+                engines.stream().filter(engine -> engine != Engine.TARN).toList();
+        Font font = Charts.FONT;
+        int width = (Charts.WIDTH - LABEL_WIDTH) / peers.size();
+        BufferedImage image =
+                new BufferedImage(Charts.WIDTH, (lines.size() + 2) * CELL_HEIGHT, BufferedImage.TYPE_INT_RGB);
+        Graphics2D canvas = image.createGraphics();
+        canvas.setRenderingHint(RenderingHints.KEY_TEXT_ANTIALIASING, RenderingHints.VALUE_TEXT_ANTIALIAS_ON);
+        canvas.setBackground(Color.WHITE);
+        canvas.clearRect(0, 0, image.getWidth(), image.getHeight());
+        canvas.setFont(font.deriveFont(Font.BOLD));
+        drawCell(canvas, 0, 0, Charts.WIDTH, Color.WHITE, title);
+        for (int i = 0; i < peers.size(); i++) {
+            drawCell(canvas, 1, LABEL_WIDTH + i * width, width, Color.WHITE, "Against " + peers.get(i).label());
+        }
+        canvas.setFont(font.deriveFont(18f));
+        int row = 2;
+        for (Map.Entry<String, Map<Engine, Measurement>> line : lines.entrySet()) {
+            drawCell(canvas, row, 0, LABEL_WIDTH, Color.WHITE, line.getKey());
+            for (int i = 0; i < peers.size(); i++) {
+                Measurement tarn = line.getValue().get(Engine.TARN);
+                Measurement peer = line.getValue().get(peers.get(i));
+                if (tarn != null && peer != null) {
+                    double advantage = tarn.advantageOver(peer);
+                    double factor = Math.max(advantage, 1 / advantage);
+                    String text = String.format(
+                            Locale.ROOT,
+                            factor < 10 ? "Tarn %s%.1fx %s" : "Tarn %s%,.0fx %s",
+                            peer.timedOut() || tarn.timedOut() ? "> " : "",
+                            factor,
+                            advantage < 1 ? "slower" : "faster");
+                    int opacity = (int) Math.min(150, 20 + 65 * Math.log10(factor));
+                    Color color = advantage < 1 ? new Color(213, 94, 0, opacity) : new Color(0, 114, 178, opacity);
+                    drawCell(canvas, row, LABEL_WIDTH + i * width, width, color, text);
+                }
+            }
+            row++;
+        }
+        canvas.dispose();
+        ImageIO.write(image, "png", file.toFile());
     }
 
-    private static void addSeries(XYChart chart, Engine engine, List<Map<Engine, Measurement>> lines) {
-        List<Double> advantages = new ArrayList<>();
-        List<Integer> positions = new ArrayList<>();
-        for (int i = 0; i < lines.size(); i++) {
-            Measurement tarn = lines.get(i).get(Engine.TARN);
-            Measurement peer = lines.get(i).get(engine);
-            if (tarn != null && peer != null) {
-                advantages.add(tarn.advantageOver(peer));
-                positions.add(i);
-            }
-        }
-        if (!positions.isEmpty()) {
-            chart.addSeries(engine.label(), advantages, positions);
-        }
+    private static void drawCell(Graphics2D canvas, int row, int x, int width, Color color, String text) {
+        canvas.setColor(color);
+        canvas.fillRect(x, row * CELL_HEIGHT, width - 3, CELL_HEIGHT - 3);
+        canvas.setColor(Color.BLACK);
+        canvas.drawString(text, x + 12, row * CELL_HEIGHT + 23);
     }
 }
