@@ -49,12 +49,13 @@ final class ExplicitCasts implements SqlRewriter {
 
     /** Prepares the default, check constraints and indexes of a column for a change to another type. */
     static void add(DdlContext ddl, TableDef table, ColumnDef column, SqlType newType) {
-        if (operandType(column.type()).equals(operandType(newType))) {
+        if (column.type().unconstrained().equals(newType.unconstrained())) {
             return;
         }
+        boolean sameOperands = operandType(column.type()).equals(operandType(newType));
         StoredExpressions.rewriteBound(ddl, table, ddl.catalog(), (coercer, expression, target) -> {
             boolean affected = target < 0
-                    ? RowExpressionService.columnNames(expression).contains(column.name())
+                    ? !sameOperands && RowExpressionService.columnNames(expression).contains(column.name())
                     : target == table.ordinalOf(column.name()) && expression instanceof Literal;
             return affected ? new ExplicitCasts(coercer, column) : new SqlRewriter() {};
         });
