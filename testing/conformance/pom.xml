@@ -10,7 +10,7 @@
   </parent>
   <artifactId>tarn-conformance</artifactId>
   <name>Tarn SQL conformance tests</name>
-  <description>Compares Tarn with PostgreSQL on sqllogictest and random queries</description>
+  <description>Compares query results with PostgreSQL, and opens the files of earlier releases</description>
   <properties>
     <module.name>org.tarndb.conformance</module.name>
     <maven.install.skip>true</maven.install.skip>
@@ -26,6 +26,21 @@
       <groupId>org.tarndb</groupId>
       <artifactId>tarn-storage</artifactId>
       <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-replication</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-server</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-snapshots</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

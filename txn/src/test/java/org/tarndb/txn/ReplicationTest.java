@@ -7,6 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Iterator;
+import java.util.Base64;
+import java.nio.file.Path;
+import java.nio.file.Files;
+import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -374,6 +379,19 @@ class ReplicationTest {
         assertEquals(
                 Map.of(101L, position, 102L, position),
                 second.db.database.confirmedVersion().sequencePositions());
+    }
+
+    /** The file holds the chunks that release 0.1.0 sent, one per line. It must never change. */
+    @Test
+    void installsTransferFromFirstRelease() throws IOException {
+        Iterator<String> chunks =
+                Files.readAllLines(Path.of("src/test/formats/transfer-0.1.0.txt")).iterator();
+        second.replica().install(() -> Base64.getDecoder().decode(chunks.next()), position -> {});
+
+        assertFalse(chunks.hasNext());
+        assertEquals(Map.of(1L, 10L, 2L, 20L, 3L, 30L), second.db.rows());
+        assertEquals(1, second.db.table().indexes().size());
+        second.db.checkInvariants();
     }
 
     @Test

@@ -1,0 +1,271 @@
+package org.tarndb.conformance;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.server.InProcessDataSource;
+import org.tarndb.storage.testkit.PostgresServer;
+
+/**
+ * Opens the databases that releases have written. Each directory in {@code src/test/formats} belongs to one release,
+ * and never changes after it.
+ *
+ * <p>The release ran {@code checkpointed.sql} and {@code journaled.sql}, and {@code databases.zip} holds the resulting
+ * files. {@code checks.sql} must return the same results on them as on a new database. A statement ends with a
+ * semicolon at the end of a line. Only one database runs the text of a comment that starts with {@code tarn} or
+ * {@code postgresql}.
+ */
+class FormatCompatibilityTest {
+    private static final Path RELEASES = Path.of("src/test/formats");
+
+    static List<Path> releases() throws IOException {
+        try (Stream<Path> directories = Files.list(RELEASES)) {
+            return directories.sorted().toList();
+        }
+    }
+
+    @Nested
+    @ParameterizedClass
+    @MethodSource("org.tarndb.conformance.FormatCompatibilityTest#releases")
+    class Release {
+        private static List<String> expected = List.of();
+
+        private final Path release;
+        private final Path files;
+
+        Release(Path release, @TempDir Path temporary) throws IOException {
+            this.release = release;
+            files = temporary.resolve("files");
+            try (FileSystem zip = FileSystems.newFileSystem(release.resolve("databases.zip"))) {
+                copy(zip.getPath("/"), files);
+            }
+        }
+
+        @BeforeParameterizedClassInvocation
+        static void runScriptsOnNewDatabase(Path release) throws Exception {
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:")) {
+                expected = loadAndCheck(connection, release, "tarn");
+            }
+        }
+
+        @Test
+        @Tag("interop")
+        void expectsResultsOfPostgresql() throws Exception {
+            try (Connection server = DriverManager.getConnection(PostgresServer.url())) {
+                query(server, "CREATE DATABASE formats");
+                String url = PostgresServer.url().replaceFirst("(:\\d+/)\\w+", "$1formats");
+                try (Connection connection = DriverManager.getConnection(url)) {
+                    assertSameResults(loadAndCheck(connection, release, "postgresql"), expected);
+                } finally {
+                    query(server, "DROP DATABASE formats; DROP ROLE IF EXISTS format_user, format_readers");
+                }
+            }
+        }
+
+        @Test
+        void opensClosedDatabase() throws Exception {
+            checkServer("closed");
+        }
+
+        @Test
+        void recoversJournal() throws Exception {
+            checkServer("crashed");
+        }
+
+        @Test
+        void restoresBackupAndArchive() throws Exception {
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=*")) {
+                assertAllOk(query(connection, "CHECK BACKUPS FROM '" + files.resolve("backups") + "'"));
+                query(connection, "RESTORE FROM '" + files.resolve("backups") + "' TO '" + files.resolve("new") + "'");
+            }
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + files.resolve("new"))) {
+                check(connection);
+            }
+        }
+
+        @Test
+        void replaysClusterLog() throws Exception {
+            try (Connection connection = openNode(files.resolve("node"))) {
+                check(connection);
+            }
+        }
+
+        private void checkServer(String name) throws Exception {
+            String database = files.resolve(name).toString();
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + database + ";create=false")) {
+                check(connection);
+                assertEquals(List.of("feed"), query(connection, "SELECT publication_name FROM information_schema.tarn_publications"));
+                try (Connection other = connectToOther(database)) {
+                    assertEquals(List.of("other|5s"), query(other, "SELECT *, current_setting('lock_timeout') FROM t"));
+                }
+            }
+        }
+
+        private void check(Connection connection) throws Exception {
+            assertSameResults(expected, run(connection, release.resolve("checks.sql"), "tarn"));
+            // This compares the stored index keys with those that this version computes from the rows.
+            for (String table : query(
+                    connection,
+                    "SELECT schemaname || '.' || tablename FROM pg_tables WHERE schemaname IN ('public', 'sales')")) {
+                assertAllOk(query(connection, "CHECK TABLE " + table));
+            }
+        }
+    }
+
+    /** Writes {@code databases.zip} for the scripts of a new release, which {@code -Drelease} names. */
+    @Test
+    @EnabledIfSystemProperty(named = "release", matches = ".+")
+    void recordsDatabases(@TempDir Path files) throws Exception {
+        Path release = RELEASES.resolve(System.getProperty("release"));
+        Path closed = files.resolve("closed");
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + closed + ";allowed_locations=*")) {
+            query(connection, "SET DATABASE archive '" + files.resolve("backups") + "'");
+            run(connection, release.resolve("checkpointed.sql"), "tarn");
+            await(connection, "SELECT min(rows_done) > 0 FROM information_schema.tarn_jobs WHERE phase <> 'done'");
+            query(connection, "CHECKPOINT");
+            query(connection, "BACKUP TO '" + files.resolve("backups") + "'");
+            run(connection, release.resolve("journaled.sql"), "tarn");
+            addServerObjects(connection, closed, files.resolve("lake"));
+            await(connection, "SELECT archived_csn = confirmed_csn FROM information_schema.tarn_database");
+            copy(closed, files.resolve("crashed"));
+            query(connection, "CHECKPOINT");
+        }
+        try (Connection connection = openNode(files.resolve("running"))) {
+            run(connection, release.resolve("checkpointed.sql"), "tarn");
+            run(connection, release.resolve("journaled.sql"), "tarn");
+            copy(files.resolve("running"), files.resolve("node"));
+        }
+        Path target = release.resolve("databases.zip");
+        assertFalse(Files.exists(target), "the files of a release must not change");
+        try (FileSystem zip = FileSystems.newFileSystem(target, Map.of("create", true))) {
+            for (String name : List.of("closed", "crashed", "backups", "node")) {
+                copy(files.resolve(name), zip.getPath(name));
+            }
+        }
+    }
+
+    private static void addServerObjects(Connection connection, Path database, Path lake) throws Exception {
+        for (String name : List.of("dropped", "feed")) {
+            query(
+                    connection,
+                    "CREATE PUBLICATION " + name + " FOR TABLE referencing, indexed TO '" + lake.resolve(name)
+                            + "' EVERY INTERVAL '1' DAY RETAIN 3 VERSIONS AND INTERVAL '2' DAY WITH (sort_by = 'id')");
+        }
+        await(connection, "SELECT count(*) >= 2 FROM information_schema.tarn_publication_runs");
+        query(connection, "DROP PUBLICATION dropped; ALTER PUBLICATION feed PAUSE");
+        query(connection, "CREATE DATABASE other IS_TEMPLATE true CONNECTION LIMIT 5 LC_CTYPE 'C.UTF-8'");
+        query(connection, "ALTER DATABASE other SET lock_timeout = '5s'; COMMENT ON DATABASE other IS 'a database'");
+        query(connection, "ALTER USER format_user IN DATABASE other SET lock_timeout = '6s'");
+        try (Connection other = connectToOther(database.toString())) {
+            query(other, "CREATE TABLE t AS SELECT 'other' AS name");
+        }
+    }
+
+    private static Connection connectToOther(String mainDatabase) throws SQLException {
+        InProcessDataSource source = new InProcessDataSource(mainDatabase);
+        source.setDatabaseName("other");
+        return source.getConnection();
+    }
+
+    /** Opens the only node of a cluster. No other node dials its stored address, so it can listen on any port. */
+    private static Connection openNode(Path directory) throws Exception {
+        int port;
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = socket.getLocalPort();
+        }
+        Connection connection = DriverManager.getConnection(
+                "jdbc:tarn:" + directory + ";node=a;peers=a=127.0.0.1:1;peer_bind=127.0.0.1:" + port);
+        await(connection, "SELECT role = 'LEADER' FROM information_schema.tarn_cluster");
+        return connection;
+    }
+
+    private static List<String> loadAndCheck(Connection connection, Path release, String product) throws Exception {
+        run(connection, release.resolve("checkpointed.sql"), product);
+        run(connection, release.resolve("journaled.sql"), product);
+        return run(connection, release.resolve("checks.sql"), product);
+    }
+
+    /** Runs a script, and returns the rows of all its statements. */
+    private static List<String> run(Connection connection, Path script, String product) throws Exception {
+        List<String> rows = new ArrayList<>();
+        String text = Files.readString(script).replaceAll("(?s)/\\*" + product + "(.*?)\\*/", "$1");
+        for (String sql : text.replaceAll("(?s)/\\*.*?\\*/|--[^\\n]*", "").split(";\\R")) {
+            if (!sql.isBlank()) {
+                rows.addAll(query(connection, sql));
+            }
+        }
+        return rows;
+    }
+
+    /** Returns the sorted rows of a statement. */
+    private static List<String> query(Connection connection, String sql) throws SQLException {
+        List<String> rows = new ArrayList<>();
+        try (Statement statement = connection.createStatement()) {
+            if (statement.execute(sql)) {
+                for (ResultSet result = statement.getResultSet(); result.next(); ) {
+                    StringJoiner row = new StringJoiner("|");
+                    for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
+                        row.add(result.getObject(column) instanceof Boolean value ? value.toString() : result.getString(column));
+                    }
+                    rows.add(row.toString());
+                }
+            }
+        } catch (SQLException e) {
+            throw new SQLException(sql, e.getSQLState(), e);
+        }
+        return rows.stream().sorted().toList();
+    }
+
+    private static void await(Connection connection, String condition) throws Exception {
+        while (!query(connection, condition).equals(List.of("true"))) {
+            Thread.sleep(10);
+        }
+    }
+
+    private static void assertSameResults(List<String> expected, List<String> actual) {
+        assertEquals(
+                expected.stream().filter(row -> !actual.contains(row)).toList(),
+                actual.stream().filter(row -> !expected.contains(row)).toList());
+        assertEquals(expected, actual);
+    }
+
+    private static void assertAllOk(List<String> rows) {
+        assertFalse(rows.isEmpty());
+        rows.forEach(row -> assertTrue(List.of(row.split("\\|")).contains("OK"), row));
+    }
+
+    /** Copies a directory without its lock files, which name the host and whose lock a reader would release. */
+    private static void copy(Path source, Path target) throws IOException {
+        try (Stream<Path> paths = Files.walk(source)) {
+            for (Path path : paths.filter(file -> !file.toString().endsWith(".lock")).toList()) {
+                Files.copy(path, target.resolve(source.relativize(path).toString()));
+            }
+        }
+    }
+}
