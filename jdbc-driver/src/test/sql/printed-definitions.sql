@@ -123,3 +123,11 @@ SELECT * FROM merged ORDER BY id;
 --> 2|1|4|NULL
 SELECT * FROM inferred;
 --> 1|5
+
+-- A default keeps its original type when the type of its column changes.
+CREATE TABLE retyped (a text DEFAULT 'x', b varchar(5) DEFAULT 'y', c varchar(5) DEFAULT 'z' CHECK (c <> ''));
+ALTER TABLE retyped ALTER a TYPE varchar(9), ALTER b TYPE text, ALTER c TYPE varchar(9);
+SELECT column_default FROM information_schema.columns WHERE table_name = 'retyped' ORDER BY ordinal_position;
+--> 'x'::text
+--> 'y'::character varying
+--> 'z'::character varying

@@ -7,11 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.Iterator;
-import java.util.Base64;
-import java.nio.file.Path;
-import java.nio.file.Files;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -384,8 +384,8 @@ class ReplicationTest {
     /** The file holds the chunks that release 0.1.0 sent, one per line. It must never change. */
     @Test
     void installsTransferFromFirstRelease() throws IOException {
-        Iterator<String> chunks =
-                Files.readAllLines(Path.of("src/test/formats/transfer-0.1.0.txt")).iterator();
+        Iterator<String> chunks = Files.readAllLines(Path.of("src/test/formats/transfer-0.1.0.txt"))
+                .iterator();
         second.replica().install(() -> Base64.getDecoder().decode(chunks.next()), position -> {});
 
         assertFalse(chunks.hasNext());

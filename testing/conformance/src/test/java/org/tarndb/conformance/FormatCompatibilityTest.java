@@ -120,7 +120,9 @@ class FormatCompatibilityTest {
             String database = files.resolve(name).toString();
             try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + database + ";create=false")) {
                 check(connection);
-                assertEquals(List.of("feed"), query(connection, "SELECT publication_name FROM information_schema.tarn_publications"));
+                assertEquals(
+                        List.of("feed"),
+                        query(connection, "SELECT publication_name FROM information_schema.tarn_publications"));
                 try (Connection other = connectToOther(database)) {
                     assertEquals(List.of("other|5s"), query(other, "SELECT *, current_setting('lock_timeout') FROM t"));
                 }
@@ -231,7 +233,10 @@ class FormatCompatibilityTest {
                 for (ResultSet result = statement.getResultSet(); result.next(); ) {
                     StringJoiner row = new StringJoiner("|");
                     for (int column = 1; column <= result.getMetaData().getColumnCount(); column++) {
-                        row.add(result.getObject(column) instanceof Boolean value ? value.toString() : result.getString(column));
+                        row.add(
+                                result.getObject(column) instanceof Boolean value
+                                        ? value.toString()
+                                        : result.getString(column));
                     }
                     rows.add(row.toString());
                 }
@@ -263,7 +268,8 @@ class FormatCompatibilityTest {
     /** Copies a directory without its lock files, which name the host and whose lock a reader would release. */
     private static void copy(Path source, Path target) throws IOException {
         try (Stream<Path> paths = Files.walk(source)) {
-            for (Path path : paths.filter(file -> !file.toString().endsWith(".lock")).toList()) {
+            for (Path path :
+                    paths.filter(file -> !file.toString().endsWith(".lock")).toList()) {
                 Files.copy(path, target.resolve(source.relativize(path).toString()));
             }
         }

@@ -55,7 +55,8 @@ final class ExplicitCasts implements SqlRewriter {
         boolean sameOperands = operandType(column.type()).equals(operandType(newType));
         StoredExpressions.rewriteBound(ddl, table, ddl.catalog(), (coercer, expression, target) -> {
             boolean affected = target < 0
-                    ? !sameOperands && RowExpressionService.columnNames(expression).contains(column.name())
+                    ? !sameOperands
+                            && RowExpressionService.columnNames(expression).contains(column.name())
                     : target == table.ordinalOf(column.name()) && expression instanceof Literal;
             return affected ? new ExplicitCasts(coercer, column) : new SqlRewriter() {};
         });

@@ -157,7 +157,9 @@ final class Comparison {
         Map<String, Map<Engine, Measurement>> lines = new LinkedHashMap<>(workloads);
         lines.entrySet().removeIf(line -> {
             Measurement tarn = line.getValue().get(Engine.TARN);
-            return tarn == null || !tarn.unit().matches("ms|.*/s") || line.getKey().startsWith("TPC-H Q");
+            return tarn == null
+                    || !tarn.unit().matches("ms|.*/s")
+                    || line.getKey().startsWith("TPC-H Q");
         });
         List<Engine> peers =
                 engines.stream().filter(engine -> engine != Engine.TARN).toList();
@@ -172,7 +174,13 @@ final class Comparison {
         canvas.setFont(font.deriveFont(Font.BOLD));
         drawCell(canvas, 0, 0, Charts.WIDTH, Color.WHITE, title);
         for (int i = 0; i < peers.size(); i++) {
-            drawCell(canvas, 1, LABEL_WIDTH + i * width, width, Color.WHITE, "Against " + peers.get(i).label());
+            drawCell(
+                    canvas,
+                    1,
+                    LABEL_WIDTH + i * width,
+                    width,
+                    Color.WHITE,
+                    "Against " + peers.get(i).label());
         }
         canvas.setFont(font.deriveFont(18f));
         int row = 2;
