@@ -9,6 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
@@ -25,8 +27,11 @@ import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TransactionModes;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
+import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
@@ -47,6 +52,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The statements that control a session's transaction, settings, prepared statements and cursors. The plans of a {@link
@@ -174,11 +180,42 @@ final class SessionCommands {
         DefaultNamedStatement statement =
                 planner.session().objects().statement(node.name().text());
         DefaultPreparedSql prepared = statement.prepared();
+        List<Expression> arguments = checkArguments(planner, node, statement.parameterTypes());
         return new Delegation(
                 statement.command(),
                 statement.columns(),
                 prepared != null && prepared.hasEffects(),
-                commands -> commands.execute(statement, node));
+                commands -> commands.execute(statement, node, arguments));
+    }
+
+    /** Checks that the arguments of EXECUTE can be assigned to the parameters, and returns the values to compute. */
+    private static List<Expression> checkArguments(
+            StatementPlanner planner, SessionStatement.Execute node, List<SqlType> types) {
+        if (types.isEmpty()) {
+            return List.of();
+        }
+        if (node.arguments().size() != types.size()) {
+            throw new TarnException(
+                            ErrorCode.SYNTAX_ERROR,
+                            "wrong number of parameters for prepared statement \""
+                                    + node.name().text() + "\"")
+                    .withDetail("Expected " + types.size() + " parameters but got "
+                            + node.arguments().size() + ".");
+        }
+        ExpressionBinder binder = new ExpressionBinder(planner.queries().context(), new RowScope(), "EXECUTE");
+        List<Expression> values = new ArrayList<>();
+        for (int i = 0; i < types.size(); i++) {
+            Expression argument = node.arguments().get(i);
+            SqlType type = types.get(i);
+            binder.bind(argument, type);
+            // Only a query can look up the object that a name denotes.
+            values.add(
+                    type.kind() == TypeKind.OID_ALIAS
+                            ? new Cast(
+                                    argument, TypeName.of(type.shortName(), argument.position()), argument.position())
+                            : argument);
+        }
+        return values;
     }
 
     static CommandPlan planDeclare(StatementPlanner planner, SessionStatement.Declare node) {
@@ -206,7 +243,10 @@ final class SessionCommands {
     private void prepare(SessionStatement.Prepare node, String sql) {
         NameResolver names = new NameResolver(session.catalog(), session.searchPath());
         List<@Nullable SqlType> types = new ArrayList<>();
-        node.types().forEach(type -> types.add(TypeNames.toSqlType(type, names).unconstrained()));
+        for (TypeName type : node.types()) {
+            boolean inferred = type.builtinName().equals("unknown") && !type.array();
+            types.add(inferred ? null : TypeNames.toSqlType(type, names).unconstrained());
+        }
         DefaultNamedStatement statement = prepare(session, node.statement(), types, control.cancellation());
         Objects.requireNonNull(statement.prepared()).fixLiterals(control.cancellation());
         objects.add(node.name().text(), statement, sql, true);
@@ -220,25 +260,15 @@ final class SessionCommands {
                 DefaultPreparedSql.withFixedTypes(session, parsed, types, cancellation), types, new int[0]);
     }
 
-    private Result execute(DefaultNamedStatement statement, SessionStatement.Execute node) {
+    private Result execute(
+            DefaultNamedStatement statement, SessionStatement.Execute node, List<Expression> expressions) {
         Cancellation cancellation = control.cancellation();
         requireNotNested(statement);
         List<SqlType> types = statement.parameterTypes();
-        if (!types.isEmpty() && node.arguments().size() != types.size()) {
-            throw new TarnException(
-                            ErrorCode.SYNTAX_ERROR,
-                            "wrong number of parameters for prepared statement \""
-                                    + node.name().text() + "\"")
-                    .withDetail("Expected " + types.size() + " parameters but got "
-                            + node.arguments().size() + ".");
-        }
         Parameters values = new Parameters(types.size());
         if (!types.isEmpty()) {
             DefaultNamedStatement arguments = prepare(
-                    session,
-                    Select.of(node.arguments(), List.of(), null, node.name().position()),
-                    List.of(),
-                    cancellation);
+                    session, Select.of(expressions, List.of(), null, node.name().position()), List.of(), cancellation);
             try (Rows row = Objects.requireNonNull(
                     arguments.execute(new Parameters(0), cancellation, false).rows())) {
                 boolean found = row.next();

@@ -61,7 +61,7 @@ record StatementPlanner(
         return StatementTable.plan(statement, this);
     }
 
-    private QueryPlanner queries() {
+    QueryPlanner queries() {
         QueryPlanner planner = session.engine()
                 .planners()
                 .create(parsed.path(), view, parsed.parameterTypes(), parsed.variables(), context, privileges, guards);
