@@ -84,3 +84,18 @@ SELECT message($$INSERT INTO keyed VALUES (1)$$, true);
 --> duplicate key value violates unique constraint "keyed_pkey": Key ("authorId")=(1) already exists.
 SELECT message($$INSERT INTO keyed VALUES (2, 'A', 1)$$, true);
 --> duplicate key value violates unique constraint "keyed_name": Key (lower(name::text), (n + 1))=(a, 2) already exists.
+-- The detail lists the columns of a foreign key in the order of its declaration.
+CREATE TABLE seats (line int, seat int, hall text, PRIMARY KEY (line, seat), UNIQUE (hall, line));
+CREATE TABLE tickets (s int, l int, h text, FOREIGN KEY (s, l) REFERENCES seats (seat, line), FOREIGN KEY (l, h) REFERENCES seats (line, hall));
+INSERT INTO seats VALUES (1, 2, 'a');
+--> COUNT 1
+INSERT INTO tickets VALUES (2, 1, 'a');
+--> COUNT 1
+SELECT message($$INSERT INTO tickets VALUES (3, 1, NULL)$$, true);
+--> insert or update on table "tickets" violates foreign key constraint "tickets_s_l_fkey": Key (s, l)=(3, 1) is not present in table "seats".
+SELECT message($$INSERT INTO tickets VALUES (NULL, 1, 'b')$$, true);
+--> insert or update on table "tickets" violates foreign key constraint "tickets_l_h_fkey": Key (l, h)=(1, b) is not present in table "seats".
+SELECT message($$UPDATE seats SET seat = 3$$, true);
+--> update or delete on table "seats" violates foreign key constraint "tickets_s_l_fkey" on table "tickets": Key (seat, line)=(2, 1) is still referenced from table "tickets".
+SELECT message($$UPDATE seats SET hall = 'b'$$, true);
+--> update or delete on table "seats" violates foreign key constraint "tickets_l_h_fkey" on table "tickets": Key (line, hall)=(1, a) is still referenced from table "tickets".

@@ -430,12 +430,18 @@ public sealed class IndexEntries permits TaskEntries {
 
     /** Formats a key of plain columns in the style of {@link #describe(byte[])}. */
     public static String describe(TableDef table, KeyCodec codec, byte[] key) {
+        return describe(table, codec, key, List.of());
+    }
+
+    /** Formats the parts of a key in the given order, or in key order if the list is empty. */
+    public static String describe(TableDef table, KeyCodec codec, byte[] key, List<Integer> order) {
         Object[] values = codec.decode(key);
         StringBuilder names = new StringBuilder();
         StringBuilder texts = new StringBuilder();
         for (int i = 0; i < values.length; i++) {
-            append(names, i, table.columns().get(codec.column(i)).name());
-            append(texts, i, describe(codec.part(i).type(), values[i]));
+            int part = order.isEmpty() ? i : order.get(i);
+            append(names, i, table.columns().get(codec.column(part)).name());
+            append(texts, i, describe(codec.part(part).type(), values[part]));
         }
         return "(" + names + ")=(" + texts + ")";
     }

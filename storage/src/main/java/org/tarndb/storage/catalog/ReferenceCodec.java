@@ -18,6 +18,7 @@ import org.tarndb.storage.type.TypeKind;
 public final class ReferenceCodec {
     private final TableDef table;
     private final KeyCodec codec;
+    private final List<Integer> declaredOrder;
     /** Whether the stored values can be encoded without a conversion. */
     private final boolean sameTypes;
 
@@ -35,6 +36,7 @@ public final class ReferenceCodec {
         }
         this.table = referencing;
         this.codec = KeyCodec.of(parts, key.columns());
+        this.declaredOrder = key.declaredOrder();
         this.sameTypes = same;
     }
 
@@ -72,9 +74,9 @@ public final class ReferenceCodec {
                 && columnType(part).kind() != TypeKind.CHAR;
     }
 
-    /** Formats a key with the names of the referencing columns. */
+    /** Formats a key with the names of the referencing columns, in the order of their declaration. */
     public String describe(byte[] key) {
-        return IndexEntries.describe(table, codec, key);
+        return IndexEntries.describe(table, codec, key, declaredOrder);
     }
 
     private SqlType columnType(int part) {

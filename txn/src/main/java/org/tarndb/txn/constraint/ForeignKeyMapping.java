@@ -188,9 +188,7 @@ final class ForeignKeyMapping {
 
     /** Formats a key with the referenced column names, such as {@code (id)=(7)}. */
     private String describe(byte[] referencedKey) {
-        return referencedIndex == null
-                ? referenced.describeKey(referencedKey)
-                : referencedIndex.describe(referencedKey);
+        return IndexEntries.describe(referenced, referencedCodec, referencedKey, key.declaredOrder());
     }
 
     /** Formats a key with the referencing column names, such as {@code (customer_id)=(7)}. */
