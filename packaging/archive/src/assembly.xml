@@ -38,6 +38,10 @@
       <directory>${project.basedir}/../../extensions/snowball/src/main/resources/META-INF/licenses</directory>
       <outputDirectory>licenses</outputDirectory>
     </fileSet>
+    <fileSet>
+      <directory>${project.basedir}/../../storage/src/main/resources/META-INF/licenses</directory>
+      <outputDirectory>licenses</outputDirectory>
+    </fileSet>
   </fileSets>
   <files>
     <file>

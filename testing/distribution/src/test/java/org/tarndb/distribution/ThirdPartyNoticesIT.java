@@ -50,6 +50,7 @@ class ThirdPartyNoticesIT {
         assertTrue(Files.readString(root.resolve("LICENSE")).contains("Apache License"));
         Path licenses = root.resolve("licenses");
         assertTrue(hasLicense(licenses.resolve("snowball")));
+        assertTrue(hasLicense(licenses.resolve("unicode")));
         assertTrue(Files.exists(licenses.resolve("calcite-core/NOTICE")));
         List<Library> libraries = Pattern.compile("(?m)^\\S+:(\\S+):(\\S+) \\((.*)\\)$")
                 .matcher(Files.readString(licenses.resolve("THIRD-PARTY.txt")))
