@@ -371,6 +371,7 @@ class OnlineConstraintsTest {
         for (var status : db.database().jobs().statuses()) {
             assertEquals(JobPhase.DONE, status.phase(), () -> status.name() + ": " + status.error());
         }
+        assertEquals("[[YES]]", client.text("SELECT DISTINCT is_built FROM information_schema.tarn_job_nodes"));
         assertEquals("[[c, UNIQUE], [f, FOREIGN KEY], [t_pkey, PRIMARY KEY]]", constraints());
         assertConsistent("t");
     }

@@ -559,14 +559,11 @@ public final class Job {
     NodeProgress nodeProgress(String node) {
         JobProgress.Rows rows = rows();
         long builtId = progress.builtIndexId();
+        // A foreign key that uses an existing index finishes without building one.
+        boolean built = progress.phase() == JobPhase.DONE
+                || (builtId > 0 && indexesIn(pipeline.confirmed()).stream().allMatch(index -> index.id() <= builtId));
         return new NodeProgress(
-                node,
-                id(),
-                isPaused() ? JobPhase.PAUSED : progress.phase(),
-                rows.done(),
-                rows.total(),
-                builtId > 0 && indexesIn(pipeline.confirmed()).stream().allMatch(index -> index.id() <= builtId),
-                builtId);
+                node, id(), isPaused() ? JobPhase.PAUSED : progress.phase(), rows.done(), rows.total(), built, builtId);
     }
 
     boolean isDoneIn(DatabaseVersion version) {
