@@ -370,6 +370,10 @@ final class DatabaseRuntime {
         }
     }
 
+    /**
+     * Returns the age of the oldest open transaction with DDL. Reading another thread's immutable changes is safe here:
+     * the caller holds the monitor under which that thread has created the counters of its new tables.
+     */
     private long ddlAgeNanos() {
         long ageNanos = 0;
         for (ActiveTransaction transaction : pipeline.activeTransactions()) {

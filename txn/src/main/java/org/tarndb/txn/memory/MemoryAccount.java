@@ -138,11 +138,12 @@ public final class MemoryAccount {
     public long spilledBytes() {
         return spilledBytes.get();
     }
-    /** Returns the number of statements that have written temporary files since the database opened. */
+
     public long spilledFiles() {
         return spilledFiles.get();
     }
 
+    /** Returns the number of statements that have written temporary files since the database opened. */
     public long spilledStatements() {
         return spilledStatements.get();
     }
