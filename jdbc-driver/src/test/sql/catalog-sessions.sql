@@ -151,6 +151,14 @@ SELECT replace(pg_get_viewdef('v'::regclass, w), E'\n', '/') FROM unnest('{-1,0,
 -->  SELECT t.id,/    t.a,/    ( SELECT max(u.b) AS max/           FROM t u) AS m,/    t.c,/    t.d/   FROM t,/    t other,/    t third;
 SELECT nameconcatoid('f', 12), length(nameconcatoid(repeat('f', 63), 12)), parse_ident('A."B c"'), to_regtypemod('varchar(4)'), to_regtypemod('int');
 --> f_12|63|{a,"B c"}|8|-1
+SELECT parse_ident('a.b(int)', false), parse_ident(' "A""x" . B c', false), length((parse_ident(repeat('a', 70)))[1]);
+--> {a,b}|{"A\"x",b}|70
+SELECT parse_ident('a.', false);
+--> ERROR 22023
+SELECT parse_ident('a b', true);
+--> ERROR 22023
+SELECT parse_ident('a.""');
+--> ERROR 22023
 SELECT parse_ident('a.1');
 --> ERROR 22023
 SELECT pg_size_bytes(' 1.5 kB'), pg_size_bytes('-2e2MB'), pg_size_bytes('7'), pg_relation_size('t', 'init');

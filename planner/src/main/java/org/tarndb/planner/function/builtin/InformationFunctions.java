@@ -6,6 +6,7 @@ import static org.tarndb.planner.function.builtin.ObjectFunctions.objects;
 import static org.tarndb.planner.function.builtin.ObjectFunctions.relation;
 
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -14,7 +15,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.SystemRelation;
@@ -43,7 +43,9 @@ final class InformationFunctions implements FunctionLibrary {
             "(?i)\\s*([-+]?(?:\\d{1,99}\\.?\\d{0,99}|\\.\\d{1,99})(?:e[-+]?\\d{1,3})?)\\s*(bytes|[kmgtp]?b)?\\s*");
 
     /** An unquoted identifier with surrounding space. Any non-ASCII character counts as a letter. */
-    private static final String UNQUOTED_NAME = "\\s*+[a-zA-Z_\\P{ASCII}][\\w$\\P{ASCII}]*+\\s*+";
+    /** A quoted or unquoted part of a qualified name, and the period after it if there is one. */
+    private static final Pattern NAME_PART =
+            Pattern.compile("\\G\\s*+(?:\"((?:[^\"]++|\"\")++)\"|([a-zA-Z_\\P{ASCII}][\\w$\\P{ASCII}]*+))\\s*+(\\.?)");
 
     /** The bits of a {@code txid} that hold the number within the epoch. */
     private static final int NUMBER_BITS = 40;
@@ -56,18 +58,11 @@ final class InformationFunctions implements FunctionLibrary {
             String suffix = "_" + a.integer(1);
             return Identifier.truncate(a.text(0), Identifier.MAX_BYTES - suffix.length()) + suffix;
         });
-        d.scalar("parse_ident(text) -> text[]", "Parts of a qualified name.", a -> {
-            List<String> parts = Identifiers.split(a.text(0), '.');
-            if (parts == null
-                    || parts.isEmpty()
-                    || !a.text(0)
-                            .replaceAll("(\"[^\"]*+\")++", "x")
-                            .matches(UNQUOTED_NAME + "(\\." + UNQUOTED_NAME + ")*+")) {
-                throw new TarnException(
-                        ErrorCode.INVALID_PARAMETER_VALUE, "string is not a valid identifier: \"" + a.text(0) + "\"");
-            }
-            return parts;
-        });
+        d.scalar("parse_ident(text) -> text[]", "Parts of a qualified name.", a -> parseName(a.text(0), true));
+        d.scalar(
+                "parse_ident(text, boolean) -> text[]",
+                "Parts of a qualified name. With false, ignores the text after the name.",
+                a -> parseName(a.text(0), a.bool(1)));
         d.scalar(
                 "pg_column_size(any) -> integer",
                 "Estimated bytes of a value, with PostgreSQL's header and before compression.",
@@ -108,6 +103,26 @@ final class InformationFunctions implements FunctionLibrary {
                                         (a.integer(0) >> NUMBER_BITS) + "-" + a.integer(0) % (1L << NUMBER_BITS)))
                         .filter(status -> !status.equals("unknown"))
                         .map(status -> status.replace("rolled back", "aborted")));
+    }
+
+    /** Splits a qualified name. As in PostgreSQL, long parts are not truncated. */
+    private static List<String> parseName(String text, boolean strict) {
+        List<String> parts = new ArrayList<>();
+        Matcher part = NAME_PART.matcher(text);
+        while (part.find()) {
+            parts.add(
+                    part.group(1) == null
+                            ? Identifier.fold(part.group(2))
+                            : part.group(1).replace("\"\"", "\""));
+            if (part.group(3).isEmpty()) {
+                if (strict && part.end() < text.length()) {
+                    break;
+                }
+                return parts;
+            }
+        }
+        throw new TarnException(
+                ErrorCode.INVALID_PARAMETER_VALUE, "string is not a valid identifier: \"" + text + "\"");
     }
 
     private static void types(Declarations d) {
