@@ -272,3 +272,27 @@ SELECT * FROM good_moods;
 RESET ROLE;
 DROP OWNED BY dave;
 DROP USER dave;
+
+-- A view reads pg_authid with the privileges of its owner, unless it is a security invoker view.
+CREATE USER erin;
+CREATE VIEW logins AS SELECT rolname FROM pg_authid WHERE rolname = 'erin';
+CREATE VIEW shadows AS SELECT usename FROM pg_shadow WHERE usename = 'erin';
+CREATE VIEW invoked_logins WITH (security_invoker) AS SELECT rolname FROM pg_authid;
+GRANT SELECT ON logins, shadows, invoked_logins TO erin;
+SET ROLE erin;
+SELECT * FROM logins, shadows;
+--> erin|erin
+SELECT * FROM invoked_logins;
+--> ERROR 42501
+SELECT * FROM logins JOIN pg_authid USING (rolname);
+--> ERROR 42501
+SELECT rolname FROM logins EXCEPT SELECT rolname FROM pg_authid WHERE rolname = 'erin';
+--> ERROR 42501
+SELECT usename FROM pg_shadow;
+--> ERROR 42501
+RESET ROLE;
+ALTER VIEW logins OWNER TO erin;
+SELECT * FROM logins;
+--> ERROR 42501
+DROP OWNED BY erin;
+DROP USER erin;

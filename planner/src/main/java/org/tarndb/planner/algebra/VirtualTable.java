@@ -7,8 +7,10 @@ import org.apache.calcite.schema.impl.AbstractTable;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.VirtualScan;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -32,11 +34,12 @@ public final class VirtualTable extends AbstractTable {
     private final boolean large;
     private final VirtualScan.Source source;
     private final @Nullable AsOfVersion asOf;
+    private final boolean restricted;
 
     /** Creates a view. It is {@code large} if it grows with the number of tables. */
     public VirtualTable(
             String name, List<Column> columns, List<Integer> keys, boolean large, VirtualScan.Source source) {
-        this(name, columns, keys, large, source, null);
+        this(name, columns, keys, large, source, null, false);
     }
 
     private VirtualTable(
@@ -45,26 +48,42 @@ public final class VirtualTable extends AbstractTable {
             List<Integer> keys,
             boolean large,
             VirtualScan.Source source,
-            @Nullable AsOfVersion asOf) {
+            @Nullable AsOfVersion asOf,
+            boolean restricted) {
         this.name = name;
         this.columns = List.copyOf(columns);
         this.keys = List.copyOf(keys);
         this.large = large;
         this.source = source;
         this.asOf = asOf;
+        this.restricted = restricted;
     }
 
     /** Returns a copy of this view that describes the catalog of a historical version. */
     public VirtualTable asOf(AsOfVersion version) {
-        return new VirtualTable(name, columns, keys, large, source, version);
+        return new VirtualTable(name, columns, keys, large, source, version, restricted);
     }
 
-    /** Returns a copy of this view that only administrators can read. */
+    /** Returns a copy of this view that only administrators can read. See {@link #readThrough}. */
     public VirtualTable forAdministrators() {
-        return new VirtualTable(name, columns, keys, large, (context, fields, keyField, keyValue) -> {
-            context.session().services().authorizer().requireAdministrator("read view " + name);
+        return new VirtualTable(name, columns, keys, large, source, asOf, true);
+    }
+
+    /**
+     * Returns this view with its privilege check, if it needs one.
+     *
+     * @param outer the view whose owner reads this one, or null if the current user does
+     */
+    public VirtualTable readThrough(@Nullable SchemaObject outer) {
+        if (!restricted) {
+            return this;
+        }
+        VirtualScan.Source checked = (context, fields, keyField, keyValue) -> {
+            Authorizer user = context.session().services().authorizer();
+            (outer == null ? user : user.asOwnerOf(outer)).requireAdministrator("read view " + name);
             return source.rows(context, fields, keyField, keyValue);
-        });
+        };
+        return new VirtualTable(name, columns, keys, large, checked, asOf, false);
     }
 
     public String name() {

@@ -57,6 +57,11 @@ public final class PrivilegeCollector {
         }
     }
 
+    /** Returns the view whose owner's privileges apply to the query being analyzed, or null for the current user's. */
+    public @Nullable SchemaObject view() {
+        return view;
+    }
+
     public RequiredPrivileges result() {
         return new RequiredPrivileges(
                 List.copyOf(requirements), requirements.isEmpty() ? List.copyOf(builtIns) : List.of());

@@ -213,7 +213,10 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             return derive(declared, (Query) new SqlParser().parse(declared.query()), name);
         }
         return AnalyzedQuery.of(
-                environment.compilation().scan(view),
+                environment
+                        .compilation()
+                        .scan(view.readThrough(
+                                environment.context().privileges().view())),
                 view.columns().stream()
                         .map(column -> new ResultColumn(column.name(), column.name(), column.type(), true, name))
                         .toList());
