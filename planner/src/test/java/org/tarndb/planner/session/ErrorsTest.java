@@ -77,7 +77,7 @@ class ErrorsTest {
                 "DROP TABLE nowhere; 42P01",
                 "CREATE INDEX i ON nowhere (a); 42P01",
                 "CREATE INDEX i ON t (nothing); 42703",
-                "CREATE INDEX i ON t (id, id); 42701",
+                "CREATE INDEX i ON t (id, id); 0A000",
                 "CREATE INDEX t_u_key ON t (n); 42P07",
                 "DROP INDEX nowhere; 42704",
                 "DROP INDEX t_u_key; 2BP01",

@@ -71,12 +71,12 @@ final class IndexShapeBuilder {
     /**
      * Validates an index definition and returns its shape.
      *
-     * @throws TarnException DUPLICATE_COLUMN or UNDEFINED_COLUMN for an invalid column list; INVALID_OBJECT_DEFINITION
+     * @throws TarnException FEATURE_NOT_SUPPORTED or UNDEFINED_COLUMN for an invalid column list; INVALID_OBJECT_DEFINITION
      *     or DATATYPE_MISMATCH for an expression that is not allowed in an index
      */
     IndexShape shape(CreateIndex node) {
         if (!node.nullsDistinct() && !node.unique()) {
-            throw errorAt(node, ErrorCode.INVALID_DEFINITION, "NULLS NOT DISTINCT requires a unique index")
+            throw errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, "NULLS NOT DISTINCT requires a unique index")
                     .withHint("Use CREATE UNIQUE INDEX or remove the clause.");
         }
         IndexMethod method = method(node);
@@ -291,7 +291,7 @@ final class IndexShapeBuilder {
     }
 
     private static TarnException duplicate(String description, Node node) {
-        return errorAt(node, ErrorCode.DUPLICATE_COLUMN, description + " appears twice in index");
+        return errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, description + " cannot appear twice in an index");
     }
 
     private String predicate(Expression node) {
