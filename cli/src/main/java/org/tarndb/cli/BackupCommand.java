@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.DatabaseUrl;
+import org.tarndb.parser.print.SqlPrinter;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -44,10 +45,6 @@ abstract class BackupCommand extends BaseCommand {
                 ? location
                 : Commands.expandHome(location).toUri().toString();
         return uri.replace(",", "%2C").replace(";", "%3B");
-    }
-
-    private static String quote(String text) {
-        return "'" + text.replace("'", "''") + "'";
     }
 
     /**
@@ -136,7 +133,12 @@ abstract class BackupCommand extends BaseCommand {
                     ? ""
                     : " RETAIN " + Objects.requireNonNullElse(versions, 1) + " VERSIONS"
                             + (days == null ? "" : " AND INTERVAL '" + days + "' DAY");
-            super.run(database, List.of(location), "BACKUP TO " + quote(location) + retain, List.of(), this::print);
+            super.run(
+                    database,
+                    List.of(location),
+                    "BACKUP TO " + SqlPrinter.quoteLiteral(location) + retain,
+                    List.of(),
+                    this::print);
             return ExitCode.OK;
         }
     }
@@ -168,7 +170,7 @@ abstract class BackupCommand extends BaseCommand {
             boolean found = super.run(
                     DatabaseUrl.IN_MEMORY,
                     List.of(location),
-                    (check ? "CHECK" : "SHOW") + " BACKUPS FROM " + quote(location),
+                    (check ? "CHECK" : "SHOW") + " BACKUPS FROM " + SqlPrinter.quoteLiteral(location),
                     List.of(),
                     check ? this::printResult : this::print);
             if (!found) {
@@ -215,7 +217,7 @@ abstract class BackupCommand extends BaseCommand {
             super.run(
                     DatabaseUrl.IN_MEMORY,
                     List.of(location, target),
-                    "RESTORE FROM " + quote(location) + " TO " + quote(target),
+                    "RESTORE FROM " + SqlPrinter.quoteLiteral(location) + " TO " + SqlPrinter.quoteLiteral(target),
                     List.of(option("time", time), option("csn", csn), option("backup", backup)),
                     row -> console()
                             .println(
@@ -225,7 +227,7 @@ abstract class BackupCommand extends BaseCommand {
         }
 
         private static String option(String name, @Nullable String value) {
-            return name + " = " + (value == null ? "DEFAULT" : quote(value));
+            return name + " = " + (value == null ? "DEFAULT" : SqlPrinter.quoteLiteral(value));
         }
     }
 }

@@ -63,7 +63,11 @@ public final class Identifiers {
 
     /** Returns the SQL text of a name, in quotes only if Tarn or PostgreSQL needs them. */
     public static String quote(String name) {
-        return of(name).quoted() || RESTRICTED.contains(name) ? '"' + name.replace("\"", "\"\"") + '"' : name;
+        return of(name).quoted() || RESTRICTED.contains(name) ? alwaysQuote(name) : name;
+    }
+
+    public static String alwaysQuote(String name) {
+        return '"' + name.replace("\"", "\"\"") + '"';
     }
 
     /**

@@ -80,9 +80,7 @@ public final class PgRoutines {
 
     private static String named(Parameter parameter, Function<ColumnDef, String> types) {
         String name = parameter.name();
-        return (name.isEmpty()
-                        ? ""
-                        : (Identifiers.canNameParameter(name) ? name : '"' + name.replace("\"", "\"\"") + '"') + " ")
+        return (name.isEmpty() ? "" : (Identifiers.canNameParameter(name) ? name : Identifiers.alwaysQuote(name)) + " ")
                 + type(parameter, types);
     }
 

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
@@ -350,7 +351,7 @@ final class DefaultPreparedSql implements PreparedSql {
             return sql();
         }
         SchemaObject relation = new NameResolver(planned.catalog(), parsed.path()).requireRelation(dml.table());
-        String qualifier = quote(
+        String qualifier = Identifiers.alwaysQuote(
                 Objects.requireNonNullElse(dml.alias(), dml.table().last()).text());
         String text = sql().indexOf(';') < 0
                 ? sql()
@@ -363,7 +364,7 @@ final class DefaultPreparedSql implements PreparedSql {
             return null;
         }
         return returned.stream()
-                .map(column -> qualifier + "." + quote(column.name()))
+                .map(column -> qualifier + "." + Identifiers.alwaysQuote(column.name()))
                 .collect(Collectors.joining(", ", text + "\nRETURNING ", ""));
     }
 
@@ -389,9 +390,5 @@ final class DefaultPreparedSql implements PreparedSql {
                         && batch.stream().allMatch(this::accepts)
                 ? Parameters.ofBatch(batch)
                 : null;
-    }
-
-    private static String quote(String name) {
-        return '"' + name.replace("\"", "\"\"") + '"';
     }
 }
