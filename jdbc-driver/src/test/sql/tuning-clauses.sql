@@ -125,3 +125,19 @@ SELECT * FROM settings WHERE relname IN ('s', 't', 't_lower');
 --> t|body|7|e|p|NULL|0
 --> t|id|NULL|p|''|{n_distinct=7}|0
 --> t|x|0|p|''|NULL|0
+
+-- DEFAULT is not a value of a storage parameter, and a statement changes the persistence at most once.
+CREATE TABLE plain (a int) WITH (fillfactor = default);
+--> ERROR 22023
+CREATE TABLE plain (a int);
+ALTER TABLE plain SET (fillfactor = default);
+--> ERROR 22023
+ALTER TABLE plain ALTER a SET (n_distinct = default);
+--> ERROR 22023
+CREATE VIEW guarded WITH (security_barrier = default) AS SELECT 1;
+--> ERROR 22023
+ALTER TABLE plain SET UNLOGGED, SET LOGGED;
+--> ERROR 0A000
+ALTER TABLE plain SET LOGGED, SET UNLOGGED, RESET (fillfactor);
+SELECT relpersistence FROM pg_class WHERE relname = 'plain';
+--> u

@@ -3,7 +3,6 @@ package org.tarndb.parser.build;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.statement.AlterCompositeType;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
@@ -198,9 +197,7 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
         if (context.option().stream().anyMatch(option -> option.EQUAL() != null)) {
             throw source.error(context, "RESET must not include values for parameters", null);
         }
-        return builders.statements.options(context).stream()
-                .map(option -> new Option(option.name(), new DefaultValue(option.position()), option.position()))
-                .toList();
+        return builders.statements.options(context).stream().map(Option::reset).toList();
     }
 
     @Override

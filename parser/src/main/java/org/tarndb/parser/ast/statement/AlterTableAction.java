@@ -68,6 +68,11 @@ public sealed interface AlterTableAction extends Node {
         public SetOptions {
             options = List.copyOf(options);
         }
+
+        /** Returns whether the action is SET LOGGED or SET UNLOGGED. */
+        public boolean setsPersistence() {
+            return options.get(0).name().text().equals(Option.UNLOGGED);
+        }
     }
 
     /** {@code RENAME [COLUMN] column TO newName}. */

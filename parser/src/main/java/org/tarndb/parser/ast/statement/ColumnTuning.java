@@ -9,7 +9,7 @@ import org.tarndb.parser.ast.Position;
  * A clause that sets the statistics or storage options of a column.
  *
  * @param value null for DEFAULT and for {@link Kind#PARAMETERS}
- * @param parameters the list of {@code SET (...)}, or that of {@code RESET (...)} with the value DEFAULT
+ * @param parameters the entries of {@code SET (...)} or {@code RESET (...)}; see {@link Option#isReset}
  */
 public record ColumnTuning(Kind kind, @Nullable String value, List<Option> parameters, Position position)
         implements Node {

@@ -125,6 +125,11 @@ final class AlterTableExecutor {
                     && (table.query() == null
                             || action instanceof AlterTableAction.SetOptions
                             || action instanceof AlterTableAction.TuneColumn)) {
+                if (action instanceof AlterTableAction.SetOptions set
+                        && set.setsPersistence()
+                        && table.isUnlogged() != ((TableDef) target).isUnlogged()) {
+                    throw errorAt(action, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot change persistence setting twice");
+                }
                 new AlterTableExecutor(ddl, table, pending, usedSequences).run(action);
             } else if (!(current instanceof ViewDef view && ViewHandler.alter(ddl, view, action))) {
                 throw errorAt(

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.statement.ColumnTuning;
 import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
 import org.tarndb.planner.catalog.PgTuning;
@@ -30,7 +29,7 @@ final class ColumnTunings {
             settings.addAll(IndexOptions.parameters(
                     "column",
                     node.parameters().stream()
-                            .filter(option -> !(option.value() instanceof DefaultValue))
+                            .filter(option -> !option.isReset())
                             .toList()));
             return settings;
         }

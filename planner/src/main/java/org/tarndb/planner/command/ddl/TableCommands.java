@@ -261,12 +261,12 @@ public final class TableCommands {
                 options.put(TableOption.UNLOGGED, Boolean.parseBoolean(value) ? value : null);
             } else if (name.matches(
                     "toast\\.(autovacuum_.*|log_autovacuum_min_duration|vacuum_(truncate|index_cleanup))")) {
-                if (value != null) {
+                if (!node.isReset()) {
                     throw StatementErrors.unsupported("a parameter of a TOAST table", node);
                 }
             } else if (!name.equalsIgnoreCase(TableOption.ENGINE.name())) {
                 parameters.removeIf(parameter -> parameter.startsWith(name + "="));
-                if (value != null) {
+                if (!node.isReset()) {
                     added.add(node);
                 }
             } else if (options.containsKey(TableOption.ENGINE)) {

@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -42,8 +43,7 @@ final class ViewHandler extends ObjectHandler<ViewDef> {
 
     /** Runs an action of ALTER VIEW on a locked view. Returns false if the action does not apply to views. */
     static boolean alter(DdlContext ddl, ViewDef view, AlterTableAction action) {
-        if (action instanceof AlterTableAction.SetOptions set
-                && !set.options().get(0).name().text().equals(Option.UNLOGGED)) {
+        if (action instanceof AlterTableAction.SetOptions set && !set.setsPersistence()) {
             ddl.schema().replaceObject(withOptions(view, set.options()));
             return true;
         }
@@ -67,8 +67,8 @@ final class ViewHandler extends ObjectHandler<ViewDef> {
         Set<String> seen = new HashSet<>();
         for (Option node : nodes) {
             String name = node.name().text();
-            String value = SettingValues.of(name, node.value());
-            if (value == null) {
+            String value = Objects.requireNonNullElse(SettingValues.of(name, node.value()), "default");
+            if (node.isReset()) {
                 options.remove(name);
             } else if (seen.add(name)) {
                 options.put(name, validate(node, value.toLowerCase(Locale.ROOT)));
