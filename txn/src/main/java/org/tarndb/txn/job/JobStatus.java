@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.job.JobWait.Reason;
 
 /**
  * The status of a job at one point in time: a row of {@code information_schema.tarn_jobs}.
@@ -26,7 +27,7 @@ public record JobStatus(
         boolean unique,
         JobPhase phase,
         Metrics metrics,
-        JobWait.@Nullable Reason waitReason,
+        @Nullable Reason waitReason,
         List<String> blockers,
         JobSettings settings,
         @Nullable TarnException failure) {

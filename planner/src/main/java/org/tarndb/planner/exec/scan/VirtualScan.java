@@ -29,7 +29,7 @@ public record VirtualScan(
         List<SqlType> outputTypes,
         VirtualScan.Source source,
         List<Integer> fields,
-        VirtualScan.@Nullable Search search,
+        @Nullable Search search,
         double estimatedRows)
         implements Plan {
     /** A supplier of rows. Plans are shared, so implementations must not capture a transaction or session. */
