@@ -56,7 +56,7 @@ class CatalogClientsTest {
             }
             try (Connection connection = DriverManager.getConnection(postgresUrl())) {
                 TestServer.run(
-                        connection, schema + "ALTER SCHEMA public OWNER TO tarn; COMMENT ON SCHEMA public IS NULL");
+                        connection, schema + "ALTER SCHEMA public OWNER TO tarn");
             }
         }
     }

@@ -92,7 +92,7 @@ class CatalogComparisonTest {
         postgres = DriverManager.getConnection(createDatabase("features") + "&preferQueryMode=simple");
         List<String> relations = rows(postgres, RELATIONS, Map.of());
         // Dumps contain the schema public only where it differs from PostgreSQL's initial one.
-        TestServer.run(postgres, "ALTER SCHEMA public OWNER TO postgres; COMMENT ON SCHEMA public IS NULL");
+        TestServer.run(postgres, "ALTER SCHEMA public OWNER TO postgres");
         for (Connection connection : List.of(tarn, postgres)) {
             Map<String, List<String>> before = contents(connection, relations);
             for (ScriptStatement statement :

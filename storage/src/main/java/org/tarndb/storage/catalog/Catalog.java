@@ -29,6 +29,12 @@ public final class Catalog {
     public static final String SQL_NAME = "tarn";
 
     public static final String DEFAULT_SCHEMA = "public";
+
+    /** The initial comment on the default schema. pg_dump treats any other text, or none, as a change by the user. */
+    public static final String DEFAULT_SCHEMA_COMMENT = "standard public schema";
+
+    private static final AddressMap<String> INITIAL_COMMENTS =
+            AddressMap.of(Map.of(ObjectAddress.schema(DEFAULT_SCHEMA), DEFAULT_SCHEMA_COMMENT));
     public static final String INFORMATION_SCHEMA = "information_schema";
     /** The schema of the built-in functions and types. */
     public static final String PG_CATALOG = "pg_catalog";
@@ -82,7 +88,7 @@ public final class Catalog {
                 0,
                 new TreeMap<>(),
                 new TreeMap<>(),
-                AddressMap.of(Map.of()),
+                INITIAL_COMMENTS,
                 AccessControl.INITIAL);
     }
 

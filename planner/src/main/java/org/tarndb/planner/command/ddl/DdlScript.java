@@ -327,8 +327,13 @@ public final class DdlScript {
 
     private void addComments(boolean onSchemas) {
         List<String> comments = new ArrayList<>();
+        ObjectAddress defaultSchema = ObjectAddress.schema(Catalog.DEFAULT_SCHEMA);
+        if (onSchemas && catalog.contains(defaultSchema) && catalog.comment(defaultSchema) == null) {
+            comments.add("COMMENT ON SCHEMA " + ddl.address(defaultSchema) + " IS NULL");
+        }
         catalog.comments().forEach((address, text) -> {
-            if (address.id() == 0 ? onSchemas : objects.contains(catalog.object(address.id()))) {
+            boolean initial = address.equals(defaultSchema) && text.equals(Catalog.DEFAULT_SCHEMA_COMMENT);
+            if (address.id() == 0 ? onSchemas && !initial : objects.contains(catalog.object(address.id()))) {
                 comments.add("COMMENT ON " + address.kind() + " " + ddl.address(address) + " IS " + quoteLiteral(text));
             }
         });
