@@ -25,12 +25,13 @@ class ShellTranscriptTest {
     Path directory;
 
     @Test
-    void reproducesReadmeTranscript() throws Exception {
+    void reproducesGuideTranscript() throws Exception {
         Files.copy(
                 Path.of("orders.csv"),
                 Files.createDirectory(directory.resolve("examples")).resolve("orders.csv"));
-        List<String> steps =
-                List.of(DocumentationTest.readmeBlocks("console").get(0).split("tarn=> ", -1));
+        List<String> steps = List.of(DocumentationTest.blocks("docs/guide/shell.md", "console")
+                .get(1)
+                .split("tarn=> ", -1));
         assertEquals("$ ./tarn shell\n", steps.get(0));
         try (TerminalSession shell = new TerminalSession(directory)) {
             for (String step : steps.subList(1, steps.size())) {
