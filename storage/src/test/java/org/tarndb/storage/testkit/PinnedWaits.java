@@ -84,6 +84,7 @@ public final class PinnedWaits {
             }
         }
         assertTrue(analysis.calls.keySet().stream().anyMatch(method -> method.startsWith(root.replace('.', '/'))));
+        // This sleep is bounded and waits for no other thread, so it cannot deadlock.
         analysis.calls.forEach((method, targets) -> {
             if (simpleName(method).equals("LocalFileSystem.retryWhileInUse")) {
                 targets.removeIf(target -> target.startsWith("java/lang/Thread.sleep"));
