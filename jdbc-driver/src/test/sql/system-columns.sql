@@ -134,3 +134,69 @@ SELECT count(*) FROM pair;
 --> 491
 SELECT 'x'::bytea::tid;
 --> ERROR 42846
+-- An address denotes one version of a row, even if the next version has the same values.
+CREATE TABLE item (id int PRIMARY KEY, body text, spare int);
+INSERT INTO item VALUES (-2147483648, 'low'), (0, 'zero'), (1, repeat('large', 100000)), (2147483647, 'high');
+--> COUNT 4
+CREATE VIEW current AS SELECT 'item' || id AS name, ctid::text AS address FROM item
+    UNION ALL SELECT 'heap' || n, ctid::text FROM heap UNION ALL SELECT 'keyed' || k, ctid::text FROM keyed;
+CREATE TABLE earlier AS TABLE current;
+--> COUNT 13
+CREATE VIEW changed AS SELECT name FROM (TABLE earlier EXCEPT TABLE current) gone ORDER BY 1;
+SELECT count(*) FROM item WHERE ctid = ANY (ARRAY(SELECT address::tid FROM earlier WHERE name LIKE 'item%'));
+--> 4
+ALTER TABLE item ADD extra int DEFAULT 7, DROP spare;
+CREATE INDEX ON item (extra);
+SELECT count(*) FROM (SELECT FROM item FOR UPDATE) locked;
+--> 4
+BEGIN;
+UPDATE item SET extra = 8;
+--> COUNT 4
+SELECT count(*) FROM changed;
+--> 4
+ROLLBACK;
+SELECT count(*) FROM changed;
+--> 0
+UPDATE item SET extra = extra WHERE id = 1;
+--> COUNT 1
+UPDATE heap SET n = n WHERE n = 1;
+--> COUNT 1
+DELETE FROM keyed WHERE k = 'a';
+--> COUNT 1
+INSERT INTO keyed VALUES ('a', 2);
+--> COUNT 1
+TABLE changed;
+--> heap1
+--> item1
+--> keyeda
+UPDATE item SET extra = 0 WHERE ctid = (SELECT address::tid FROM earlier WHERE name = 'item1');
+DELETE FROM heap WHERE ctid = (SELECT address::tid FROM earlier WHERE name = 'heap1');
+DELETE FROM keyed USING earlier WHERE keyed.ctid = address::tid AND name = 'keyeda';
+-- Each statement of a transaction creates a version, and RETURNING shows its address.
+BEGIN;
+TRUNCATE seen;
+WITH w AS (UPDATE item SET extra = 1 WHERE id = 1 RETURNING ctid::text) INSERT INTO seen TABLE w;
+--> COUNT 1
+WITH w AS (UPDATE item SET id = 2 WHERE ctid IN (SELECT address::tid FROM seen) RETURNING ctid::text) INSERT INTO seen TABLE w;
+--> COUNT 1
+WITH w AS (UPDATE item SET body = body || 'r' WHERE ctid IN (SELECT address::tid FROM seen) RETURNING ctid::text) INSERT INTO seen TABLE w;
+--> COUNT 1
+SELECT count(DISTINCT address), count(id) FROM seen LEFT JOIN item ON item.ctid = address::tid;
+--> 3|1
+COMMIT;
+SELECT count(DISTINCT address), count(id) FROM seen LEFT JOIN item ON item.ctid = address::tid;
+--> 3|1
+-- The rows that a rewrite has produced have addresses too.
+ALTER TABLE item ALTER extra TYPE text;
+TRUNCATE earlier;
+INSERT INTO earlier TABLE current;
+--> COUNT 13
+UPDATE item SET extra = extra WHERE id = 0 AND ctid IN (SELECT address::tid FROM earlier);
+--> COUNT 1
+TABLE changed;
+--> item0
+SELECT id, count(*) FROM item GROUP BY ctid, id HAVING ctid = max(ctid) ORDER BY id;
+--> -2147483648|1
+--> 0|1
+--> 2|1
+--> 2147483647|1

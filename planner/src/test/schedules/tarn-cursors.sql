@@ -55,22 +55,6 @@ a: DELETE FROM t WHERE CURRENT OF c RETURNING *
 --> a: error 40001
 a: ROLLBACK
 
--- A ctid stands for a key, and therefore outlasts an update and passes to the next row with that key.
-a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2)
---> a: 2
-a: CREATE TABLE seen AS SELECT ctid::text AS address FROM t WHERE id = 1
---> a: 1
-b: UPDATE t SET n = 10 WHERE id = 1; SELECT n FROM t, seen WHERE t.ctid = address::tid
---> b: [[10]]
-b: DELETE FROM t WHERE id = 1; UPDATE t SET id = 1; SELECT n FROM t, seen WHERE t.ctid = address::tid
---> b: [[2]]
-a: BEGIN; UPDATE t SET id = 5; INSERT INTO t VALUES (1, 0)
---> a: 1
-b: DELETE FROM t WHERE ctid = (SELECT address::tid FROM seen)
---> b waits
-a: COMMIT
---> b: 0
-
 -- Rows can exchange their keys while the table has no primary key.
 a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1), (2, 2)
 --> a: 2

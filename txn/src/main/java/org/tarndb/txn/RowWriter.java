@@ -122,6 +122,11 @@ public final class RowWriter {
         return insertedKey;
     }
 
+    /** Returns a new row with the stamp that it has once the statement has written it. */
+    public byte[] stamp(TableDef table, byte[] row) {
+        return transaction.stamp(table, LargeValue.detachAll(row));
+    }
+
     /** Inserts a row encoded in the table's layout. Assigns a row ID if the table has no primary key. */
     public void insert(TableDef table, byte[] row) {
         TableDef current = lockTable(table);

@@ -21,11 +21,11 @@ import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
-import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.RowAddress;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.Catalog;
@@ -34,7 +34,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeOids;
 
 /** The names of the columns of one input row, which is the concatenation of some FROM items. Not thread-safe. */
@@ -327,9 +326,11 @@ public final class RowScope implements Scope {
         }
         TableDef table = item.table != null && item.table.name().equals(origin) ? item.table : null;
         SystemRelation catalog = origin.schema().equals(Catalog.PG_CATALOG) ? SystemRelation.find(origin.name()) : null;
-        Expr key = item.hidden.get(0);
         if (name.last().text().equals("ctid")) {
-            return table == null ? null : tableColumn("ctid", new CastExpr(key, SystemType.TID), origin);
+            return table == null
+                    ? null
+                    : tableColumn(
+                            "ctid", new RowAddress(table.layout(), item.hidden.get(0), item.hidden.get(1)), origin);
         }
         if (table == null && catalog == null) {
             return null;
@@ -366,7 +367,7 @@ public final class RowScope implements Scope {
     /** Returns the FROM item that supplies the result of {@link #column}, or null if a join computes it. */
     public @Nullable TableReference sourceOf(QualifiedName name, OutputColumn column) {
         QualifiedName qualifier = name.qualifier();
-        Expr value = column.expr() instanceof CastExpr cast ? cast.operand() : column.expr();
+        Expr value = column.expr() instanceof RowAddress address ? address.key() : column.expr();
         return relations.stream()
                 .filter(item -> qualifier != null
                         ? item.matches(qualifier)

@@ -14,6 +14,7 @@ public sealed interface CompositeExpr extends Expr
                 Let,
                 Let.Variable,
                 PartAssignment,
+                RowAddress,
                 RowField,
                 RowValue,
                 Subquery {

@@ -20,6 +20,10 @@ import org.tarndb.storage.type.SqlType;
  */
 public final class RowLayout implements RowReader {
     private static final OldSchemaReader[] NONE = {};
+    private static final int STAMP_FIELDS = 3;
+
+    /** Chosen so that the hashes of nearby stamps differ even in their low 16 bits. */
+    private static final long STAMP_MULTIPLIER = 0x9E3779B97F4A4C07L;
 
     private final RowFormat current;
     private final int schemaId;
@@ -78,6 +82,25 @@ public final class RowLayout implements RowReader {
             Varint.put(stamped, position, statement);
         }
         return stamped;
+    }
+
+    /**
+     * Returns a hash of a row's {@linkplain #stamp stamp}. A row from a table rewrite has none, so its schema ID takes
+     * the place of the epoch.
+     */
+    long version(byte[] stored) {
+        byte[] row = LargeValue.detachAll(stored);
+        int position = valuesEnd(row);
+        int end = RowFormat.stampEnd(row, position);
+        long hash = position == end ? ~schemaId(row) : 0;
+        for (int field = 0; field < STAMP_FIELDS; field++) {
+            hash *= STAMP_MULTIPLIER;
+            if (position < end) {
+                hash += Varint.getLong(row, position);
+                position = Varint.end(row, position);
+            }
+        }
+        return hash;
     }
 
     /** Returns whether two rows are equal apart from their stamps. Rows of an unknown schema must be the same version. */

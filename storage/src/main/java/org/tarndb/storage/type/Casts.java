@@ -19,9 +19,6 @@ public final class Casts {
 
     /** Returns whether values of one type can be converted to another. */
     public static boolean exists(SqlType from, SqlType to) {
-        if (from.kind() == TypeKind.BYTEA && to.equals(SystemType.TID)) {
-            return false; // Only ctid uses this conversion, so the planner can take its operand for a row key.
-        }
         return isText(from)
                 || to.canConvert(from)
                 || unwrapsJson(from, to)

@@ -3,7 +3,6 @@ package org.tarndb.storage.type;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -16,8 +15,8 @@ public final class SystemType extends TextType {
     private static final int OFFSET_BITS = 16;
     private static final String NUMBER = "0|[1-9]\\d{0,9}";
 
-    /** A row address. Tarn's is the row key as a number, which may exceed PostgreSQL's 48 bits. */
-    public static final SystemType TID = new SystemType(0, "tid", 27, 1010, 6, "\\( *\\d{1,20000}, *\\d{1,5}\\)");
+    /** A row address. Tarn's contains the row key, and may therefore exceed PostgreSQL's 48 bits. */
+    public static final SystemType TID = new SystemType(0, "tid", 27, 1010, 6, "\\( *\\d{1,40000}, *\\d{1,5}\\)");
 
     public static final SystemType XID = new SystemType(1, "xid", 28, 1011, 4, NUMBER);
     public static final SystemType CID = new SystemType(2, "cid", 29, 1012, 4, NUMBER);
@@ -66,24 +65,12 @@ public final class SystemType extends TextType {
 
     @Override
     boolean canConvert(SqlType from) {
-        return equals(from) || (equals(TID) && from.kind() == TypeKind.BYTEA);
+        return equals(from);
     }
 
-    /** Converts a row key to an address. A leading 1 keeps keys of different lengths apart. */
     @Override
     Object convert(Object value, SqlType from, ZoneId zone) {
-        if (!(value instanceof byte[] key)) {
-            return value;
-        }
-        BigInteger number = new BigInteger(1, key).setBit(key.length * Byte.SIZE);
-        return "(" + number.shiftRight(OFFSET_BITS) + "," + (int) (char) number.intValue() + ")";
-    }
-
-    /** Returns the row key that an address denotes. An address that no row can have yields an arbitrary key. */
-    public static byte[] rowKey(String address) {
-        byte[] number =
-                part(address, 0).shiftLeft(OFFSET_BITS).or(part(address, 1)).toByteArray();
-        return Arrays.copyOfRange(number, 1, number.length);
+        return value;
     }
 
     @Override

@@ -11,11 +11,11 @@ import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.exec.modify.ModifyLayout;
 import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.expr.Case;
-import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.RowAddress;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
@@ -88,15 +88,13 @@ final class ModifyScope {
     }
 
     private Expr withReturnedAddress(Expr expr) {
-        return expr instanceof CastExpr cast
-                        && cast.type().equals(SystemType.TID)
-                        && target.hidden().contains(cast.operand())
+        return expr instanceof RowAddress address && target.hidden().contains(address.key())
                 ? returnedAddress()
                 : Exprs.mapChildren(expr, this::withReturnedAddress);
     }
 
     private Expr returnedAddress() {
-        return new CastExpr(layoutColumn(layout.returnedKey(), SqlType.BYTEA), SystemType.TID);
+        return layoutColumn(layout.returnedAddress(), SystemType.TID);
     }
 
     private Expr translate(Expr expr, int targetImage) {

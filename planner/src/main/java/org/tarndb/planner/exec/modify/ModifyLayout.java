@@ -2,7 +2,7 @@ package org.tarndb.planner.exec.modify;
 
 /**
  * The numbering of the values that the expressions of a {@link TableModify} can read: three images of the target row,
- * the name of the action, the key of the returned row, and the output of the source plan. Each image ends with a marker
+ * the name of the action, the returned {@code ctid}, and the output of the source plan. Each image ends with a marker
  * that is NULL if the image does not exist.
  */
 public record ModifyLayout(int columnCount) {
@@ -21,11 +21,11 @@ public record ModifyLayout(int columnCount) {
         return column(RETURNED + 1, 0);
     }
 
-    public int returnedKey() {
+    public int returnedAddress() {
         return action() + 1;
     }
 
     public int source(int output) {
-        return returnedKey() + 1 + output;
+        return returnedAddress() + 1 + output;
     }
 }

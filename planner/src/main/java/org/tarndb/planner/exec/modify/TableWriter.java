@@ -21,6 +21,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.codec.RowAddresses;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.RowWriter;
@@ -451,10 +452,8 @@ public final class TableWriter {
 
         @Override
         public @Nullable Object get(int column) {
-            if (column == layout.returnedKey()) {
-                return newRow != null && table.hasPrimaryKey()
-                        ? table.keyCodec().keyOf(table.layout(), newRow)
-                        : oldRow == null ? rows.insertedKey() : oldKey;
+            if (column == layout.returnedAddress()) {
+                return address();
             }
             if (column >= layout.action()) {
                 return column == layout.action() ? kind.name() : source[column - layout.source(0)];
@@ -471,6 +470,15 @@ public final class TableWriter {
                         : viewRow != null ? viewRow[ordinal] : rows.read(table, oldRow, ordinal);
             }
             return null;
+        }
+
+        /** Returns the address of the new row if there is one, otherwise that of the old row. */
+        private @Nullable String address() {
+            byte[] key = newRow != null && table.hasPrimaryKey()
+                    ? table.keyCodec().keyOf(table.layout(), newRow)
+                    : oldRow == null ? rows.insertedKey() : oldKey;
+            byte[] row = newRow != null ? rows.stamp(table, newRow) : oldRow;
+            return key == null || row == null ? null : RowAddresses.of(table.layout(), key, row);
         }
 
         /** Returns a column of the new row. A large value that has not been assigned is read from the old row. */

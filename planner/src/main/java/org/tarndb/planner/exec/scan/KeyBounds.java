@@ -137,7 +137,7 @@ public record KeyBounds(
         };
     }
 
-    /** Returns whether the values are {@code ctid}s, which stand for whole row keys. */
+    /** Returns whether the values are {@code ctid}s, which contain whole row keys. */
     boolean listsAddresses() {
         return points.size() == 1
                 && !points.get(0).isEmpty()

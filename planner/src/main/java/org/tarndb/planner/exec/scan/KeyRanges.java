@@ -14,6 +14,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.codec.KeyWriter;
+import org.tarndb.storage.codec.RowAddresses;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SystemType;
 import org.tarndb.txn.view.RowCursor;
@@ -64,7 +65,7 @@ public final class KeyRanges {
         if (bounds.listsAddresses()) {
             for (KeyBounds.Point point : bounds.points().get(0)) {
                 for (Object address : point.keys(SystemType.TID, context)) {
-                    byte[] key = SystemType.rowKey((String) Objects.requireNonNull(address));
+                    byte[] key = RowAddresses.rowKey((String) Objects.requireNonNull(address));
                     result.add(new KeyRange(key, true, append(key, (byte) 0), false));
                 }
             }

@@ -10,11 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
-import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.RowAddress;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -114,10 +114,7 @@ public final class ScanConditions {
     }
 
     private static boolean isAddress(Expr expr) {
-        return expr instanceof CastExpr cast
-                && cast.type().equals(SystemType.TID)
-                && cast.operand() instanceof ColumnRef key
-                && key.type().equals(SqlType.BYTEA);
+        return expr instanceof RowAddress address && address.key() instanceof ColumnRef;
     }
 
     /** Returns a search that passes over the first key part without a bound, or null if the next part has none. */

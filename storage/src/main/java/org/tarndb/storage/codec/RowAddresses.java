@@ -1,0 +1,48 @@
+package org.tarndb.storage.codec;
+
+import java.math.BigInteger;
+import java.util.Arrays;
+
+/**
+ * The values of {@code ctid}, which combine a row's key and {@linkplain RowLayout#version version}.
+ *
+ * <p>The offset of an address is the low 16 bits of the version. If the key encodes a 32-bit integer, the block number
+ * is that integer, so that the address fits PostgreSQL's binary format. Otherwise it consists of a 1, which keeps keys
+ * of different lengths apart, the key, and the rest of the version.
+ */
+public final class RowAddresses {
+    private static final int VERSION_BITS_IN_BLOCK = Long.SIZE - Character.SIZE;
+
+    private RowAddresses() {}
+
+    /** Returns the address of a stored row. */
+    public static String of(RowLayout layout, byte[] key, byte[] row) {
+        long version = layout.version(row);
+        String block = isInteger(key)
+                ? Integer.toUnsignedString((int) IntegerKeys.get(key, 0, false))
+                : new BigInteger(1, key)
+                        .setBit(key.length * Byte.SIZE)
+                        .shiftLeft(VERSION_BITS_IN_BLOCK)
+                        .or(BigInteger.valueOf(version >>> Character.SIZE))
+                        .toString();
+        return "(" + block + "," + (int) (char) version + ")";
+    }
+
+    /** Returns whether a key of any type has the same bytes as some 32-bit integer. */
+    private static boolean isInteger(byte[] key) {
+        return key.length > 0
+                && key.length <= 1 + Integer.BYTES
+                && key.length == IntegerKeys.length(key[0])
+                && Arrays.equals(key, IntegerKeys.encode((int) IntegerKeys.get(key, 0, false)));
+    }
+
+    /** Returns the row key in an address. An address that no row can have yields an arbitrary key. */
+    public static byte[] rowKey(String address) {
+        BigInteger block = new BigInteger(address.substring(1, address.indexOf(',')));
+        if (block.bitLength() <= Integer.SIZE) {
+            return IntegerKeys.encode(block.intValue());
+        }
+        byte[] marked = block.shiftRight(VERSION_BITS_IN_BLOCK).toByteArray();
+        return Arrays.copyOfRange(marked, 1, marked.length);
+    }
+}
