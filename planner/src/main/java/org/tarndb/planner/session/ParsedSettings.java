@@ -14,6 +14,7 @@ import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.ServerSettings;
+import org.tarndb.storage.catalog.ByteSize;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.UserPath;
 import org.tarndb.storage.error.ErrorCode;
@@ -45,8 +46,6 @@ record ParsedSettings(
         ExternalAccess access) {
 
     private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|min)");
-    private static final Pattern SIZE = Pattern.compile("(\\d{1,9})\\s*(B|KB|MB|GB)");
-
     private static final Pattern ADDRESS = Pattern.compile("(?:(.+)?:)?(\\d{1,5})");
     private static final Pattern PERCENT = Pattern.compile("(\\d{1,3})\\s*%");
 
@@ -202,20 +201,14 @@ record ParsedSettings(
         };
     }
 
-    /** Parses a positive size such as {@code 64MB}. The units are powers of 1024. */
+    /** Parses a positive size such as {@code 64MB}. */
     private static long parseSize(ConnectionSettings settings, ConnectionProperty property) {
         String value = settings.value(property);
-        Matcher matcher = SIZE.matcher(value.strip().toUpperCase(Locale.ROOT));
-        if (!matcher.matches() || Long.parseLong(matcher.group(1)) == 0) {
+        long bytes = ByteSize.parse(value);
+        if (bytes <= 0) {
             throw invalidValue(property, value, "a positive number with B, KB, MB or GB, as in 64MB");
         }
-        long amount = Long.parseLong(matcher.group(1));
-        return switch (matcher.group(2)) {
-            case "B" -> amount;
-            case "KB" -> amount << 10;
-            case "MB" -> amount << 20;
-            default -> amount << 30;
-        };
+        return bytes;
     }
 
     /** Parses a size or a percentage of the maximum heap. */

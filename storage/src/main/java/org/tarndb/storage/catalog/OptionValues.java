@@ -3,7 +3,6 @@ package org.tarndb.storage.catalog;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.Locale;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +14,6 @@ import org.tarndb.storage.type.SqlType;
 /** Validation of option names and values. The {@code require} methods return a value's canonical text. */
 final class OptionValues {
     private static final Pattern NUMBER = Pattern.compile("[0-9]{1,18}");
-    private static final Pattern SIZE = Pattern.compile("([0-9]{1,9}) ?(B|KB|MB|GB)?");
 
     private OptionValues() {}
 
@@ -48,24 +46,14 @@ final class OptionValues {
         return String.valueOf(Long.parseLong(text));
     }
 
-    /** Validates a size and converts it to bytes. Units are powers of 1024. */
+    /** Validates a size and converts it to bytes. A number without a unit counts bytes. */
     static String requireSize(String name, String text, long minBytes) {
-        Matcher matcher = SIZE.matcher(text.toUpperCase(Locale.ROOT));
-        long bytes = matcher.matches() ? Long.parseLong(matcher.group(1)) << shift(matcher.group(2)) : -1;
+        long bytes = NUMBER.matcher(text).matches() ? Long.parseLong(text) : ByteSize.parse(text);
         if (bytes < minBytes) {
             throw invalidValue(name, text, null)
                     .withHint("Specify a size of at least " + (minBytes >> 20) + "MB, such as '64MB'.");
         }
         return String.valueOf(bytes);
-    }
-
-    private static int shift(@Nullable String unit) {
-        return switch (unit == null ? "B" : unit) {
-            case "KB" -> 10;
-            case "MB" -> 20;
-            case "GB" -> 30;
-            default -> 0;
-        };
     }
 
     /** Validates a non-negative day-time interval. A plain {@code 0} is also accepted. */
