@@ -52,11 +52,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- Only Calcite uses these two. Declaring them gives applications current versions (CVE-2025-48924). -->
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-text</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
-      <!-- Declared directly so that applications do not get Calcite's version (CVE-2025-48924). -->
       <groupId>org.apache.commons</groupId>
       <artifactId>commons-lang3</artifactId>
       <scope>runtime</scope>

@@ -25,8 +25,8 @@ public final class Suggestions {
         return nearest(word, keywords, word.length() < MIN_KEYWORD_LENGTH ? 0 : word.length() / 3);
     }
 
-    /** Returns the candidate with the smallest edit distance. Ties prefer candidates of the same length. */
-    private static @Nullable String nearest(String input, Collection<String> candidates, int maxEdits) {
+    /** Returns the candidate with the smallest edit distance, or null. Ties prefer candidates of the same length. */
+    public static @Nullable String nearest(String input, Collection<String> candidates, int maxEdits) {
         String upper = input.toUpperCase(Locale.ROOT);
         String best = null;
         int bestCost = Integer.MAX_VALUE;

@@ -2,10 +2,9 @@ package org.tarndb.planner.api;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Collectors;
-import org.apache.commons.text.similarity.LevenshteinDistance;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.error.Suggestions;
 
 /** The connection properties that Tarn recognizes. */
 public enum ConnectionProperty {
@@ -140,17 +139,9 @@ public enum ConnectionProperty {
         return Arrays.stream(values()).map(ConnectionProperty::key).collect(Collectors.joining(", "));
     }
 
-    /** Returns the most similar property within two edits of a misspelled name, or null. */
-    static @Nullable ConnectionProperty findSimilar(String name) {
-        ConnectionProperty nearest = null;
-        int minDistance = 3;
-        for (ConnectionProperty property : values()) {
-            int distance = LevenshteinDistance.getDefaultInstance().apply(property.key, name.toLowerCase(Locale.ROOT));
-            if (distance < minDistance) {
-                minDistance = distance;
-                nearest = property;
-            }
-        }
-        return nearest;
+    /** Returns the most similar key within two edits of a misspelled name, or null. */
+    static @Nullable String similarKey(String name) {
+        return Suggestions.nearest(
+                name, Arrays.stream(values()).map(ConnectionProperty::key).toList(), 2);
     }
 }

@@ -70,9 +70,9 @@ public final class ConnectionSettings {
         if (name.equals("currentSchema")) { // Ignoring this property of pgjdbc would change results.
             return with(ConnectionProperty.SCHEMA.key(), value);
         }
-        ConnectionProperty similar = ConnectionProperty.findSimilar(name);
+        String similar = ConnectionProperty.similarKey(name);
         // Short names such as "node" resemble too many words.
-        boolean misspelled = similar != null && similar.key().length() > 5;
+        boolean misspelled = similar != null && similar.length() > 5;
         return misspelled
                         || ConnectionProperty.find(name) != null
                         || ExternalAccess.isStoreProperty(name.toLowerCase(Locale.ROOT))
@@ -90,11 +90,11 @@ public final class ConnectionSettings {
         ConnectionProperty property = ConnectionProperty.find(name);
         String key = property == null ? name.toLowerCase(Locale.ROOT) : property.key();
         if (property == null && !ExternalAccess.isStoreProperty(key)) {
-            ConnectionProperty similar = ConnectionProperty.findSimilar(name);
+            String similar = ConnectionProperty.similarKey(name);
             throw new TarnException(ErrorCode.INVALID_PROPERTY, "unrecognized connection property \"" + name + "\"")
                     .withDetail("Available properties: " + ConnectionProperty.allKeys()
                             + ", manifest_store.NAME, object_store.NAME.OPTION.")
-                    .withHint(similar == null ? null : "Did you mean \"" + similar.key() + "\"?");
+                    .withHint(similar == null ? null : "Did you mean \"" + similar + "\"?");
         }
         Map<String, String> updated = new HashMap<>(properties);
         String previous = updated.putIfAbsent(key, value);
