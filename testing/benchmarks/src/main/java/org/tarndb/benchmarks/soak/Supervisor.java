@@ -43,6 +43,9 @@ final class Supervisor {
     /** For each step, the commits that were acknowledged before its last complete execution began. */
     private final Map<String, long[]> commitsBefore = new HashMap<>();
 
+    /** The time of each writer's last commit, or of the worker's start. */
+    private final long[] progressNanos = new long[Bank.WRITERS];
+
     private long[] acknowledged = new long[Bank.WRITERS];
     private long conflicts;
     private int cycles;
@@ -74,6 +77,7 @@ final class Supervisor {
         long stepStartNanos = 0;
         long[] commitsBeforeStep = acknowledged.clone();
         cycleMicros.reset();
+        Arrays.fill(progressNanos, System.nanoTime());
         try (BufferedReader output = worker.inputReader(StandardCharsets.UTF_8)) {
             for (String line = output.readLine(); line != null; line = output.readLine()) {
                 String[] fields = line.split(" ", -1);
@@ -127,12 +131,17 @@ final class Supervisor {
             throw new IllegalStateException(
                     "writer " + writer + " continued with commit " + commit[1] + " instead of " + acknowledged[writer]);
         }
+        progressNanos[writer] = System.nanoTime();
         cycleMicros.recordValue(commit[2]);
         totalMicros.recordValue(commit[2]);
         conflicts += commit[3];
     }
 
     private void sample(long[] process) {
+        // The watchdog sees only the maintenance steps, and a writer that hangs reports no latency.
+        if (LongStream.of(progressNanos).anyMatch(nanos -> System.nanoTime() - nanos > HANG_NANOS)) {
+            throw new IllegalStateException("a writer hung; the commit counts are " + Arrays.toString(acknowledged));
+        }
         cycles++;
         timeline.addSample(
                 minute(),
