@@ -19,3 +19,18 @@ b: BEGIN ISOLATION LEVEL SERIALIZABLE; SELECT 1
 a: CREATE OR REPLACE FUNCTION valid(n int) RETURNS boolean LANGUAGE sql AS 'SELECT n > 0'
 b: INSERT INTO t VALUES (0)
 --> b: error 23514
+
+-- Each session keeps its own values of a routine's literals, until any session changes the statement's table.
+a: CREATE TABLE t (n int); INSERT INTO t VALUES (1); SET DateStyle = DMY
+a: CREATE FUNCTION f() RETURNS int LANGUAGE plpgsql AS $$BEGIN RETURN extract(month FROM DATE '1/2/2020');END$$
+a: CREATE FUNCTION g() RETURNS int LANGUAGE sql AS $$SELECT extract(month FROM DATE '1/2/2020')::int FROM t$$
+a: SELECT f(), g()
+--> a: [[2, 2]]
+b: SELECT f(), g()
+--> b: [[1, 1]]
+a: SET DateStyle = MDY
+a: SELECT f(), g()
+--> a: [[2, 2]]
+b: ALTER TABLE t ADD m int
+a: SELECT f(), g()
+--> a: [[2, 1]]

@@ -407,7 +407,7 @@ public final class BindContext {
         this.statement = statement;
     }
 
-    public void setLiterals(SessionLiterals literals) {
+    public void setLiterals(@Nullable SessionLiterals literals) {
         this.literals = literals;
     }
 

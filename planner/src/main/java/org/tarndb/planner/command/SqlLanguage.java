@@ -4,18 +4,22 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.Routines;
+import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.KeptLiterals;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
@@ -50,8 +54,8 @@ public final class SqlLanguage implements RoutineLanguage {
     }
 
     @Override
-    public Body compile(Routine routine, EvaluationContext context) {
-        return new SqlBody(routine);
+    public Body compile(Routine routine, IntFunction<KeptLiterals> literals, EvaluationContext context) {
+        return new SqlBody(routine, literals);
     }
 
     /** Prepares each statement when it first runs, because it may depend on the earlier ones. */
@@ -62,13 +66,18 @@ public final class SqlLanguage implements RoutineLanguage {
         private final Variables variables;
         private final List<ScriptStatement> texts;
         private final @Nullable PreparedSql[] prepared;
+        private final List<SessionLiterals> literals;
 
-        SqlBody(Routine routine) {
+        SqlBody(Routine routine, IntFunction<KeptLiterals> literals) {
             this.routine = routine;
             this.inputs = routine.inputs();
             this.variables = Variables.ofArguments(routine);
             this.texts = ScriptSplitter.split(routine.definition().body().text());
             this.prepared = new PreparedSql[texts.size()];
+            this.literals = IntStream.range(0, texts.size())
+                    .mapToObj(literals)
+                    .map(SessionLiterals.class::cast)
+                    .toList();
         }
 
         @Override
@@ -107,8 +116,15 @@ public final class SqlLanguage implements RoutineLanguage {
             for (int i = 0; i < texts.size(); i++) {
                 try {
                     PreparedSql statement = prepared[i];
-                    if (statement == null) {
-                        statement = statements.prepare(texts.get(i).text(), variables);
+                    SessionLiterals kept = literals.get(i);
+                    if ((kept.found()
+                                    && kept.forgetIfChanged(
+                                            statements.catalog(),
+                                            statements.session().searchPath()))
+                            || statement == null) {
+                        // PostgreSQL analyzes an inlined body again for each calling query.
+                        boolean inlined = texts.size() == 1 && routine.isInlinableSet();
+                        statement = statements.prepare(texts.get(i).text(), variables, inlined ? null : kept);
                         prepared[i] = statement;
                     }
                     if (hasResult && i == texts.size() - 1) {

@@ -37,8 +37,12 @@ public interface NestedStatements {
      */
     Result executeReadOnly(String sql, Parameters parameters);
 
-    /** Plans a statement of a routine. The result belongs to the session, and is planned again when necessary. */
-    PreparedSql prepare(String sql, Variables variables);
+    /**
+     * Plans a statement of a routine. The result belongs to the session, and is planned again when necessary.
+     *
+     * @param literals keeps the values of the statement's literals, or null to read them in each execution
+     */
+    PreparedSql prepare(String sql, Variables variables, @Nullable KeptLiterals literals);
 
     /**
      * Executes a prepared statement like {@link #execute(String, Parameters)} or {@link #executeReadOnly}.

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -14,8 +15,12 @@ public interface RoutineLanguage {
     /** Checks the body of a new routine. Throws SYNTAX_ERROR or another error of the language. */
     void validate(RoutineDef definition, EvaluationContext context);
 
-    /** Compiles a routine for one session, which keeps the result until the catalog changes. */
-    Body compile(Routine routine, EvaluationContext context);
+    /**
+     * Compiles a routine for one session, which keeps the result until the catalog changes.
+     *
+     * @param literals returns the literals of the statement with a number. They outlast the compiled routine.
+     */
+    Body compile(Routine routine, IntFunction<KeptLiterals> literals, EvaluationContext context);
 
     /** A compiled routine. It belongs to one session, and must be re-entrant. */
     @FunctionalInterface

@@ -78,8 +78,8 @@ public final class ParsedStatement {
     }
 
     /** Returns a copy for one session, whose plans keep the values of {@link #literals}. It must not be cached. */
-    public ParsedStatement withFixedLiterals() {
-        return new ParsedStatement(sql, path, syntax, parameterTypes, variables, false, new SessionLiterals(true));
+    public ParsedStatement withFixedLiterals(SessionLiterals kept) {
+        return new ParsedStatement(sql, path, syntax, parameterTypes, variables, isCursor, kept);
     }
 
     public SessionLiterals literals() {

@@ -6,7 +6,6 @@ import java.util.Objects;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.query.Query;
@@ -17,6 +16,7 @@ import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
+import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.PreparedSql.TargetColumn;
@@ -56,6 +56,8 @@ final class DefaultPreparedSql implements PreparedSql {
     private List<@Nullable SqlType> retypedFor = List.of();
     /** Whether a client relies on the parameter and result types of the first plan. */
     private boolean fixedTypes;
+    /** Whether DISCARD PLANS has dropped the values of the fixed literals. */
+    private boolean discarded;
     /** The arguments of a generic plan, or null if the plan was created for this statement's own text. */
     private @Nullable Parameters literals;
 
@@ -105,25 +107,33 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     /**
-     * Gives the literals that depend on the clock or the session's settings their current values. As in PostgreSQL, they
-     * are read again only when the search path or a relation of the statement changes.
+     * Gives the literals that depend on the clock or the session's settings their current values. See
+     * {@link SessionLiterals#forgetIfChanged} for when they are read again.
      */
     void fixLiterals(Cancellation cancellation) {
+        fixLiterals(new SessionLiterals(true), cancellation);
+    }
+
+    /** Fixes the literals, with the values that an earlier plan of the statement may have kept. */
+    void fixLiterals(SessionLiterals kept, Cancellation cancellation) {
         if (literals != null && planned.plan().parameterTypes().stream().anyMatch(SqlType::dependsOnZone)) {
             replan(cancellation); // A generic plan reads its arguments in each execution.
         }
         if (parsed.literals().found()) {
-            parsed = parsed.withFixedLiterals();
+            parsed = parsed.withFixedLiterals(kept);
             planned = session.preparer().prepare(parsed, cancellation).planned;
         }
     }
 
     private void forgetLiteralsIfChanged(Catalog catalog) {
-        if (parsed.literals().keepsValues()
-                && Stream.concat(planned.targets().stream(), planned.sources().stream())
-                        .anyMatch(relation -> !relation.equals(catalog.object(relation.id())))) {
-            parsed.literals().forgetValues();
+        if (parsed.literals().forgetIfChanged(catalog, parsed.path())) {
+            parsed = parsed.withFixedLiterals(parsed.literals()); // A rollback would make the old plan valid again.
         }
+    }
+
+    /** Makes the next execution read the fixed literals again. */
+    void discardLiterals() {
+        discarded = parsed.literals().keepsValues();
     }
 
     /** Returns the statement for one cursor, which returns {@link CursorKeys} if its query can have any. */
@@ -228,7 +238,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Resolves the statement's names again if the session's search path has changed. */
     void followSearchPath(Cancellation cancellation) {
-        if (!session.searchPath().equals(parsed.path())) {
+        if (discarded || !session.searchPath().equals(parsed.path())) {
             replan(cancellation);
         }
     }
@@ -241,7 +251,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     void replan(Cancellation cancellation) {
         boolean keepsLiterals = parsed.literals().keepsValues();
-        if (keepsLiterals && session.searchPath().equals(parsed.path())) {
+        if (keepsLiterals && !discarded && session.searchPath().equals(parsed.path())) {
             forgetLiteralsIfChanged(session.preparer().planningView(parsed).catalog());
             setPlanned(parsed, session.preparer().prepare(parsed, cancellation).planned);
             return;
@@ -257,6 +267,7 @@ final class DefaultPreparedSql implements PreparedSql {
         }
         setPlanned(fresh.parsed, fresh.planned);
         retyped = null;
+        discarded = false;
     }
 
     /** Returns false if the statement cannot be planned without the types of its parameter values. */

@@ -2,14 +2,17 @@ package org.tarndb.planner.session;
 
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.command.SqlLanguage;
 import org.tarndb.planner.command.plpgsql.PlPgSql;
 import org.tarndb.planner.exec.modify.RowExpr;
@@ -17,6 +20,7 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.KeptLiterals;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.RoutineLanguage.Body;
@@ -30,6 +34,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -53,13 +58,26 @@ final class RoutineCalls {
             @Nullable RowExpr resultCheck) {}
 
     /** Compilation resolves names, so one caller's search path must not decide which code runs for another. */
-    private record Key(Routine routine, SearchPath path) {}
+    private record Key(Routine routine, @Nullable String trigger, SearchPath path) {}
+
+    /** A routine with the types of its arguments, or with the table and the name of a trigger. */
+    private record Instance(
+            long routine,
+            List<ColumnDef> parameters,
+            long table,
+            @Nullable String trigger) {}
+
+    /** The literals of each statement in one version of a routine. */
+    private record Literals(@Nullable SchemaObject version, Map<Integer, SessionLiterals> statements) {}
 
     private final DefaultSession session;
     private final Map<Key, Compiled> byValue = new HashMap<>();
 
     /** A cheaper index of {@link #byValue}, since a plan passes the same instance for every row. */
     private final Map<Routine, Compiled> byIdentity = new IdentityHashMap<>();
+
+    /** Unlike the compiled bodies, these outlast changes to the catalog. The least recently compiled come first. */
+    private final Map<Instance, Literals> literals = new LinkedHashMap<>(16, 0.75f, true);
 
     private @Nullable Catalog cachedFor;
     private int depth;
@@ -218,7 +236,7 @@ final class RoutineCalls {
     }
 
     private @Nullable Object invoke(Routine routine, Invocation call, boolean onDemand) {
-        Compiled compiled = compile(routine, call.context());
+        Compiled compiled = compile(routine, call);
         for (int i = 0; i < compiled.inputs.size(); i++) {
             ColumnDef input = compiled.inputs.get(i);
             if (input.domain() != null) {
@@ -251,7 +269,27 @@ final class RoutineCalls {
         return value;
     }
 
-    private Compiled compile(Routine routine, EvaluationContext context) {
+    /** Drops the compiled bodies and the values of their literals. */
+    void discard() {
+        literals.clear();
+        cachedFor = null;
+    }
+
+    @SuppressWarnings("ReferenceEquality") // Replacing a routine with an equal one also counts as a change.
+    private IntFunction<KeptLiterals> literalsOf(Routine routine, @Nullable String trigger, Catalog catalog) {
+        long id = routine.definition().id();
+        SchemaObject version = catalog.object(id);
+        SchemaObject table = routine.table();
+        Literals kept = literals.compute(
+                new Instance(id, routine.parameters(), table == null ? 0 : table.id(), trigger),
+                (key, old) -> old != null && old.version == version ? old : new Literals(version, new HashMap<>()));
+        if (literals.size() > MAX_CACHED) {
+            literals.remove(literals.keySet().iterator().next());
+        }
+        return number -> kept.statements.computeIfAbsent(number, key -> new SessionLiterals(true));
+    }
+
+    private Compiled compile(Routine routine, Invocation call) {
         Catalog catalog = session.transaction().latestCatalog();
         if (catalog != cachedFor || Math.max(byIdentity.size(), byValue.size()) >= MAX_CACHED) {
             byValue.clear();
@@ -261,13 +299,15 @@ final class RoutineCalls {
         Compiled compiled = byIdentity.get(routine);
         SearchPath path = session.searchPath();
         if (compiled == null || !compiled.path.equals(path)) {
-            Key key = new Key(routine, path);
+            String trigger = call.trigger() == null ? null : call.trigger().name();
+            Key key = new Key(routine, trigger, path);
             compiled = byValue.get(key);
             if (compiled == null) {
                 Expr check = DomainBinder.checkColumn(routine.result(), 0, BindContext.of(catalog, path));
                 compiled = new Compiled(
                         path,
-                        language(routine.definition().language()).compile(routine, context),
+                        language(routine.definition().language())
+                                .compile(routine, literalsOf(routine, trigger, catalog), call.context()),
                         routine.inputs(),
                         check instanceof ColumnRef ? null : new RowExpr(check));
                 byValue.put(key, compiled);

@@ -387,6 +387,10 @@ final class SessionCommands {
         if (all || target == Discard.Target.SEQUENCES) {
             session.services().catalog().discardSequenceValues();
         }
+        if (all || target == Discard.Target.PLANS) {
+            objects.discardLiterals();
+            session.routines().discard();
+        }
         if (all) {
             objects.closePortals();
             objects.closeNamedStatements();

@@ -124,6 +124,13 @@ final class SessionObjects {
         }
     }
 
+    void discardLiterals() {
+        statements.values().stream()
+                .map(DefaultNamedStatement::prepared)
+                .filter(Objects::nonNull)
+                .forEach(DefaultPreparedSql::discardLiterals);
+    }
+
     void closeNamedStatements() {
         List.copyOf(statements.keySet()).stream()
                 .filter(name -> !name.isEmpty())

@@ -13,6 +13,7 @@ import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
@@ -277,12 +278,14 @@ public final class SqlEngine implements AutoCloseable {
             PlanGuards guards = new PlanGuards(view, context);
             StatementPlan plan =
                     new StatementPlanner(session, parsed, view, context, privileges, guards).plan(parsed.statement());
+            RequiredPrivileges required = privileges.result();
+            parsed.literals().dependOn(required, view.catalog(), parsed.path());
             return PlannedStatement.of(
                     plan,
                     context.parameterTargets(),
                     view,
                     context.snapshotSources(),
-                    privileges.result(),
+                    required,
                     guards.neededBy(plan.operators()),
                     variants);
         } catch (StackOverflowError e) {

@@ -21,6 +21,7 @@ import org.tarndb.parser.ast.statement.SetTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.analyzer.CursorKeys;
+import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
@@ -38,6 +39,7 @@ import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.function.KeptLiterals;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
@@ -802,9 +804,13 @@ final class StatementExecutor {
         }
 
         @Override
-        public PreparedSql prepare(String sql, Variables variables) {
-            return preparer.prepare(
+        public PreparedSql prepare(String sql, Variables variables, @Nullable KeptLiterals literals) {
+            DefaultPreparedSql prepared = preparer.prepare(
                     engine.parse(sql, session.searchPath(), variables, caller.cancellation()), caller.cancellation());
+            if (literals instanceof SessionLiterals kept) {
+                prepared.fixLiterals(kept, caller.cancellation());
+            }
+            return prepared;
         }
 
         @Override

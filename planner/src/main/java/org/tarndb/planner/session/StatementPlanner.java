@@ -18,6 +18,7 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.analyzer.simple.PointQuery;
@@ -65,7 +66,9 @@ record StatementPlanner(
         QueryPlanner planner = session.engine()
                 .planners()
                 .create(parsed.path(), view, parsed.parameterTypes(), parsed.variables(), context, privileges, guards);
-        planner.context().setLiterals(parsed.literals());
+        if (!(parsed.statement() instanceof Copy)) { // PostgreSQL analyzes COPY in each execution.
+            planner.context().setLiterals(parsed.literals());
+        }
         return planner;
     }
 
@@ -134,10 +137,12 @@ record StatementPlanner(
         SearchPath path = stored != null ? SearchPath.DEFAULT : parsed.path();
         List<@Nullable SqlType> types = stored != null ? List.of() : parsed.parameterTypes();
         Variables variables = stored != null ? null : parsed.variables();
+        SessionLiterals literals = stored != null ? null : parsed.literals();
         return (query, scope, running) -> {
             PrivilegeCollector needed = new PrivilegeCollector();
             QueryPlanner planner = planners.create(
                     path, scope.view(), types, variables, running, needed, new PlanGuards(scope.view(), running));
+            planner.context().setLiterals(literals);
             StatementPlan plan = stored != null
                     ? planner.context().inStoredSql(stored, () -> QueryPlanners.planQuery(query, planner))
                     : QueryPlanners.planQuery(query, planner);

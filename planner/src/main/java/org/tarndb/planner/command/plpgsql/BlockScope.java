@@ -3,6 +3,7 @@ package org.tarndb.planner.command.plpgsql;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -14,6 +15,8 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.plpgsql.PlStatement;
 import org.tarndb.parser.ast.plpgsql.Sql;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.SessionLiterals;
+import org.tarndb.planner.function.KeptLiterals;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -37,13 +40,15 @@ final class BlockScope {
      * The state that all scopes of a routine share.
      *
      * @param slots the initial type of each variable
+     * @param literals the literals of each fragment, in the order of compilation
      */
     record Unit(
             NameResolver names,
             Variables.Conflict conflict,
             boolean readOnly,
             boolean printsParameters,
-            List<SqlType> slots) {}
+            List<SqlType> slots,
+            Iterator<KeptLiterals> literals) {}
 
     BlockScope(Unit unit, String label) {
         this(unit, null, label, false);
@@ -142,7 +147,7 @@ final class BlockScope {
     Fragment fragment(Sql sql) {
         List<Fragment.Reference> references =
                 sql.names().stream().map(this::find).filter(Objects::nonNull).toList();
-        return new Fragment(sql, references, unit.conflict, unit.readOnly);
+        return new Fragment(sql, references, unit.conflict, unit.readOnly, (SessionLiterals) unit.literals.next());
     }
 
     /** Compiles an expression whose value is converted to a type. */

@@ -296,7 +296,8 @@ final class Compiler {
 
     private static Step assignment(PlStatement.Assignment node, BlockScope scope) {
         Target target = Target.of(node.target(), node.selectors(), scope);
-        Fragment value = scope.fragment(node.value()).assignedTo(target.type());
+        Fragment value = scope.fragment(node.value());
+        target.setSource(value);
         return frame -> {
             Object result = value.evaluate(frame);
             target.assign(frame, result, frame.lastType);

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.plpgsql.Sql;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SelectItem;
@@ -21,6 +22,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope;
+import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Rows;
@@ -36,6 +38,7 @@ import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -48,12 +51,16 @@ final class Fragment {
     private final Reference[] references;
     private final Variables.Conflict conflict;
     private final boolean readOnly;
+    private final SessionLiterals literals;
 
     /** The only item of a SELECT that has no other clause, or null. */
     private final @Nullable Expression expression;
 
     /** The type to give to a literal such as {@code 'now'}, or null. */
     private @Nullable SqlType literalType;
+
+    /** Whether the conversion to {@link #literalType} is part of the analysis, so that its result is kept. */
+    private boolean isCast;
 
     private @Nullable Variables variables;
     private @Nullable PreparedSql prepared;
@@ -120,7 +127,13 @@ final class Fragment {
         }
     }
 
-    Fragment(Sql sql, List<Reference> references, Variables.Conflict conflict, boolean readOnly) {
+    Fragment(
+            Sql sql,
+            List<Reference> references,
+            Variables.Conflict conflict,
+            boolean readOnly,
+            SessionLiterals literals) {
+        this.literals = literals;
         this.sql = sql;
         this.references = references.toArray(Reference[]::new);
         this.conflict = conflict;
@@ -146,6 +159,27 @@ final class Fragment {
     Fragment assignedTo(@Nullable Converter target) {
         TypeKind kind = target == null ? TypeKind.UNKNOWN : target.type().kind();
         literalType = target != null && (kind.isDateTime() || kind.isTimeOfDay()) ? target.type() : null;
+        return this;
+    }
+
+    boolean isString() {
+        return expression instanceof Literal.StringLiteral;
+    }
+
+    /**
+     * Gives a string the type of an assignment's destination, and returns this fragment. Unlike an initial or a returned
+     * value, it is then read only once.
+     */
+    Fragment castTo(SqlType type) {
+        if (!(isCast && type.equals(literalType))
+                && (type.kind().isDateTime()
+                        || type.kind().isTimeOfDay()
+                        || type.dependsOnZone()
+                        || TextStyle.appliesToInput(type))) {
+            literalType = type;
+            isCast = true;
+            binding = null;
+        }
         return this;
     }
 
@@ -195,10 +229,20 @@ final class Fragment {
         for (Reference reference : references) {
             follow(reference, frame);
         }
+        followLiterals(frame);
         if (prepared == null) {
-            prepared = frame.statements().prepare(sql.text(), variables(frame));
+            prepared = frame.statements().prepare(sql.text(), variables(frame), literals);
         }
         return prepared;
+    }
+
+    private void followLiterals(Frame frame) {
+        if (literals.found()
+                && literals.forgetIfChanged(
+                        frame.statements().catalog(), frame.session().searchPath())) {
+            prepared = null;
+            binding = null;
+        }
     }
 
     /** Returns the current values for the result of {@link #prepare}. */
@@ -290,12 +334,15 @@ final class Fragment {
     private Binding bind(Frame frame) {
         Catalog catalog = frame.statements().catalog();
         SearchPath path = frame.session().searchPath();
+        followLiterals(frame);
         Binding bound = binding;
         if (bound != null && bound.catalog == catalog && (bound.path == path || bound.path.equals(path))) {
             return bound;
         }
         BindContext context = new BindContext(new NameResolver(catalog, path), null, frame.cancellation());
         context.setVariables(variables(frame));
+        context.setStatement(frame);
+        context.setLiterals(literals);
         Expr simple = bindSimple(context);
         binding = new Binding(
                 catalog,
@@ -303,6 +350,7 @@ final class Fragment {
                 ExprCompiler.compileOptional(simple),
                 simple == null ? SqlType.UNKNOWN : simple.type(),
                 context.privileges().result());
+        literals.dependOn(binding.privileges, catalog, path);
         return binding;
     }
 
@@ -319,6 +367,7 @@ final class Fragment {
             if (context.calls(readOnly ? Volatility.VOLATILE : Volatility.STABLE)) {
                 return null;
             }
+            context.setLiterals(isCast ? literals : null);
             return literalType != null && Coercer.isUnknown(value)
                     ? context.coercer().coerce(value, literalType)
                     : context.coercer().resolve(value);

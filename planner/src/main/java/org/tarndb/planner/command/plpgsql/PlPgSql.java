@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -12,10 +14,12 @@ import org.tarndb.parser.ast.plpgsql.Program;
 import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.KeptLiterals;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
@@ -38,23 +42,28 @@ public final class PlPgSql implements RoutineLanguage {
     /** The slot of NEW in a trigger function. OLD and the other trigger variables follow it. */
     static final int NEW = Frame.FOUND + 1;
 
+    private static final IntFunction<KeptLiterals> NEW_LITERALS = number -> new SessionLiterals(true);
+
     /** Plans a DO statement. */
     public static CommandPlan plan(DoBlock node) {
         Program program = parse(node.code(), "inline_code_block", Cancellation.never());
-        return Command.of(session -> compile(program, null, session.context())
+        return Command.of(session -> compile(program, null, NEW_LITERALS, session.context())
                 .invoke(new Invocation(new Object[0], session.context(), null, null)));
     }
 
     @Override
     public void validate(RoutineDef definition, EvaluationContext context) {
-        compile(Routine.of(definition), context);
+        compile(Routine.of(definition), NEW_LITERALS, context);
     }
 
     @Override
-    public Body compile(Routine routine, EvaluationContext context) {
+    public Body compile(Routine routine, IntFunction<KeptLiterals> literals, EvaluationContext context) {
         RoutineDef definition = routine.definition();
         return compile(
-                parse(definition.body().text(), definition.name().name(), context.cancellation()), routine, context);
+                parse(definition.body().text(), definition.name().name(), context.cancellation()),
+                routine,
+                literals,
+                context);
     }
 
     private static Program parse(String code, String name, Cancellation cancellation) {
@@ -71,12 +80,13 @@ public final class PlPgSql implements RoutineLanguage {
                 + (position == null ? "" : " near line " + position.line()));
     }
 
-    private static Body compile(Program program, @Nullable Routine routine, EvaluationContext context) {
+    private static Body compile(
+            Program program, @Nullable Routine routine, IntFunction<KeptLiterals> literals, EvaluationContext context) {
         String name = routine == null
                 ? "inline_code_block"
                 : routine.definition().name().name();
         try {
-            return compile(program, routine, new BlockScope(unit(program, routine, context), name));
+            return compile(program, routine, new BlockScope(unit(program, routine, literals, context), name));
         } catch (TarnException e) {
             throw duringCompilation(e, name);
         } catch (StackOverflowError e) {
@@ -84,7 +94,8 @@ public final class PlPgSql implements RoutineLanguage {
         }
     }
 
-    private static BlockScope.Unit unit(Program program, @Nullable Routine routine, EvaluationContext context) {
+    private static BlockScope.Unit unit(
+            Program program, @Nullable Routine routine, IntFunction<KeptLiterals> literals, EvaluationContext context) {
         NestedStatements statements = context.statements();
         Function<String, String> option = name -> program.options()
                 .getOrDefault(
@@ -95,7 +106,8 @@ public final class PlPgSql implements RoutineLanguage {
                 Variables.Conflict.valueOf(option.apply("variable_conflict").toUpperCase(Locale.ROOT)),
                 routine != null && routine.isReadOnly(),
                 isOn(option.apply("print_strict_params")),
-                new ArrayList<>());
+                new ArrayList<>(),
+                IntStream.iterate(0, number -> number + 1).mapToObj(literals).iterator());
     }
 
     static boolean isOn(@Nullable String setting) {

@@ -83,7 +83,7 @@ record SqlSteps(BlockScope scope) {
         Variables variables = new Variables(names, declarations, Variables.Conflict.USE_COLUMN, tables, null);
         return sql -> {
             frame.sql = sql;
-            return new Bound(frame.statements().prepare(sql, variables), arguments);
+            return new Bound(frame.statements().prepare(sql, variables, null), arguments);
         };
     }
 

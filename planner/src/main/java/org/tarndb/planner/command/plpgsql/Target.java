@@ -37,6 +37,27 @@ import org.tarndb.storage.type.TypeKind;
 
 /** The destination of an assignment: a variable, a field of one, or a list of these. Not thread-safe. */
 abstract class Target {
+    /** The value of an assignment statement if it is an untyped literal, which takes the type of the destination. */
+    private @Nullable Fragment literal;
+
+    /** Declares the value of the assignment statement that this destination belongs to. */
+    void setSource(Fragment value) {
+        Converter type = type();
+        value.assignedTo(type);
+        literal = value.isString() ? value : null;
+        if (literal != null && type != null) {
+            literal.castTo(type.type());
+        }
+    }
+
+    /** Converts a value to a type that is known only during execution. */
+    @Nullable
+    Object convert(Converter type, @Nullable Object value, SqlType from, Frame frame) {
+        return literal == null
+                ? type.convert(value, from, frame)
+                : literal.castTo(type.type()).evaluate(frame, type);
+    }
+
     /** Converts and stores a value. */
     abstract void assign(Frame frame, @Nullable Object value, SqlType from);
 
@@ -178,7 +199,7 @@ abstract class Target {
             Object[] fields = old == null
                     ? new @Nullable Object[type.fields().size()]
                     : SqlType.elements(old).toArray();
-            fields[index] = converter.convert(value, from, frame);
+            fields[index] = convert(converter, value, from, frame);
             variable.assign(frame, Arrays.asList(fields), type);
         }
     }
@@ -230,7 +251,7 @@ abstract class Target {
             }
             Binding bound = binding != null && binding.types.equals(types) ? binding : bind(types);
             binding = bound;
-            arguments.set(1, bound.value.type(), bound.value.convert(value, from, frame));
+            arguments.set(1, bound.value.type(), convert(bound.value, value, from, frame));
             frame.arguments = arguments;
             variable.assign(frame, bound.result.value(frame), type);
         }
