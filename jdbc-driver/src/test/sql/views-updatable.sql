@@ -196,3 +196,14 @@ INSERT INTO c1 VALUES (31);
 RESET ROLE;
 DROP OWNED BY view_owner, view_writer CASCADE;
 DROP USER view_owner, view_writer;
+
+-- Options keep their order and spelling.
+CREATE TABLE optioned (a int);
+CREATE VIEW spelled WITH (security_invoker = 1, check_option = 'LOCAL', security_barrier = 'Yes') AS
+SELECT a FROM optioned WHERE a > 0;
+ALTER VIEW spelled SET (security_invoker = off);
+-- @reopen
+SELECT reloptions FROM pg_class WHERE relname = 'spelled';
+--> {check_option=LOCAL,security_barrier=Yes,security_invoker=off}
+INSERT INTO spelled VALUES (0);
+--> ERROR 44000

@@ -3,7 +3,6 @@ package org.tarndb.planner.system;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
@@ -206,7 +205,7 @@ final class PgRelationViews {
         return options.isEmpty()
                 ? null
                 : options.entrySet().stream()
-                        .map(option -> option.getKey().toLowerCase(Locale.ROOT) + "=" + option.getValue())
+                        .map(option -> option.getKey() + "=" + option.getValue())
                         .toList();
     }
 

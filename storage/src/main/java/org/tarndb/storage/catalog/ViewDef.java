@@ -1,22 +1,24 @@
 package org.tarndb.storage.catalog;
 
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A view.
  *
  * @param query the query, which is rewritten when an object that it uses is altered
- * @param options the validated options, with names and values in lower case
+ * @param options the validated options as written, in the order in which they were set
  * @param source the relation that receives writes to the view, or null if the query is not automatically updatable
  */
 @Stored(2)
@@ -25,7 +27,7 @@ public record ViewDef(
         @Stored(2) ObjectName name,
         @Stored(3) List<ColumnDef> columns,
         @Stored(4) StoredSql query,
-        @Stored(5) SortedMap<String, String> options,
+        @Stored(5) Map<String, String> options,
         @Stored(value = 6, nullable = true) @Nullable Source source,
         @Stored(7) List<TriggerDef> triggers)
         implements SchemaObject {
@@ -56,12 +58,12 @@ public record ViewDef(
     public ViewDef {
         columns = List.copyOf(columns);
         triggers = List.copyOf(triggers);
-        options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
+        options = Collections.unmodifiableMap(new LinkedHashMap<>(options));
     }
 
     /** Creates a read-only view without options. */
     public ViewDef(long id, ObjectName name, List<ColumnDef> columns, StoredSql query) {
-        this(id, name, columns, query, Collections.emptySortedMap(), null, List.of());
+        this(id, name, columns, query, Map.of(), null, List.of());
     }
 
     @Override
@@ -86,17 +88,22 @@ public record ViewDef(
 
     public CheckOption checkOption() {
         String value = options.get(CHECK_OPTION);
-        return value == null ? CheckOption.NONE : value.equals("local") ? CheckOption.LOCAL : CheckOption.CASCADED;
+        return value == null ? CheckOption.NONE : CheckOption.valueOf(value.toUpperCase(Locale.ROOT));
     }
 
     /** Returns whether the user's conditions may see only the rows that the view returns. */
     public boolean isSecurityBarrier() {
-        return Boolean.parseBoolean(options.get(SECURITY_BARRIER));
+        return isEnabled(SECURITY_BARRIER);
     }
 
     /** Returns whether the query runs with the privileges of the current user instead of the view's owner. */
     public boolean isSecurityInvoker() {
-        return Boolean.parseBoolean(options.get(SECURITY_INVOKER));
+        return isEnabled(SECURITY_INVOKER);
+    }
+
+    private boolean isEnabled(String option) {
+        String value = options.get(option);
+        return value != null && (Boolean) SqlType.BOOLEAN.parse(value, ZoneOffset.UTC);
     }
 
     /** Returns whether the view lacks a source, or computes all of its columns. */
@@ -178,7 +185,7 @@ public record ViewDef(
     }
 
     public ViewDef withOptions(Map<String, String> newOptions) {
-        return new ViewDef(id, name, columns, query, new TreeMap<>(newOptions), source, triggers);
+        return new ViewDef(id, name, columns, query, newOptions, source, triggers);
     }
 
     /** Returns a copy with other text for the same query. */

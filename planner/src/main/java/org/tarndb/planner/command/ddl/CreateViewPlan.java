@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
@@ -93,8 +94,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
         columns.forEach(column -> ddl.lockType(column, name));
         ViewDef.Source source = WriteTarget.sourceOf((Query) new SqlParser().parse(defined.query.text()), planner(ddl));
         LongFunction<ViewDef> definition = id -> ViewHandler.withOptions(
-                new ViewDef(id, name, columns, defined.query, Collections.emptySortedMap(), source, List.of()),
-                node.options());
+                new ViewDef(id, name, columns, defined.query, Map.of(), source, List.of()), node.options());
         boolean replaces = node.orReplace()
                 && (ddl.names().catalog().isNameInUse(name) || !ddl.schema().tryReserveName(name));
         if (!replaces) {

@@ -23,18 +23,27 @@ import org.tarndb.txn.job.JobSettings;
 /** Parser for the options of an index build, and for PostgreSQL's parameters of tables, methods and operator classes. */
 final class IndexOptions {
     /**
-     * A parameter that is validated and stored, but has no effect.
+     * A parameter that is validated and stored. Only those of views have an effect.
      *
      * @param owners a pattern for the methods and operator classes that have the parameter
      * @param name a pattern for the name
-     * @param type the type of the value, or null for {@code on}, {@code off} or {@code auto}
+     * @param type the type of the value, or null if it is one of the words
+     * @param words a pattern for the valid words
      */
     private record Parameter(
-            String owners, String name, @Nullable SqlType type, double min, double max) {
+            String owners, String name, @Nullable SqlType type, double min, double max, String words) {
+
+        Parameter(String owners, String name, SqlType type, double min, double max) {
+            this(owners, name, type, min, max, "");
+        }
+
+        Parameter(String owners, String name, String words) {
+            this(owners, name, null, 0, 0, words);
+        }
 
         boolean accepts(String text) {
             if (type == null) {
-                return text.matches("(?i)on|off|auto|true|false");
+                return text.matches("(?i)" + words);
             }
             try {
                 return !(type.parse(text, ZoneOffset.UTC) instanceof Number number)
@@ -48,7 +57,7 @@ final class IndexOptions {
     private static final List<Parameter> PARAMETERS = List.of(
             new Parameter("btree|hash|gist|spgist|table", "fillfactor", SqlType.DOUBLE, 10, 100),
             new Parameter("table", "autovacuum_enabled|vacuum_truncate|user_catalog_table", SqlType.BOOLEAN, 0, 0),
-            new Parameter("table", "vacuum_index_cleanup", null, 0, 0),
+            new Parameter("table", "vacuum_index_cleanup", "on|off|auto|true|false"),
             new Parameter("table", "toast_tuple_target", SqlType.DOUBLE, 128, 8160),
             new Parameter("table", "parallel_workers", SqlType.DOUBLE, 0, 1024),
             new Parameter("table", "autovacuum_(vacuum|analyze)_threshold", SqlType.DOUBLE, 0, Integer.MAX_VALUE),
@@ -70,9 +79,11 @@ final class IndexOptions {
             new Parameter("table", "autovacuum_freeze_max_age", SqlType.DOUBLE, 1e5, 2e9),
             new Parameter("table", "autovacuum_multixact_freeze_max_age", SqlType.DOUBLE, 1e4, 2e9),
             new Parameter("table", "vacuum_max_eager_freeze_failure_rate", SqlType.DOUBLE, 0, 1),
+            new Parameter("view", "security_(barrier|invoker)", SqlType.BOOLEAN, 0, 0),
+            new Parameter("view", "check_option", "local|cascaded"),
             new Parameter("column", "n_distinct(_inherited)?", SqlType.DOUBLE, -1, Double.MAX_VALUE),
             new Parameter("btree", "deduplicate_items", SqlType.BOOLEAN, 0, 0),
-            new Parameter("gist", "buffering", null, 0, 0),
+            new Parameter("gist", "buffering", "on|off|auto|true|false"),
             new Parameter("gin", "fastupdate", SqlType.BOOLEAN, 0, 0),
             new Parameter("gin", "gin_pending_list_limit", SqlType.DOUBLE, 64, Integer.MAX_VALUE),
             new Parameter("brin", "pages_per_range", SqlType.DOUBLE, 1, 131_072),
@@ -93,14 +104,21 @@ final class IndexOptions {
                 .toList();
     }
 
+    /** Validates parameters and returns them as {@code name=value}. */
+    static List<String> parameters(String owner, List<Option> options) {
+        return validate(owner, options).entrySet().stream()
+                .map(parameter -> parameter.getKey() + "=" + parameter.getValue())
+                .toList();
+    }
+
     /**
-     * Validates parameters and returns them as {@code name=value}.
+     * Validates parameters and returns their values in the given order.
      *
-     * @param owner {@code table}, {@code column}, or the name of a method, optionally followed by a space and that of
-     *     an operator class
+     * @param owner {@code table}, {@code view}, {@code column}, or the name of a method, optionally followed by a space
+     *     and that of an operator class
      * @throws TarnException INVALID_PARAMETER_VALUE
      */
-    static List<String> parameters(String owner, List<Option> options) {
+    static Map<String, String> validate(String owner, List<Option> options) {
         Map<String, String> values = new LinkedHashMap<>();
         for (Option option : options) {
             String name = option.name().text();
@@ -116,14 +134,14 @@ final class IndexOptions {
                         ErrorCode.INVALID_PARAMETER_VALUE,
                         "invalid value for parameter \"" + name + "\": \"" + text + "\"");
             }
-            if (values.put(name, name + "=" + text) != null) {
+            if (values.put(name, text) != null) {
                 throw errorAt(
                         option,
                         ErrorCode.INVALID_PARAMETER_VALUE,
                         "parameter \"" + name + "\" specified more than once");
             }
         }
-        return List.copyOf(values.values());
+        return values;
     }
 
     /**

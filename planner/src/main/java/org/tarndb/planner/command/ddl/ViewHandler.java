@@ -1,14 +1,8 @@
 package org.tarndb.planner.command.ddl;
 
-import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
-
-import java.util.HashMap;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.tarndb.parser.Identifiers;
@@ -24,7 +18,6 @@ import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RowScope;
-import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -63,41 +56,16 @@ final class ViewHandler extends ObjectHandler<ViewDef> {
 
     /** Returns a view with some options set or reset. */
     static ViewDef withOptions(ViewDef view, List<Option> nodes) {
-        Map<String, String> options = new HashMap<>(view.options());
-        Set<String> seen = new HashSet<>();
-        for (Option node : nodes) {
-            String name = node.name().text();
-            String value = Objects.requireNonNullElse(SettingValues.of(name, node.value()), "default");
-            if (node.isReset()) {
-                options.remove(name);
-            } else if (seen.add(name)) {
-                options.put(name, validate(node, value.toLowerCase(Locale.ROOT)));
-            } else {
-                throw errorAt(
-                        node, ErrorCode.INVALID_PARAMETER_VALUE, "parameter \"" + name + "\" specified more than once");
-            }
-        }
+        Map<String, String> options = new LinkedHashMap<>(view.options());
+        nodes.forEach(node -> options.remove(node.name().text()));
+        options.putAll(IndexOptions.validate(
+                "view", nodes.stream().filter(node -> !node.isReset()).toList()));
         if (options.containsKey(ViewDef.CHECK_OPTION) && view.showsNoColumn()) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED,
                     "WITH CHECK OPTION is supported only on automatically updatable views");
         }
         return view.withOptions(options);
-    }
-
-    private static String validate(Option node, String value) {
-        String name = node.name().text();
-        if (name.equals(ViewDef.SECURITY_BARRIER) || name.equals(ViewDef.SECURITY_INVOKER)) {
-            return String.valueOf(SettingValues.parseBoolean(name, value));
-        }
-        if (!name.equals(ViewDef.CHECK_OPTION)) {
-            throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, "unrecognized parameter \"" + name + "\"");
-        }
-        if (!value.matches("local|cascaded")) {
-            throw errorAt(
-                    node, ErrorCode.INVALID_PARAMETER_VALUE, "invalid value for option \"" + name + "\": " + value);
-        }
-        return value;
     }
 
     @Override
