@@ -95,3 +95,25 @@ CREATE INDEX ON keyed (n COLLATE "C");
 --> ERROR 42804
 ALTER TABLE keyed ALTER b TYPE int USING 1;
 --> ERROR 42804
+
+-- pg_c_utf8 has the default rules, but keeps its name.
+CREATE TABLE named (a text COLLATE pg_c_utf8, b varchar(5)[] COLLATE pg_c_utf8, c text);
+CREATE INDEX ON named (c COLLATE pg_c_utf8, a COLLATE pg_c_utf8);
+INSERT INTO named VALUES ('É', '{É}', 'É');
+--> COUNT 1
+CREATE TABLE derived AS SELECT a || c AS a, c COLLATE pg_c_utf8 AS c FROM named;
+--> COUNT 1
+-- @reopen
+SELECT lower(a), lower(b[1]), lower(a || 'É' COLLATE "C"), a = c, a ~ '\w' FROM named WHERE a = 'É';
+--> é|é|ÉÉ|true|true
+SELECT table_name, column_name, collation_name FROM information_schema.columns
+WHERE table_name IN ('named', 'derived') ORDER BY 1, 2;
+--> derived|a|pg_c_utf8
+--> derived|c|pg_c_utf8
+--> named|a|pg_c_utf8
+--> named|b|pg_c_utf8
+--> named|c|NULL
+SELECT pg_get_indexdef(indexrelid), indcollation FROM pg_index WHERE indrelid = 'named'::regclass;
+--> CREATE INDEX named_c_a_idx ON public.named USING btree (c COLLATE pg_c_utf8, a)|811 811
+SELECT oid, collprovider, collencoding, colllocale, collversion FROM pg_collation WHERE collname = 'pg_c_utf8';
+--> 811|b|6|C.UTF-8|1

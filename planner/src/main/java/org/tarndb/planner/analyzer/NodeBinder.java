@@ -259,7 +259,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     @Override
     public Expr visitCollate(Collate node) {
         Expr operand = binder.bind(node.operand());
-        SqlType type = TypeNames.collate(operand.type(), Collation.named(node.collation(), Collation.EXPLICIT_DEFAULT));
+        SqlType type = TypeNames.collate(
+                operand.type(), Collation.named(node.collation()).explicit());
         return domains.set(node, domains.of(node.operand()), coercer.coerce(operand, type));
     }
 

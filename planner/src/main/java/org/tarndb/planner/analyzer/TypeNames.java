@@ -67,14 +67,14 @@ public final class TypeNames {
         } else {
             type = builtin(name);
         }
-        Collation collation = Collation.named(String.valueOf(name.collation()), Collation.DEFAULT);
+        Collation collation = name.collation() == null ? Collation.DEFAULT : Collation.named(name.collation());
         if (name.collation() != null
-                && !collation.isAscii()
+                && collation.isDefault()
                 && found instanceof DomainDef
-                && Collation.of(type).isAscii()) {
+                && !Collation.of(type).isDefault()) {
             throw StatementErrors.unsupported("replacing the collation of a domain with the default", name);
         }
-        type = collation.isAscii() ? collate(type, collation) : type;
+        type = collation.isDefault() ? type : collate(type, collation);
         return new ColumnDef("value", name.array() ? SqlType.array(type) : type, true, null)
                 .withDomain(found instanceof DomainDef domain ? new DomainDef.Use(domain, name.array()) : null);
     }

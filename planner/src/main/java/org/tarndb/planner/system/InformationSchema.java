@@ -392,7 +392,7 @@ public final class InformationSchema {
         }
         return view.name("collation", item -> {
             Collation collation = Collation.of(column.apply(item).type());
-            return collation.isAscii() ? new ObjectName(Catalog.PG_CATALOG, collation.sqlName()) : null;
+            return collation.isDefault() ? null : new ObjectName(Catalog.PG_CATALOG, collation.sqlName());
         });
     }
 

@@ -70,8 +70,7 @@ final class PgConstraintViews {
                                 i,
                                 (part, type) -> part.collation() == null
                                         ? PgTypeViews.collation(type)
-                                        : Collation.named(part.collation(), Collation.DEFAULT)
-                                                .oid()))
+                                        : Collation.named(part.collation()).oid()))
                 .column(
                         "indclass",
                         i -> ofKeyParts(

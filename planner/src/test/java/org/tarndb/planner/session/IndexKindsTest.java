@@ -172,7 +172,6 @@ class IndexKindsTest {
                 "CREATE INDEX i ON t (z + 1); UNDEFINED_COLUMN",
                 "CREATE INDEX i ON t (id, n, id); FEATURE_NOT_SUPPORTED",
                 "CREATE INDEX i ON t (n + 1, t.n + 1 DESC); FEATURE_NOT_SUPPORTED",
-                "CREATE INDEX i ON t (id) INCLUDE (n, n); FEATURE_NOT_SUPPORTED",
                 "CREATE INDEX i ON t (id) INCLUDE (z); UNDEFINED_COLUMN",
                 "CREATE INDEX i ON t ((SELECT 1)); FEATURE_NOT_SUPPORTED",
                 "CREATE INDEX i ON t (COUNT(n)); GROUPING_ERROR",

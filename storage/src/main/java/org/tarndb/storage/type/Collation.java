@@ -12,33 +12,43 @@ import org.tarndb.storage.pattern.Unicode;
 @SuppressWarnings("EnumOrdinal")
 public enum Collation {
     /** Unicode rules. */
-    DEFAULT("default", 100),
+    DEFAULT("default", 100, 0),
     /** ASCII rules. */
-    C("C", 950),
-    /** Unicode rules that a COLLATE clause in an expression requests. */
-    EXPLICIT_DEFAULT("default", 100),
+    C("C", 950, 2),
+    /** The default rules that a COLLATE clause in an expression requests. */
+    EXPLICIT_DEFAULT("default", 100, 5),
     /** The same rules as {@link #C}. */
-    POSIX("POSIX", 951),
+    POSIX("POSIX", 951, 3),
     /** The same rules as {@link #C}. */
-    UCS_BASIC("ucs_basic", 962);
+    UCS_BASIC("ucs_basic", 962, 4),
+    /** The same rules as {@link #DEFAULT}. */
+    PG_C_UTF8("pg_c_utf8", 811, 1),
+    /** The rules of {@link #PG_C_UTF8} that a COLLATE clause in an expression requests. */
+    EXPLICIT_PG_C_UTF8("pg_c_utf8", 811, 6);
 
-    private static final Comparator<Collation> PRECEDENCE = Comparator.comparingInt(
-            collation -> collation == EXPLICIT_DEFAULT ? Integer.MAX_VALUE : collation.ordinal());
+    private static final Comparator<Collation> PRECEDENCE = Comparator.comparingInt(collation -> collation.precedence);
 
     private final String sqlName;
     private final long oid;
+    private final int precedence;
 
-    Collation(String sqlName, long oid) {
+    Collation(String sqlName, long oid, int precedence) {
         this.sqlName = sqlName;
         this.oid = oid;
+        this.precedence = precedence;
     }
 
-    /** Returns the collation with an SQL name, or {@code otherwise} if the name stands for Unicode rules. */
-    public static Collation named(String name, Collation otherwise) {
+    /** Returns the collation that a column or an index declares with an SQL name. */
+    public static Collation named(String name) {
         return Stream.of(values())
-                .filter(collation -> collation.isAscii() && collation.sqlName.equals(name))
+                .filter(collation -> collation.sqlName.equals(name))
                 .findFirst()
-                .orElse(otherwise);
+                .orElseThrow();
+    }
+
+    /** Returns the collation that a COLLATE clause in an expression requests with this name. */
+    public Collation explicit() {
+        return this == DEFAULT ? EXPLICIT_DEFAULT : this == PG_C_UTF8 ? EXPLICIT_PG_C_UTF8 : this;
     }
 
     public String sqlName() {
@@ -50,7 +60,11 @@ public enum Collation {
     }
 
     public boolean isAscii() {
-        return this != DEFAULT && this != EXPLICIT_DEFAULT;
+        return this == C || this == POSIX || this == UCS_BASIC;
+    }
+
+    public boolean isDefault() {
+        return this == DEFAULT || this == EXPLICIT_DEFAULT;
     }
 
     /** Returns the collation of a string or string array type, or DEFAULT for any other type. */

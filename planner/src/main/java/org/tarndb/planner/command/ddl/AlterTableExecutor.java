@@ -687,7 +687,7 @@ final class AlterTableExecutor {
 
     private boolean hasOwnCollation(IndexColumn part) {
         Collation ofColumn = Collation.of(table.columns().get(part.ordinal()).type());
-        return part.collation() != null && Collation.named(part.collation(), Collation.DEFAULT) != ofColumn;
+        return part.collation() != null && Collation.named(part.collation()) != ofColumn;
     }
 
     /** Locks the index of USING INDEX, and checks that a key on its columns would have the same index. */

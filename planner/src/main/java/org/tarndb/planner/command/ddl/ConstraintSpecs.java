@@ -83,7 +83,9 @@ final class ConstraintSpecs {
     }
 
     List<Integer> included(List<Identifier> columns) {
-        return ordinals(columns, "INCLUDE");
+        return columns.stream()
+                .map(column -> NameResolver.requireColumn(table, column))
+                .toList();
     }
 
     private static IndexShape shape(List<Integer> ordinals) {
@@ -140,7 +142,11 @@ final class ConstraintSpecs {
                 || (node.match() == MatchType.FULL && node.columns().size() > 1)) {
             throw StatementErrors.unsupported("MATCH " + node.match(), node);
         }
-        requireDistinct(node.referencedColumns(), "referenced key");
+        if (Set.copyOf(texts(node.referencedColumns())).size()
+                < node.referencedColumns().size()) {
+            throw errorAt(
+                    node, ErrorCode.INVALID_FOREIGN_KEY, "the referenced columns of a foreign key must be distinct");
+        }
         List<Integer> columns = node.columns().stream()
                 .map(column -> NameResolver.requireColumn(table, column))
                 .toList();

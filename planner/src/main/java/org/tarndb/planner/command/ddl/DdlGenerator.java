@@ -101,13 +101,11 @@ public final class DdlGenerator {
     }
 
     static String declaredType(ColumnDef column) {
+        Collation collation = Collation.of(column.type());
         DomainDef.Use domain = column.domain();
         return (domain == null ? type(column.type()) : name(domain.definition()) + (domain.array() ? "[]" : ""))
                 + "[]".repeat(Math.max(0, column.dimensions() - 1))
-                + (Collation.of(column.type()).isAscii()
-                        ? " COLLATE "
-                                + Identifiers.quote(Collation.of(column.type()).sqlName())
-                        : "");
+                + (collation.isDefault() ? "" : " COLLATE " + Identifiers.quote(collation.sqlName()));
     }
 
     /** Returns the name of a type that is valid under every search path. */

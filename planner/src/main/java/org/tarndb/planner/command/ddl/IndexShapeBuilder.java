@@ -140,12 +140,10 @@ final class IndexShapeBuilder {
             IndexColumn column = column(key, method);
             String expression = column.expression();
             if (!seen.add(Arrays.asList(column.ordinal(), expression, column.operatorClass(), column.collation()))) {
-                throw duplicate(
-                        expression == null
-                                ? "column \""
-                                        + table.columns().get(column.ordinal()).name() + "\""
-                                : "expression " + expression,
-                        key.item());
+                String part = expression == null
+                        ? "column \"" + table.columns().get(column.ordinal()).name() + "\""
+                        : "expression " + expression;
+                throw errorAt(key.item(), ErrorCode.FEATURE_NOT_SUPPORTED, part + " cannot appear twice in an index");
             }
             columns.add(column);
         }
@@ -170,7 +168,7 @@ final class IndexShapeBuilder {
             column = new IndexColumn(sql, item.descending(), nullsFirst);
         }
         if (key.collation() != null) {
-            Collation collation = Collation.named(key.collation(), Collation.DEFAULT);
+            Collation collation = Collation.named(key.collation());
             if (!TypeNames.collate(type.get(0), collation).equals(type.get(0))) {
                 column = column.withCollation(collation.sqlName());
             }
@@ -279,19 +277,9 @@ final class IndexShapeBuilder {
      * encoding.
      */
     private List<Integer> included(CreateIndex node) {
-        List<Integer> included = new ArrayList<>();
-        for (Identifier name : node.include()) {
-            int ordinal = NameResolver.requireColumn(table, name);
-            if (included.contains(ordinal)) {
-                throw duplicate("included column \"" + name + "\"", name);
-            }
-            included.add(ordinal);
-        }
-        return included;
-    }
-
-    private static TarnException duplicate(String description, Node node) {
-        return errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, description + " cannot appear twice in an index");
+        return node.include().stream()
+                .map(name -> NameResolver.requireColumn(table, name))
+                .toList();
     }
 
     private String predicate(Expression node) {
