@@ -99,3 +99,29 @@ SELECT name, context FROM pg_settings WHERE name IN ('work_mem', 'server_version
 --> server_version|internal
 --> session_replication_role|superuser
 --> work_mem|user
+
+-- INCLUDE can repeat a column, but a referenced key cannot.
+CREATE TABLE repeats (a int, b text, c int, PRIMARY KEY (a) INCLUDE (a, b, b), UNIQUE (c) INCLUDE (b, b));
+INSERT INTO repeats VALUES (1, 'x', 2);
+--> COUNT 1
+CREATE INDEX ON repeats (b) INCLUDE (c, a, c);
+UPDATE repeats SET b = 'y';
+--> COUNT 1
+ALTER TABLE repeats ALTER c TYPE bigint;
+SELECT indexdef FROM pg_indexes WHERE tablename = 'repeats' ORDER BY 1;
+--> CREATE INDEX repeats_b_c_a_c1_idx ON public.repeats USING btree (b) INCLUDE (c, a, c)
+--> CREATE UNIQUE INDEX repeats_c_b_b1_key ON public.repeats USING btree (c) INCLUDE (b, b)
+--> CREATE UNIQUE INDEX repeats_pkey ON public.repeats USING btree (a) INCLUDE (a, b, b)
+SELECT b, c FROM repeats WHERE b = 'y';
+--> y|2
+SELECT b FROM repeats WHERE c = 2;
+--> y
+CREATE TABLE twice (a int, b int, FOREIGN KEY (a, b) REFERENCES repeats (a, a));
+--> ERROR 42830
+
+-- A literal that is compared with a vector is a vector.
+SELECT indkey, indkey = '3 2 2', '1 1 2 2' <> indkey, indkey IN ('2 3 1 3', '1'), indcollation = '0' FROM pg_index
+WHERE indrelid = 'repeats'::regclass ORDER BY indkey::text;
+--> 1 1 2 2|false|false|false|true
+--> 2 3 1 3|false|true|true|false
+--> 3 2 2|true|true|false|true

@@ -268,7 +268,7 @@ public final class Coercer {
                 expr,
                 expr instanceof ParameterRef && other.kind().isInteger() && !other.equals(SqlType.OID)
                         ? SqlType.BIGINT
-                        : other.unconstrained());
+                        : other.isVector() ? other : other.unconstrained());
     }
 
     /** Converts the argument of a clause, such as WHERE or LIMIT, with an assignment cast. */

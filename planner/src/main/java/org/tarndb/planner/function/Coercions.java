@@ -175,7 +175,9 @@ public final class Coercions {
             return SqlType.TEXT;
         }
         int matching = Collections.frequency(types, candidate)
-                + (candidate.equals(SqlType.NAME) ? Collections.frequency(types, SqlType.UNKNOWN) : 0);
+                + (candidate.equals(SqlType.NAME) || candidate.isVector()
+                        ? Collections.frequency(types, SqlType.UNKNOWN)
+                        : 0);
         return matching == types.size() ? candidate : Collation.of(types).passTo(candidate.unconstrained());
     }
 
