@@ -131,3 +131,32 @@ SELECT column_default FROM information_schema.columns WHERE table_name = 'retype
 --> 'x'::text
 --> 'y'::character varying
 --> 'z'::character varying
+
+-- So does a null default, which is stored only if it needs a conversion.
+CREATE DOMAIN label AS text DEFAULT 'x';
+CREATE TABLE nulls (a varchar(5) DEFAULT NULL, b numeric(5, 2) DEFAULT NULL, c text DEFAULT NULL, d label DEFAULT NULL);
+ALTER TABLE nulls ALTER a TYPE int USING 1;
+--> ERROR 42804
+ALTER TABLE nulls ALTER b TYPE uuid USING NULL;
+--> ERROR 42804
+ALTER TABLE nulls ALTER d TYPE int USING 1;
+--> ERROR 42804
+ALTER TABLE nulls ALTER a TYPE text, ALTER b TYPE int, ALTER c TYPE int USING 1;
+SELECT column_default FROM information_schema.columns WHERE table_name = 'nulls' ORDER BY ordinal_position;
+--> NULL::character varying
+--> NULL::numeric
+--> NULL
+--> NULL::text
+
+-- Repeated keys, ONLY, and casts that are written as calls
+SELECT printed($$SELECT a, sum(id) OVER (PARTITION BY a, u.a ORDER BY id, id DESC) s, string_agg(x, ',' ORDER BY id, id) g FROM u GROUP BY a, id, u.a, 1 ORDER BY a, 1, s$$);
+-->  SELECT a,~    sum(id) OVER (PARTITION BY a ORDER BY id) AS s,~    string_agg(x, ','::text ORDER BY id) AS g~   FROM u~  GROUP BY a, id~  ORDER BY a, (sum(id) OVER (PARTITION BY a ORDER BY id));
+SELECT printed($$SELECT DISTINCT ON (a + 1, b) a + 1 b, id FROM u ORDER BY 1, a + 1, id LIMIT NULL$$);
+-->  SELECT DISTINCT ON ((a + 1)) (a + 1) AS b,~    id~   FROM u~  ORDER BY (a + 1), id~ LIMIT ALL;
+SELECT printed($$TABLE ONLY u$$);
+-->  SELECT id,~    a,~    x~   FROM ONLY u;
+SELECT printed($$SELECT text(a) a, text(b) b, date(b) c, int4(a) d, float8(a) e, text(a > 0) f, name(b) g, text(b::inet) h FROM t$$);
+-->  SELECT (a)::text AS a,~    (b)::text AS b,~    (b)::date AS c,~    a AS d,~    float8(a) AS e,~    text((a > 0)) AS f,~    name(b) AS g,~    text((b)::inet) AS h~   FROM t;
+CREATE FUNCTION only_targets() RETURNS void BEGIN ATOMIC UPDATE ONLY u SET a = 1; DELETE FROM ONLY u; MERGE INTO ONLY u USING t ON true WHEN MATCHED THEN DELETE; END;
+SELECT body('only_targets');
+--> BEGIN ATOMIC~ UPDATE ONLY u SET a = 1;~ DELETE FROM ONLY u;~ MERGE INTO ONLY u~    USING t~    ON true~    WHEN MATCHED~     THEN DELETE;~END

@@ -143,6 +143,7 @@ final class DmlBuilder {
     Update update(UpdateContext context) {
         return new Update(
                 builders.names.qualified(context.qualifiedName()),
+                context.ONLY() != null,
                 builders.names.optional(context.alias),
                 assignments(context.assignmentList()),
                 builders.tables.tables(context.tableReference()),
@@ -154,6 +155,7 @@ final class DmlBuilder {
     Delete delete(DeleteContext context) {
         return new Delete(
                 builders.names.qualified(context.qualifiedName()),
+                context.ONLY() != null,
                 builders.names.optional(context.alias),
                 builders.tables.tables(context.tableReference()),
                 condition(context.where, context.cursor),
@@ -170,6 +172,7 @@ final class DmlBuilder {
     Merge merge(MergeContext context) {
         return new Merge(
                 builders.names.qualified(context.qualifiedName()),
+                context.ONLY() != null,
                 builders.names.optional(context.identifier()),
                 builders.tables.table(context.tableReference()),
                 builders.expressions.expression(context.expression()),

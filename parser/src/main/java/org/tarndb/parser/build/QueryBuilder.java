@@ -171,6 +171,7 @@ final class QueryBuilder {
                 ? subquery(context.subquery())
                 : Select.allFrom(new NamedTable(
                         builders.names.qualified(context.qualifiedName()),
+                        context.ONLY() != null,
                         null,
                         null,
                         builders.source.position(context)));

@@ -56,7 +56,7 @@ final class DmlPrinter {
     }
 
     private SqlBuffer update(Update node) {
-        out.add("UPDATE ").target(node.table());
+        out.add("UPDATE ").addIf(node.only(), "ONLY ").target(node.table());
         alias(node.alias())
                 .add(" SET ")
                 .list(node.assignments(), this::assignment)
@@ -66,13 +66,13 @@ final class DmlPrinter {
     }
 
     private SqlBuffer delete(Delete node) {
-        out.add("DELETE FROM ").target(node.table());
+        out.add("DELETE FROM ").addIf(node.only(), "ONLY ").target(node.table());
         alias(node.alias()).clause(" USING ", node.using(), out::table).clause(" WHERE ", node.where());
         return returning(node.returning());
     }
 
     private SqlBuffer merge(Merge node) {
-        out.add("MERGE INTO ").target(node.table());
+        out.add("MERGE INTO ").addIf(node.only(), "ONLY ").target(node.table());
         alias(node.alias()).add(" USING ").table(node.source()).add(" ON ").expression(node.on());
         node.branches().forEach(this::mergeBranch);
         return returning(node.returning());

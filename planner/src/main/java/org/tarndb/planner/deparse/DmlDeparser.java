@@ -44,12 +44,12 @@ record DmlDeparser(
         if (statement instanceof Insert insert) {
             insert(insert);
         } else if (statement instanceof Update update) {
-            out.add(" UPDATE ").add(() -> queries.target(target, " "));
+            out.add(" UPDATE ").add(update.only() ? "ONLY " : "").add(() -> queries.target(target, " "));
             assignments(update.assignments());
             queries.from(" FROM ", update.from());
             queries.condition(" WHERE ", 1, update.where());
         } else if (statement instanceof Delete delete) {
-            out.add(" DELETE FROM ").add(() -> queries.target(target, " "));
+            out.add(" DELETE FROM ").add(delete.only() ? "ONLY " : "").add(() -> queries.target(target, " "));
             queries.from(" USING ", delete.using());
             queries.condition(" WHERE ", 1, delete.where());
         } else {
@@ -98,7 +98,7 @@ record DmlDeparser(
     }
 
     private void merge(Merge node) {
-        out.add(" MERGE INTO ").add(() -> queries.target(target, " "));
+        out.add(" MERGE INTO ").add(node.only() ? "ONLY " : "").add(() -> queries.target(target, " "));
         queries.from(" USING ", List.of(node.source()));
         queries.condition(" ON ", 2, node.on());
         boolean bySource = node.branches().stream().anyMatch(branch -> branch.match() == Match.NOT_MATCHED_BY_SOURCE);

@@ -96,6 +96,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         CONSTANT,
         CALL,
         SIMPLE,
+        /** A row constructor without a cast. */
+        ROW,
         ADDITIVE,
         MULTIPLICATIVE,
         /** Another operator, a test or a subquery. */
@@ -170,10 +172,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Returns a term for a list in which a whole row would be expanded unless it has a cast. */
     private Term single(Expression node) {
-        Term term = term(node);
-        return isWholeRow(node)
-                ? make(Form.SIMPLE, node, () -> out.add(term.printer).add("::" + typeName(term.type)))
-                : term;
+        return isWholeRow(node) ? labeled(term(node)) : term(node);
     }
 
     private List<Term> fields(RowConstructor row, SqlType type) {
@@ -213,7 +212,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     void orderBy(String keywords, List<SortItem> items) {
-        out.add(items.isEmpty() ? "" : keywords).list(items, ", ", item -> {
+        out.add(items.isEmpty() ? "" : keywords).list(queries.distinct(items, SortItem::expression), ", ", item -> {
             key(item.expression());
             direction(item);
         });
@@ -225,33 +224,32 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             parts.add(() -> out.add(quote(Objects.requireNonNull(window.base()).text())));
         }
         if (!window.partitionBy().isEmpty()) {
-            parts.add(() -> out.add("PARTITION BY ").list(window.partitionBy(), ", ", this::key));
+            parts.add(() ->
+                    out.add("PARTITION BY ").list(queries.distinct(window.partitionBy(), key -> key), ", ", this::key));
         }
         if (!window.orderBy().isEmpty()) {
             parts.add(() -> orderBy("ORDER BY ", window.orderBy()));
         }
         WindowFrame frame = window.frame();
         if (frame != null) {
-            List<WindowFrame.FrameBound> bounds = Stream.concat(
-                            Stream.of(frame.start()), Stream.ofNullable(frame.end()))
-                    .toList();
-            parts.add(() -> out.add(frame.unit() + (bounds.size() > 1 ? " BETWEEN " : " "))
-                    .list(bounds, " AND ", bound -> {
-                        if (bound.offset() != null) {
-                            out.add(
-                                            frame.unit() == WindowFrame.Unit.RANGE
-                                                    ? resolve(term(bound.offset())).printer
-                                                    : assigned(bound.offset(), of(SqlType.BIGINT)))
-                                    .add(" ");
-                        }
-                        out.add(words(bound.kind()));
-                    })
-                    .add(
-                            frame.exclusion() == WindowFrame.Exclusion.NO_OTHERS
-                                    ? ""
-                                    : " EXCLUDE " + words(frame.exclusion())));
+            parts.add(() -> frame(frame));
         }
         out.add("(").list(parts, " ", Runnable::run).add(")");
+    }
+
+    private void frame(WindowFrame frame) {
+        List<WindowFrame.FrameBound> bounds =
+                frame.end() == null ? List.of(frame.start()) : List.of(frame.start(), frame.end());
+        out.add(frame.unit() + (bounds.size() > 1 ? " BETWEEN " : " ")).list(bounds, " AND ", bound -> {
+            if (bound.offset() != null) {
+                Runnable offset = frame.unit() == WindowFrame.Unit.RANGE
+                        ? resolve(term(bound.offset())).printer
+                        : assigned(bound.offset(), of(SqlType.BIGINT));
+                out.add(offset).add(" ");
+            }
+            out.add(words(bound.kind()));
+        });
+        out.add(frame.exclusion() == WindowFrame.Exclusion.NO_OTHERS ? "" : " EXCLUDE " + words(frame.exclusion()));
     }
 
     private static String words(Enum<?> constant) {
@@ -384,7 +382,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 || (modifier(type) < 0
                         && operand.type.domain() != null
                         && operand.base().kind() == type.type().kind())
-                || (type.type().kind() == TypeKind.ARRAY)
+                || type.type().kind() == TypeKind.ARRAY
                 || (modifier(type) < 0 && !isConvertedByFunction(operand.base(), type.type()));
         Form form = !relabels ? Form.CALL : isSimple(operand, Form.OTHER, false) ? Form.SIMPLE : Form.OTHER;
         return new Term(form, type, null, () -> {
@@ -525,7 +523,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     private static boolean isSimple(Term operand, Form parent, boolean first) {
         boolean inLogical = parent == Form.AND || parent == Form.OR || parent == Form.NOT;
         return switch (operand.form) {
-            case CONSTANT, CALL, SIMPLE -> true;
+            case CONSTANT, CALL, SIMPLE, ROW -> true;
             case ADDITIVE -> inLogical || (parent == Form.ADDITIVE && first);
             case MULTIPLICATIVE -> inLogical || parent == Form.ADDITIVE || (parent == Form.MULTIPLICATIVE && first);
             case PREDICATE -> inLogical;
@@ -555,8 +553,21 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         Form form = operator.matches("[-+]")
                 ? Form.ADDITIVE
                 : operator.matches("[*/%]") ? Form.MULTIPLICATIVE : Form.PREDICATE;
-        List<Term> operands = operands(operator, left, right);
+        List<Term> operands = operands(operator, asValue(left, right), right);
         return operation(form, type, "", operands, " " + operatorName(operator, operands) + " ", "");
+    }
+
+    /** Adds a cast to a row constructor that would otherwise be compared field by field with a row or a subquery. */
+    private Term asValue(Term left, Term right) {
+        return left.form == Form.ROW && (right.form == Form.ROW || right.form == Form.PREDICATE) ? labeled(left) : left;
+    }
+
+    /** Returns a term with a cast to its own type. */
+    private Term labeled(Term term) {
+        return new Term(Form.SIMPLE, term.type, null, () -> {
+            operand(term, Form.OTHER, false);
+            out.add("::" + typeName(term.type));
+        });
     }
 
     private Term logical(Form form, List<Term> operands) {
@@ -700,25 +711,18 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     ? is(other, node.negated(), "DISTINCT FROM NULL")
                     : is(other, !node.negated(), "NULL");
         }
-        List<Expression> left = node.left() instanceof RowConstructor row && node.right() instanceof RowConstructor
-                ? row.values()
-                : List.of(node.left());
-        List<Expression> right = node.left() instanceof RowConstructor && node.right() instanceof RowConstructor row
-                ? row.values()
-                : List.of(node.right());
-        return negate(
-                node.negated(),
-                logical(
-                        Form.OR,
-                        IntStream.range(0, left.size())
-                                .mapToObj(i -> operation(
-                                        Form.PREDICATE,
-                                        BOOLEAN,
-                                        "",
-                                        operands("=", term(left.get(i)), term(right.get(i))),
-                                        " IS DISTINCT FROM ",
-                                        ""))
-                                .toList()));
+        List<Term> tests = node.left() instanceof RowConstructor a && node.right() instanceof RowConstructor b
+                ? IntStream.range(0, a.values().size())
+                        .mapToObj(i -> distinct(
+                                term(a.values().get(i)), term(b.values().get(i))))
+                        .toList()
+                : List.of(distinct(term(node.left()), term(node.right())));
+        return negate(node.negated(), logical(Form.OR, tests));
+    }
+
+    private Term distinct(Term left, Term right) {
+        return operation(
+                Form.PREDICATE, BOOLEAN, "", operands("=", asValue(left, right), right), " IS DISTINCT FROM ", "");
     }
 
     @Override
@@ -796,10 +800,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         Term shown = node.array() instanceof Cast cast
                         && cast.operand() instanceof ScalarSubquery
                         && array.form == Form.PREDICATE
-                ? new Term(Form.SIMPLE, array.type, null, () -> {
-                    operand(array, Form.OTHER, false);
-                    out.add("::" + typeName(array.type));
-                })
+                ? labeled(array)
                 : array;
         return withArray(term(node.left()), node.operator(), node.quantifier().name(), shown);
     }
@@ -839,12 +840,20 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             operands.add(operands(operator, term(value), new Term(Form.SIMPLE, of(column), null, () -> {}))
                     .get(0));
         }
+        // PostgreSQL prints a single field without ROW, and then cannot read it if the field is itself a row.
+        boolean nested = operands.size() == 1
+                && isRow(left instanceof RowConstructor row ? row.values().get(0) : left);
+        String prefix = nested ? "ROW(" : operands.size() > 1 ? "(" : "";
         return test(
                 Form.PREDICATE,
-                () -> list(operands.size() > 1 ? "((" : "(", operands, operands.size() > 1 ? ")" : "")
+                () -> list("(" + prefix, operands, prefix.isEmpty() ? "" : ")")
                         .add(words)
                         .add(() -> queries.subquery(query, false))
                         .add(")"));
+    }
+
+    private static boolean isRow(Expression node) {
+        return node instanceof Cast cast ? isRow(cast.operand()) : node instanceof RowConstructor;
     }
 
     @Override
@@ -968,7 +977,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     @Override
     public Term visitRowConstructor(RowConstructor node) {
         return make(
-                Form.SIMPLE,
+                Form.ROW,
                 node,
                 () -> list("ROW(", node.values().stream().map(this::single).toList(), ")"));
     }
@@ -1060,26 +1069,31 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         String name = node.name().last().text();
         RoutineDef routine = context.coercer().routineOf(node.name());
         List<Term> given = terms(node.arguments());
-        if (routine == null && name.matches("coalesce|greatest|least|nullif|grouping|json_scalar|merge_action")) {
-            List<Term> operands = name.equals("nullif")
-                    ? operands("=", given.get(0), given.get(1))
-                    : name.matches("grouping|merge_action")
-                            ? given
-                            : name.equals("json_scalar") ? List.of(resolve(given.get(0))) : unify(given);
+        if (routine != null) {
+            String printed = names.isVisible(routine) ? quote(name) : PgNames.qualified(routine.name());
+            return call(node, printed, given, routineArguments(node, routine, given), variadicStart(node, routine));
+        }
+        if (name.matches("coalesce|greatest|least|nullif|grouping|json_scalar|merge_action")) {
+            List<Term> operands = switch (name) {
+                case "nullif" -> operands("=", given.get(0), given.get(1));
+                case "grouping", "merge_action" -> given;
+                case "json_scalar" -> List.of(resolve(given.get(0)));
+                default -> unify(given);
+            };
             return make(Form.SIMPLE, node, () -> list(name.toUpperCase(Locale.ROOT) + "(", operands, ")"));
         }
-        List<Term> arguments = routine == null ? builtInArguments(node, given) : routineArguments(node, routine, given);
+        ColumnDef type = typeOf(node);
+        if (given.size() == 1
+                && type.type().shortName().equals(name)
+                && !hasCastFunction(given.get(0).base(), type.type())) {
+            return convert(given.get(0), type); // A cast that is written as a call
+        }
+        List<Term> arguments = builtInArguments(node, given);
         // Keyword syntax does not show implicit casts.
         List<Term> shown = IntStream.range(0, given.size())
                 .mapToObj(i -> (given.get(i).isUnknown() ? arguments : given).get(i))
                 .toList();
-        if (routine == null
-                && given.size() == 1
-                && given.get(0).isUnknown()
-                && typeOf(node).type().shortName().equals(name)) {
-            return convert(given.get(0), typeOf(node)); // A cast that is written as a call
-        }
-        if (routine == null && name.equals("extract") && given.get(0).literal != null) {
+        if (name.equals("extract") && given.get(0).literal != null) {
             return make(
                     Form.CALL,
                     node,
@@ -1090,7 +1104,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         boolean matchesPattern = name.equals("substring")
                 && arguments.size() == 2
                 && arguments.get(1).base().kind().isCharacter();
-        if (routine == null && syntax != null && !matchesPattern) {
+        if (syntax != null && !matchesPattern) {
             return make(
                     Form.CALL,
                     node,
@@ -1104,19 +1118,30 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         }
                     }));
         }
+        QualifiedName schema = node.name().qualifier();
+        String printed = (schema == null ? "" : names.prefix(schema.last().text()))
+                + (name.equals("unnest") && given.size() > 1 ? "UNNEST" : quote(name));
+        return call(node, printed, given, arguments, variadicStart(node, null));
+    }
+
+    /** Returns whether PostgreSQL has a function with the name of a type that converts another type to it. */
+    private static boolean hasCastFunction(SqlType from, SqlType to) {
+        return from.kind() != TypeKind.UNKNOWN
+                && TypeOids.of(from) != TypeOids.of(to)
+                && (isConvertedByFunction(from, to)
+                        || from.kind().isNetwork()
+                        || (from.kind().isCharacter() && to.shortName().matches("name|char|regclass")));
+    }
+
+    /**
+     * Returns a call in function notation.
+     *
+     * @param given the arguments without their implicit casts
+     * @param variadic the position from which the arguments are collected in an array, or -1
+     */
+    private Term call(FunctionCall node, String name, List<Term> given, List<Term> arguments, int variadic) {
         return make(Form.CALL, node, () -> {
-            QualifiedName schema = node.name().qualifier();
-            out.add(
-                    routine != null && !names.isVisible(routine)
-                            ? PgNames.qualified(routine.name())
-                            : (routine != null || schema == null
-                                            ? ""
-                                            : names.prefix(schema.last().text()))
-                                    + (routine == null && name.equals("unnest") && given.size() > 1
-                                            ? "UNNEST"
-                                            : quote(name)));
-            out.add(node.distinct() ? "(DISTINCT " : node.star() ? "(*" : "(");
-            int variadic = variadicStart(node, routine);
+            out.add(name).add(node.distinct() ? "(DISTINCT " : node.star() ? "(*" : "(");
             for (int i = 0; i < arguments.size(); i++) {
                 out.add(i == 0 ? "" : ", ").add(i == variadic ? "VARIADIC ARRAY[" : "");
                 if (node.arguments().get(i) instanceof NamedArgument named) {
@@ -1127,7 +1152,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 out.add((node.distinct() ? resolve(argument) : argument).printer);
             }
             out.add(variadic >= 0 && variadic < arguments.size() ? "]" : "");
-            out.add(node.orderBy().isEmpty() ? "" : " ORDER BY ").list(node.orderBy(), ", ", item -> {
+            List<SortItem> order = queries.distinct(node.orderBy(), SortItem::expression);
+            out.add(order.isEmpty() ? "" : " ORDER BY ").list(order, ", ", item -> {
                 // A key that is also an argument has the argument's cast.
                 int position = node.arguments().stream()
                         .map(SqlPrinter::print)
@@ -1143,12 +1169,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             out.add(node.withinGroup().isEmpty() ? "" : ") WITHIN GROUP (ORDER BY ")
                     .list(node.withinGroup(), ", ", item -> {
                         Term key = term(item.expression());
-                        key(
-                                item.expression(),
-                                name.equals("percentile_cont")
-                                                && key.base().kind().isNumeric()
-                                        ? convert(key, SqlType.DOUBLE)
-                                        : key);
+                        boolean interpolates = name.equals("percentile_cont")
+                                && key.base().kind().isNumeric();
+                        key(item.expression(), interpolates ? convert(key, SqlType.DOUBLE) : key);
                         direction(item);
                     });
             endCall(node);

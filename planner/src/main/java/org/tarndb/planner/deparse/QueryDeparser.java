@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -41,6 +42,7 @@ import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SelectItem.SelectExpression;
 import org.tarndb.parser.ast.query.SetOperation;
+import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.Values;
@@ -335,14 +337,14 @@ final class QueryDeparser {
                     .add(") unnamed_subquery");
         }
         if (!clauses.orderBy().isEmpty()) {
-            out.clause(" ORDER BY ", 1).list(clauses.orderBy(), ", ", item -> {
-                int position = position(
-                        item.expression(),
-                        columns.stream().map(OutputColumn::label).toList());
+            List<String> outputs = columns.stream().map(OutputColumn::label).toList();
+            List<SortItem> keys = distinct(clauses.orderBy(), item -> resolve(item.expression(), targets), targets);
+            out.clause(" ORDER BY ", 1).list(keys, ", ", item -> {
+                int position = position(item.expression(), outputs);
                 if (position >= 0 && targets.isEmpty()) {
                     out.add(Integer.toString(position + 1));
                 } else {
-                    sortKey(position < 0 ? item.expression() : targets.get(position).value, targets, labels);
+                    sortKey(resolve(item.expression(), targets), targets, labels);
                 }
                 expressions.direction(item);
             });
@@ -491,18 +493,12 @@ final class QueryDeparser {
 
     private void select(
             Select select, List<Target> targets, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
-        List<String> own = targets.stream().map(Target::label).toList();
         out.level += STEP;
         out.add(select.distinct() ? " SELECT DISTINCT" : " SELECT");
         if (!select.distinctOn().isEmpty()) {
+            List<Expression> keys = distinct(select.distinctOn(), key -> resolve(key, targets), targets);
             out.add(" DISTINCT ON (")
-                    .list(
-                            select.distinctOn(),
-                            ", ",
-                            key -> sortKey(
-                                    position(key, own) < 0 ? key : targets.get(position(key, own)).value,
-                                    targets,
-                                    labels))
+                    .list(keys, ", ", key -> sortKey(resolve(key, targets), targets, labels))
                     .add(")");
         }
         selectList(targets, labels, results, select == insertedRows, namesMatter);
@@ -511,7 +507,7 @@ final class QueryDeparser {
         if (select.groupBy() != null) {
             out.clause(select.groupBy().distinct() ? " GROUP BY DISTINCT " : " GROUP BY ", 1)
                     .list(
-                            groupingElements(select.groupBy().elements()),
+                            groupingElements(select.groupBy().elements(), targets),
                             ", ",
                             element -> grouping(element, targets, true));
         }
@@ -572,6 +568,48 @@ final class QueryDeparser {
                         : -1;
     }
 
+    /** Returns the value of the output that a key denotes, or else the key. */
+    private static Expression resolve(Expression key, List<Target> targets) {
+        int position = position(key, targets.stream().map(Target::label).toList());
+        return position < 0 || position >= targets.size() ? key : targets.get(position).value;
+    }
+
+    /** Resolves a grouping key, in which an input column hides an output. */
+    private Expression resolveGrouped(Expression key, List<Target> targets) {
+        return key instanceof ColumnReference column && bindings.sources().containsKey(column.name())
+                ? key
+                : resolve(key, targets);
+    }
+
+    /** Removes the items whose key repeats an earlier one. */
+    <T> List<T> distinct(List<T> items, Function<T, Expression> keys) {
+        return distinct(items, keys, List.of());
+    }
+
+    /** Removes repeated keys. Two outputs remain different keys even if they have the same expression. */
+    private <T> List<T> distinct(List<T> items, Function<T, Expression> keys, List<Target> targets) {
+        List<String> outputs =
+                targets.stream().map(target -> keyText(target.value)).toList();
+        Set<Object> seen = new HashSet<>();
+        List<T> kept = new ArrayList<>();
+        for (T item : items) {
+            Expression key = keys.apply(item);
+            String text = keyText(key);
+            int output = IntStream.range(0, targets.size())
+                    .filter(i -> targets.get(i).value == key)
+                    .findFirst()
+                    .orElse(outputs.indexOf(text));
+            if (seen.add(output < 0 ? text : output)) {
+                kept.add(item);
+            }
+        }
+        return kept;
+    }
+
+    private String keyText(Expression key) {
+        return key instanceof ColumnReference column ? column(column.name(), true) : SqlPrinter.print(key);
+    }
+
     /** Qualifies a column if another output has its name. */
     private void sortKey(Expression key, List<Target> targets, List<String> labels) {
         if (!(key instanceof ColumnReference column)) {
@@ -589,8 +627,8 @@ final class QueryDeparser {
     }
 
     /** Lists the keys of a GROUP BY clause that has a single grouping set. Returns any other clause as it is. */
-    private static List<GroupingElement> groupingElements(List<GroupingElement> elements) {
-        List<GroupingElement> keys = new ArrayList<>();
+    private List<GroupingElement> groupingElements(List<GroupingElement> elements, List<Target> targets) {
+        List<Expression> keys = new ArrayList<>();
         for (GroupingElement element : elements) {
             List<GroupingElement> sets = flatten(element).toList();
             if (sets.size() != 1
@@ -598,9 +636,11 @@ final class QueryDeparser {
                     || set.expressions().isEmpty()) {
                 return elements;
             }
-            set.expressions().forEach(key -> keys.add(new GroupingElement.GroupingSet(List.of(key), key.position())));
+            keys.addAll(set.expressions());
         }
-        return keys;
+        return distinct(keys, key -> resolveGrouped(key, targets), targets).stream()
+                .<GroupingElement>map(key -> new GroupingElement.GroupingSet(List.of(key), key.position()))
+                .toList();
     }
 
     private static Stream<GroupingElement> flatten(GroupingElement element) {
@@ -613,14 +653,7 @@ final class QueryDeparser {
         if (element instanceof GroupingElement.GroupingSet set) {
             boolean bare = mayOmitParentheses && set.expressions().size() == 1;
             out.add(bare ? "" : "(")
-                    .list(set.expressions(), ", ", key -> {
-                        int position = key instanceof ColumnReference column
-                                        && bindings.sources().containsKey(column.name())
-                                ? -1
-                                : position(
-                                        key, targets.stream().map(Target::label).toList());
-                        expressions.key(position < 0 ? key : targets.get(position).value);
-                    })
+                    .list(set.expressions(), ", ", key -> expressions.key(resolveGrouped(key, targets)))
                     .add(bare ? "" : ")");
         } else if (element instanceof GroupingElement.GroupingSets sets) {
             out.add("GROUPING SETS (")
@@ -829,16 +862,19 @@ final class QueryDeparser {
     }
 
     private void limit(QueryExpression.@Nullable RowLimit limit) {
+        if (limit == null) {
+            return;
+        }
         ColumnDef type = ExpressionDeparser.of(SqlType.BIGINT);
-        if (limit != null && limit.offset() != null) {
+        if (limit.offset() != null) {
             out.clause(" OFFSET ", 0).add(expressions.assigned(limit.offset(), type));
         }
-        if (limit != null && limit.count() != null) {
+        if (limit.count() == null ? limit.offset() == null : limit.count() instanceof Literal.NullLiteral) {
+            out.clause(" LIMIT ALL", 0);
+        } else if (limit.count() != null) {
             out.clause(limit.withTies() ? " FETCH FIRST (" : " LIMIT ", 0)
                     .add(expressions.assigned(limit.count(), type))
                     .add(limit.withTies() ? ") ROWS WITH TIES" : "");
-        } else if (limit != null && limit.offset() == null) {
-            out.clause(" LIMIT ALL", 0);
         }
     }
 

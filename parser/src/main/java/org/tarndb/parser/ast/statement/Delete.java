@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.query.TableReference;
 /** {@code DELETE FROM table [USING ...] [WHERE ...] [RETURNING ...]}. */
 public record Delete(
         QualifiedName table,
+        boolean only,
         @Nullable Identifier alias,
         List<TableReference> using,
         @Nullable Expression where,

@@ -14,6 +14,7 @@ import org.tarndb.parser.ast.statement.Insert.Overriding;
 /** A MERGE statement. For each row, the first matching branch applies. */
 public record Merge(
         QualifiedName table,
+        boolean only,
         @Nullable Identifier alias,
         TableReference source,
         Expression on,

@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.query.TableReference;
 /** {@code UPDATE table SET ... [FROM ...] [WHERE ...] [RETURNING ...]}. */
 public record Update(
         QualifiedName table,
+        boolean only,
         @Nullable Identifier alias,
         List<Assignment> assignments,
         List<TableReference> from,
