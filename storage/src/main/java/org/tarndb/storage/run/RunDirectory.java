@@ -190,7 +190,8 @@ public final class RunDirectory {
         sweeper = callback;
     }
 
-    void requestSweep() {
+    /** Reports that some runs may have become obsolete. Does not wait for their deletion. */
+    public void requestSweep() {
         sweeper.run();
     }
 

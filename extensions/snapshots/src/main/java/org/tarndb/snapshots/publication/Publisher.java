@@ -64,6 +64,10 @@ final class Publisher {
 
         try (Pin pin = source.stores().pin()) {
             return publishPinned(publication, tables, location, takeoverId, call);
+        } finally {
+            if (source.stores().hasDirectory()) {
+                source.stores().directory().requestSweep(); // The cache has released the previous versions.
+            }
         }
     }
 
