@@ -160,3 +160,14 @@ SELECT printed($$SELECT text(a) a, text(b) b, date(b) c, int4(a) d, float8(a) e,
 CREATE FUNCTION only_targets() RETURNS void BEGIN ATOMIC UPDATE ONLY u SET a = 1; DELETE FROM ONLY u; MERGE INTO ONLY u USING t ON true WHEN MATCHED THEN DELETE; END;
 SELECT body('only_targets');
 --> BEGIN ATOMIC~ UPDATE ONLY u SET a = 1;~ DELETE FROM ONLY u;~ MERGE INTO ONLY u~    USING t~    ON true~    WHEN MATCHED~     THEN DELETE;~END
+SELECT printed($$SELECT "varchar"(b), "numeric"(d) FROM t$$) NOT LIKE '%unstable%';
+--> true
+
+-- A null default depends on the type that it keeps.
+CREATE TYPE mood AS ENUM ('calm');
+CREATE DOMAIN feeling AS mood;
+CREATE TABLE moods (a feeling DEFAULT NULL);
+ALTER TABLE moods ALTER a TYPE text;
+DROP TYPE mood CASCADE;
+SELECT column_default FROM information_schema.columns WHERE table_name = 'moods';
+--> NULL

@@ -1086,7 +1086,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         if (given.size() == 1
                 && type.type().shortName().equals(name)
                 && !hasCastFunction(given.get(0).base(), type.type())) {
-            return convert(given.get(0), type); // A cast that is written as a call
+            return explicit(given.get(0), type); // A cast that is written as a call
         }
         List<Term> arguments = builtInArguments(node, given);
         // Keyword syntax does not show implicit casts.

@@ -592,6 +592,10 @@ final class AlterTableExecutor {
         if (using != null) { // Its errors precede those of the default and the indexes.
             columns.bind(using, table, column, "transform expressions");
         }
+        if (!before.isGenerated() && "NULL".equals(before.defaultSql())) { // It keeps its type, like any default.
+            change(columns.withDefault(
+                    before, ExplicitCasts.cast(defaultOf(before), before.type().unconstrained())));
+        }
         ExplicitCasts.add(ddl, table, before, column.type());
         TableDef current = ddl.current(table);
         int ordinal = current.ordinalOf(column.name());

@@ -39,14 +39,12 @@ final class ExplicitCasts implements SqlRewriter {
 
     private final Coercer coercer;
     private final ColumnDef column;
-    private final boolean isDefault;
     /** The operands that need no further cast. */
     private final Set<Expression> done = Collections.newSetFromMap(new IdentityHashMap<>());
 
-    private ExplicitCasts(Coercer coercer, ColumnDef column, boolean isDefault) {
+    private ExplicitCasts(Coercer coercer, ColumnDef column) {
         this.coercer = coercer;
         this.column = column;
-        this.isDefault = isDefault;
     }
 
     /** Prepares the default, check constraints and indexes of a column for a change to another type. */
@@ -56,12 +54,11 @@ final class ExplicitCasts implements SqlRewriter {
         }
         boolean sameOperands = operandType(column.type()).equals(operandType(newType));
         StoredExpressions.rewriteBound(ddl, table, ddl.catalog(), (coercer, expression, target) -> {
-            boolean isDefault = target == table.ordinalOf(column.name());
             boolean affected = target < 0
                     ? !sameOperands
                             && RowExpressionService.columnNames(expression).contains(column.name())
-                    : isDefault && expression instanceof Literal;
-            return affected ? new ExplicitCasts(coercer, column, isDefault) : new SqlRewriter() {};
+                    : target == table.ordinalOf(column.name()) && expression instanceof Literal;
+            return affected ? new ExplicitCasts(coercer, column) : new SqlRewriter() {};
         });
     }
 
@@ -135,9 +132,6 @@ final class ExplicitCasts implements SqlRewriter {
 
     /** Returns the type to which an operand is converted because of the column's type, or null. */
     private @Nullable SqlType implicitType(Expression operand) {
-        if (isDefault && operand instanceof Literal.NullLiteral) {
-            return column.type().unconstrained();
-        }
         if (operand instanceof ColumnReference reference) {
             return column.type().kind() == TypeKind.VARCHAR
                             && reference.name().last().text().equals(column.name())
