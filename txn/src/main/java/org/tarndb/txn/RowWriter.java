@@ -122,7 +122,7 @@ public final class RowWriter {
         return insertedKey;
     }
 
-    /** Returns a new row with the stamp that it has once the statement has written it. */
+    /** Returns a copy of a row with the stamp that the running statement writes. Does not store the row. */
     public byte[] stamp(TableDef table, byte[] row) {
         return transaction.stamp(table, LargeValue.detachAll(row));
     }

@@ -115,13 +115,14 @@ public final class SqlLanguage implements RoutineLanguage {
             NestedStatements statements = call.context().statements();
             for (int i = 0; i < texts.size(); i++) {
                 try {
-                    PreparedSql statement = prepared[i];
                     SessionLiterals kept = literals.get(i);
-                    if ((kept.found()
-                                    && kept.forgetIfChanged(
-                                            statements.catalog(),
-                                            statements.session().searchPath()))
-                            || statement == null) {
+                    if (kept.found()
+                            && kept.forgetIfChanged(
+                                    statements.catalog(), statements.session().searchPath())) {
+                        prepared[i] = null;
+                    }
+                    PreparedSql statement = prepared[i];
+                    if (statement == null) {
                         // PostgreSQL analyzes an inlined body again for each calling query.
                         boolean inlined = texts.size() == 1 && routine.isInlinableSet();
                         statement = statements.prepare(texts.get(i).text(), variables, inlined ? null : kept);

@@ -568,7 +568,7 @@ final class QueryDeparser {
                         : -1;
     }
 
-    /** Returns the value of the output that a key denotes, or else the key. */
+    /** Returns the select list expression that a key refers to by name or position, or else the key itself. */
     private static Expression resolve(Expression key, List<Target> targets) {
         int position = position(key, targets.stream().map(Target::label).toList());
         return position < 0 || position >= targets.size() ? key : targets.get(position).value;

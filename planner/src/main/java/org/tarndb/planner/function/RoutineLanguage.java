@@ -18,7 +18,7 @@ public interface RoutineLanguage {
     /**
      * Compiles a routine for one session, which keeps the result until the catalog changes.
      *
-     * @param literals returns the literals of the statement with a number. They outlast the compiled routine.
+     * @param literals maps the position of a statement in the body to its kept literals, which survive recompilation
      */
     Body compile(Routine routine, IntFunction<KeptLiterals> literals, EvaluationContext context);
 

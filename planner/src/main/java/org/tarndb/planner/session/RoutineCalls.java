@@ -60,7 +60,7 @@ final class RoutineCalls {
     /** Compilation resolves names, so one caller's search path must not decide which code runs for another. */
     private record Key(Routine routine, @Nullable String trigger, SearchPath path) {}
 
-    /** A routine with the types of its arguments, or with the table and the name of a trigger. */
+    /** The owner of kept literals: a routine with its argument types, or with the table and name of a trigger. */
     private record Instance(
             long routine,
             List<ColumnDef> parameters,
@@ -76,7 +76,7 @@ final class RoutineCalls {
     /** A cheaper index of {@link #byValue}, since a plan passes the same instance for every row. */
     private final Map<Routine, Compiled> byIdentity = new IdentityHashMap<>();
 
-    /** Unlike the compiled bodies, these outlast changes to the catalog. The least recently compiled come first. */
+    /** The kept literals, least recently compiled routine first. Unlike the bodies, they survive catalog changes. */
     private final Map<Instance, Literals> literals = new LinkedHashMap<>(16, 0.75f, true);
 
     private @Nullable Catalog cachedFor;

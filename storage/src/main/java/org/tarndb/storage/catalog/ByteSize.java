@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The syntax of sizes in Tarn's own options and connection properties. PostgreSQL's settings have other rules. */
+/** Parser for sizes in Tarn's own options and connection properties. PostgreSQL's settings have other rules. */
 public final class ByteSize {
     private static final Pattern SIZE = Pattern.compile("(\\d{1,9})\\s*([KMG]?B)");
 

@@ -46,7 +46,7 @@ public enum Collation {
                 .orElseThrow();
     }
 
-    /** Returns the collation that a COLLATE clause in an expression requests with this name. */
+    /** Returns the variant for a COLLATE clause in an expression, which overrides the collations of columns. */
     public Collation explicit() {
         return this == DEFAULT ? EXPLICIT_DEFAULT : this == PG_C_UTF8 ? EXPLICIT_PG_C_UTF8 : this;
     }

@@ -20,7 +20,10 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.job.JobSettings;
 
-/** Parser for the options of an index build, and for PostgreSQL's parameters of tables, methods and operator classes. */
+/**
+ * Parser for the options of an index build, and for PostgreSQL's parameters of tables, views, columns, methods and
+ * operator classes.
+ */
 final class IndexOptions {
     /**
      * A parameter that is validated and stored. Only those of views have an effect.

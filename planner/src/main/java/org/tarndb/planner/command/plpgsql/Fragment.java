@@ -167,8 +167,8 @@ final class Fragment {
     }
 
     /**
-     * Gives a string the type of an assignment's destination, and returns this fragment. Unlike an initial or a returned
-     * value, it is then read only once.
+     * Casts a string literal to the type of an assignment's destination, and returns this fragment. The session keeps
+     * the result, whereas a literal that is an initial or a returned value is read in each execution.
      */
     Fragment castTo(SqlType type) {
         if (!(isCast && type.equals(literalType))
