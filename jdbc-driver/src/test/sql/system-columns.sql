@@ -200,3 +200,13 @@ SELECT id, count(*) FROM item GROUP BY ctid, id HAVING ctid = max(ctid) ORDER BY
 --> 0|1
 --> 2|1
 --> 2147483647|1
+SELECT x::text FROM unnest('{"(10,1)","(9,10)","(9,2)","(100,1)"}'::tid[]) u (x) ORDER BY u.x;
+--> (9,2)
+--> (9,10)
+--> (10,1)
+--> (100,1)
+CREATE TABLE paged (id int PRIMARY KEY);
+INSERT INTO paged SELECT generate_series(1, 120);
+--> COUNT 120
+SELECT count(*) FROM paged WHERE ctid > (SELECT max(ctid) FROM (SELECT ctid FROM paged WHERE ctid > '(0,0)' ORDER BY ctid LIMIT 20) batch);
+--> 100

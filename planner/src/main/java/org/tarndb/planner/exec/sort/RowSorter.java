@@ -11,6 +11,7 @@ import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 
 /** A stable merge sort of the row numbers of a buffer. Most comparisons need only a 64-bit prefix of the first key. */
 final class RowSorter {
@@ -125,7 +126,8 @@ final class RowSorter {
             }
             Object value = vector.get(position);
             if (value instanceof String text) {
-                return ofText((String) type.hashKey(text));
+                // Addresses sort numerically, so a longer block number is greater.
+                return type.baseType().equals(SystemType.TID) ? text.indexOf(',') : ofText((String) type.hashKey(text));
             }
             if (value instanceof BigDecimal || value instanceof NonFinite) {
                 return ofDouble(Numbers.toDouble(value));
