@@ -27,6 +27,7 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.RowAddress;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.Intrinsic;
@@ -596,11 +597,14 @@ public final class BindContext {
         List<SqlType> types = call.argumentTypes();
         if (call.function() instanceof Intrinsic operator && operator.isComparison()) {
             List<Expr> operands = coercer.matchOids(arguments);
-            return Call.of(
-                    operator,
-                    SqlType.BOOLEAN,
-                    comparand(operands.get(0), types.get(0)),
-                    comparand(operands.get(1), types.get(1)));
+            Expr left = comparand(operands.get(0), types.get(0));
+            Expr right = comparand(operands.get(1), types.get(1));
+            if (left instanceof RowAddress != right instanceof RowAddress
+                    && List.of("<", "<=", ">", ">=").contains(operator.sqlName())) {
+                left = left instanceof RowAddress ? left : new RowAddress.Bound(left);
+                right = right instanceof RowAddress ? right : new RowAddress.Bound(right);
+            }
+            return Call.of(operator, SqlType.BOOLEAN, left, right);
         }
         return Call.of(call, coercer.coerce(arguments, types));
     }

@@ -15,6 +15,7 @@ public sealed interface CompositeExpr extends Expr
                 Let.Variable,
                 PartAssignment,
                 RowAddress,
+                RowAddress.Bound,
                 RowField,
                 RowValue,
                 Subquery {

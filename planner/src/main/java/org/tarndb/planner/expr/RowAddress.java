@@ -41,4 +41,34 @@ public record RowAddress(RowLayout layout, Expr key, Expr row) implements Compos
     public String toString() {
         return "ctid(" + key + ", " + row + ")";
     }
+
+    /** A value that limits a range of addresses. A range of pages fails, because it would miss rows. */
+    public record Bound(Expr operand) implements CompositeExpr {
+        @Override
+        public SqlType type() {
+            return SystemType.TID;
+        }
+
+        @Override
+        public List<Expr> children() {
+            return List.of(operand);
+        }
+
+        @Override
+        public Expr withChildren(List<Expr> children) {
+            return new Bound(children.get(0));
+        }
+
+        @Override
+        public CompiledExpr compile() {
+            return new RowWiseEvaluator(
+                    this,
+                    (values, context) -> values[0] instanceof String address ? RowAddresses.checkBound(address) : null);
+        }
+
+        @Override
+        public String toString() {
+            return operand.toString();
+        }
+    }
 }
