@@ -55,6 +55,7 @@ import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 
 /** The state that all binders of one statement or stored expression share. Not thread-safe. */
@@ -599,10 +600,11 @@ public final class BindContext {
             List<Expr> operands = coercer.matchOids(arguments);
             Expr left = comparand(operands.get(0), types.get(0));
             Expr right = comparand(operands.get(1), types.get(1));
-            if (left instanceof RowAddress != right instanceof RowAddress
+            if (left.type().equals(SystemType.TID)
+                    && !(left instanceof Literal && right instanceof Literal)
                     && List.of("<", "<=", ">", ">=").contains(operator.sqlName())) {
-                left = left instanceof RowAddress ? left : new RowAddress.Bound(left);
-                right = right instanceof RowAddress ? right : new RowAddress.Bound(right);
+                left = new RowAddress.Bound(left);
+                right = new RowAddress.Bound(right);
             }
             return Call.of(operator, SqlType.BOOLEAN, left, right);
         }

@@ -42,7 +42,7 @@ public record RowAddress(RowLayout layout, Expr key, Expr row) implements Compos
         return "ctid(" + key + ", " + row + ")";
     }
 
-    /** A value that limits a range of addresses. A range of pages fails, because it would miss rows. */
+    /** An operand of a range condition on addresses. A range of pages fails, because it would miss rows. */
     public record Bound(Expr operand) implements CompositeExpr {
         @Override
         public SqlType type() {

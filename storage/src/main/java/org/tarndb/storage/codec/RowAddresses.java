@@ -8,16 +8,19 @@ import org.tarndb.storage.error.TarnException;
 /**
  * The values of {@code ctid}, which combine a row's key and {@linkplain RowLayout#version version}.
  *
- * <p>The offset of an address is the low 16 bits of the version, moved away from the offsets that delimit PostgreSQL's
+ * <p>The offset of an address is the version modulo the number of offsets that do not occur in PostgreSQL's
  * pages. If the key encodes a 32-bit integer, the block number is that integer, so that the address fits PostgreSQL's
  * binary format. Otherwise it consists of a 1, which keeps keys of different lengths apart, the key, and the rest of the
  * version.
  */
 public final class RowAddresses {
-    private static final int VERSION_BITS_IN_BLOCK = Long.SIZE - Character.SIZE;
-
     /** The highest offset of a row in one of PostgreSQL's pages. */
     private static final int MAX_PAGE_OFFSET = 291;
+
+    /** The number of offsets that rows have. Queries use the highest offset to denote the end of a page. */
+    private static final int ROW_OFFSETS = Character.MAX_VALUE - 1 - MAX_PAGE_OFFSET;
+
+    private static final int VERSION_BITS_IN_BLOCK = 49;
 
     private RowAddresses() {}
 
@@ -29,20 +32,16 @@ public final class RowAddresses {
                 : new BigInteger(1, key)
                         .setBit(key.length * Byte.SIZE)
                         .shiftLeft(VERSION_BITS_IN_BLOCK)
-                        .or(BigInteger.valueOf(version >>> Character.SIZE))
+                        .or(BigInteger.valueOf(Long.divideUnsigned(version, ROW_OFFSETS)))
                         .toString();
-        int offset = (char) version;
-        return "(" + block + "," + (isPageOffset(offset) ? offset ^ 0x8000 : offset) + ")";
-    }
-
-    private static boolean isPageOffset(int offset) {
-        return offset <= MAX_PAGE_OFFSET || offset == Character.MAX_VALUE;
+        return "(" + block + "," + (MAX_PAGE_OFFSET + 1 + Long.remainderUnsigned(version, ROW_OFFSETS)) + ")";
     }
 
     /** Rejects a range bound that denotes a position in a page, unless it is the start of the table. */
     public static String checkBound(String address) {
         int offset = Integer.parseInt(address, address.indexOf(',') + 1, address.length() - 1, 10);
-        if (isPageOffset(offset) && !address.equals("(0,0)") && !address.equals("(0,1)")) {
+        boolean inPage = offset <= MAX_PAGE_OFFSET || offset == Character.MAX_VALUE;
+        if (inPage && !address.equals("(0,0)") && !address.equals("(0,1)")) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "page ranges of ctid are not supported")
                     .withHint("Use ranges of the primary key, or compare with a ctid that was read from the table.");
         }

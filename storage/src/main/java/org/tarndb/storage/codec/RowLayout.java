@@ -22,8 +22,8 @@ public final class RowLayout implements RowReader {
     private static final OldSchemaReader[] NONE = {};
     private static final int STAMP_FIELDS = 3;
 
-    /** Chosen so that the hashes of nearby stamps differ even in their low 16 bits. */
-    private static final long STAMP_MULTIPLIER = 0x9E3779B97F4A4C07L;
+    /** Chosen so that the hashes of nearby stamps differ even in the offset of a {@link RowAddresses row address}. */
+    private static final long STAMP_MULTIPLIER = 2_642_577_547L;
 
     private final RowFormat current;
     private final int schemaId;
