@@ -8,10 +8,9 @@ import org.tarndb.storage.error.TarnException;
 /**
  * The values of {@code ctid}, which combine a row's key and {@linkplain RowLayout#version version}.
  *
- * <p>The offset of an address is the version modulo the number of offsets that do not occur in PostgreSQL's
- * pages. If the key encodes a 32-bit integer, the block number is that integer, so that the address fits PostgreSQL's
- * binary format. Otherwise it consists of a 1, which keeps keys of different lengths apart, the key, and the rest of the
- * version.
+ * <p>The offset of an address is the version modulo {@link #ROW_OFFSETS}, placed above PostgreSQL's row offsets.
+ * If the key encodes a 32-bit integer, the block number is that integer, so that the address fits PostgreSQL's binary
+ * format. Otherwise it consists of a 1, which keeps keys of different lengths apart, the key, and the quotient.
  */
 public final class RowAddresses {
     /** The highest offset of a row in one of PostgreSQL's pages. */
@@ -20,6 +19,7 @@ public final class RowAddresses {
     /** The number of offsets that rows have. Queries use the highest offset to denote the end of a page. */
     private static final int ROW_OFFSETS = Character.MAX_VALUE - 1 - MAX_PAGE_OFFSET;
 
+    /** The width of a 64-bit version divided by {@link #ROW_OFFSETS}. */
     private static final int VERSION_BITS_IN_BLOCK = 49;
 
     private RowAddresses() {}

@@ -22,7 +22,10 @@ public final class RowLayout implements RowReader {
     private static final OldSchemaReader[] NONE = {};
     private static final int STAMP_FIELDS = 3;
 
-    /** Chosen so that the hashes of nearby stamps differ even in the offset of a {@link RowAddresses row address}. */
+    /**
+     * Gives the first 20 statements of 1,000 consecutive transactions different {@linkplain RowAddresses offsets}. It
+     * is small enough that multiplying a transaction number rarely overflows, which would disturb that spacing.
+     */
     private static final long STAMP_MULTIPLIER = 2_642_577_547L;
 
     private final RowFormat current;
