@@ -117,3 +117,13 @@ SELECT pg_get_indexdef(indexrelid), indcollation FROM pg_index WHERE indrelid = 
 --> CREATE INDEX named_c_a_idx ON public.named USING btree (c COLLATE pg_c_utf8, a)|811 811
 SELECT oid, collprovider, collencoding, colllocale, collversion FROM pg_collation WHERE collname = 'pg_c_utf8';
 --> 811|b|6|C.UTF-8|1
+
+-- The columns of an index have its collations, which print only if they differ from those of the keys.
+CREATE TABLE keys (a text, b text COLLATE "POSIX", c text, n name);
+CREATE INDEX own ON keys (a COLLATE "C", lower(b COLLATE "default") COLLATE "default", n COLLATE "default", c COLLATE "C")
+    INCLUDE (b);
+ALTER TABLE keys ALTER c TYPE text COLLATE "C";
+SELECT pg_get_indexdef('own'::regclass);
+--> CREATE INDEX own ON public.keys USING btree (a COLLATE "C", lower((b COLLATE "default")), n COLLATE "default", c) INCLUDE (b)
+SELECT array_agg(attcollation ORDER BY attnum) FROM pg_attribute WHERE attrelid = 'own'::regclass;
+--> {950,100,100,950,0}

@@ -171,3 +171,9 @@ ALTER TABLE moods ALTER a TYPE text;
 DROP TYPE mood CASCADE;
 SELECT column_default FROM information_schema.columns WHERE table_name = 'moods';
 --> NULL
+
+-- LIMIT ALL, repeated keys beside set operations and grouping sets, and an untyped frame offset
+SELECT printed($$SELECT a FROM u UNION SELECT id FROM u ORDER BY 1, a LIMIT ALL OFFSET 2$$);
+-->  SELECT u.a~   FROM u~UNION~ SELECT u.id AS a~   FROM u~  ORDER BY 1~ OFFSET 2~ LIMIT ALL;
+SELECT printed($$SELECT sum(a) OVER (ORDER BY a RANGE '1' PRECEDING) s FROM u GROUP BY a, u.a, ROLLUP (x, x)$$);
+-->  SELECT sum(a) OVER (ORDER BY a RANGE 1 PRECEDING) AS s~   FROM u~  GROUP BY a, ROLLUP(x, x);

@@ -42,6 +42,16 @@ EXPLAIN (FORMAT JSON) SELECT 1;
 --> ERROR 0A000
 SELECT xmin FROM t;
 --> ERROR 0A000
+CREATE VIEW addressed AS SELECT ctid AS address, a FROM t;
+SELECT is_updatable FROM information_schema.views WHERE table_name = 'addressed';
+--> YES
+UPDATE addressed SET a = 1;
+--> ERROR 0A000
+CREATE FUNCTION locate() RETURNS trigger LANGUAGE plpgsql AS $$ BEGIN PERFORM NEW.ctid; RETURN NEW; END $$;
+CREATE TABLE located (a int);
+CREATE TRIGGER locate AFTER INSERT ON located FOR EACH ROW EXECUTE FUNCTION locate();
+INSERT INTO located VALUES (1);
+--> ERROR 0A000
 SELECT pg_current_wal_lsn();
 --> ERROR 0A000
 

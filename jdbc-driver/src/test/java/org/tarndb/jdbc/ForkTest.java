@@ -58,6 +58,17 @@ class ForkTest {
     }
 
     @Test
+    void rowAddressDenotesTheSameVersionInTheCopy() throws SQLException {
+        String update = "UPDATE t SET code = code WHERE ctid = '"
+                + column(template, "SELECT ctid::text FROM t WHERE id = 1").get(0) + "'";
+        try (Connection fork = connect(";template=" + name)) {
+            assertEquals(1, run(fork, update));
+            assertEquals(0, run(fork, update));
+            assertEquals(1, run(template, update));
+        }
+    }
+
+    @Test
     void largeValuesAreIndependent() throws SQLException {
         run(template, "CREATE TABLE doc (id int PRIMARY KEY, body text)");
         run(template, "INSERT INTO doc VALUES (1, repeat('a', 5000))");

@@ -410,8 +410,12 @@ class ClusterTest {
                     "CREATE TEMPORARY TABLE scratch (id serial PRIMARY KEY, u int UNIQUE); INSERT INTO scratch (u) VALUES (1)");
             cluster.run(leader, "CREATE TABLE IF NOT EXISTS on_" + leader + " AS TABLE scratch");
             cluster.run(leader, "CREATE USER user" + round + "; GRANT SELECT ON on_" + leader + " TO user" + round);
+            String update = "UPDATE on_" + leader + " SET u = u WHERE ctid = '"
+                    + cluster.run(leader, "SELECT ctid FROM on_" + leader) + "' RETURNING u";
             cluster.run(leader, "SELECT tarn_cluster_transfer('" + follower + "')");
             assertEquals(follower, cluster.leader());
+            assertEquals("1", cluster.run(follower, update));
+            assertEquals("", cluster.run(follower, update));
             cluster.run(follower, "SET ROLE user" + round);
             assertEquals("1", cluster.run(follower, "TABLE on_" + leader));
             cluster.run(follower, "RESET ROLE; CREATE TABLE round" + round + " (x int)");

@@ -250,7 +250,9 @@ final class QueryBuilder {
 
     private RowLimit limit(RowLimitContext context) {
         FetchContext fetch = context.fetch();
-        Expression count = builders.expressions.optional(context.limit);
+        Expression count = context.ALL() != null
+                ? new Literal.NullLiteral(builders.source.position(context))
+                : builders.expressions.optional(context.limit);
         if (fetch != null) {
             // The count defaults to 1, as in FETCH FIRST ROW ONLY.
             count = fetch.count == null ? defaultFetchCount(fetch) : builders.expressions.value(fetch.count);

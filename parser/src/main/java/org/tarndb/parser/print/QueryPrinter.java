@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal.NullLiteral;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.GroupingElement;
@@ -83,10 +84,10 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
             out.add(" FETCH FIRST ").value(limit.count()).add(" ROWS WITH TIES");
             return;
         }
-        if (limit.count() != null) {
-            out.add(" LIMIT ").value(limit.count());
-        } else if (limit.offset() == null) {
+        if (limit.count() instanceof NullLiteral) {
             out.add(" LIMIT ALL");
+        } else if (limit.count() != null) {
+            out.add(" LIMIT ").value(limit.count());
         }
         if (limit.offset() != null) {
             out.add(" OFFSET ").value(limit.offset());

@@ -378,10 +378,15 @@ public final class RowScope implements Scope {
                 .orElse(null);
     }
 
-    static TarnException undefinedColumn(QualifiedName name, List<OutputColumn> candidates) {
+    /** Throws FEATURE_NOT_SUPPORTED if a name that was not found is that of a system column in PostgreSQL. */
+    static void rejectSystemColumn(QualifiedName name) {
         if (name.last().text().matches("ctid|tableoid|[xc]m(in|ax)")) {
-            return StatementErrors.unsupported("system column \"" + name.last() + "\"", name);
+            throw StatementErrors.unsupported("system column \"" + name.last() + "\"", name);
         }
+    }
+
+    static TarnException undefinedColumn(QualifiedName name, List<OutputColumn> candidates) {
+        rejectSystemColumn(name);
         return errorAt(
                         name,
                         ErrorCode.UNDEFINED_COLUMN,

@@ -39,6 +39,7 @@ record VariableBinder(Variables variables, BindContext context) {
         }
         if (variable == null) {
             if (record != null && qualifier != null && scope.columns(qualifier) == null && fields(qualifier) != null) {
+                RowScope.rejectSystemColumn(name);
                 throw errorAt(
                         name,
                         ErrorCode.UNDEFINED_COLUMN,

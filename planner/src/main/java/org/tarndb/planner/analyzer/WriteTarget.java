@@ -30,6 +30,7 @@ import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 
 /**
  * The relation that a statement modifies: a table, or an automatically updatable view on another such relation. The
@@ -162,10 +163,14 @@ public record WriteTarget(
             columns.add(OutputColumn.of(column.name(), new ColumnRef(columns.size(), column.type(), true))
                     .withDomain(column.domain()));
         }
+        RowScope row = scope(from, relation, columns);
+        // System columns leave the view updatable, but a statement that writes it fails as unsupported.
+        row.addSystemColumn(OutputColumn.of("ctid", new Literal(SystemType.TID, null)));
+        row.addSystemColumn(OutputColumn.of("tableoid", new Literal(SqlType.OID, null)));
         try {
             return new ViewDef.Source(
                     relation.id(),
-                    planner.binder(scope(from, relation, columns), "SELECT").bindSelectList(select.items()).stream()
+                    planner.binder(row, "SELECT").bindSelectList(select.items()).stream()
                             .map(value -> value.expr() instanceof ColumnRef column
                                             && Objects.equals(
                                                     value.domain(),

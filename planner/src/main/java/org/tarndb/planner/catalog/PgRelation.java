@@ -25,6 +25,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
@@ -197,9 +198,16 @@ public record PgRelation(
     private String keyOptions(int position, Definitions definitions) {
         IndexColumn part = requireIndex().columns().get(position);
         String nulls = part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST";
-        return collationAndClass(part, definitions)
+        return collationAndClass(hasOwnCollation(position) ? part : part.withCollation(null), definitions)
                 + (part.descending() ? " DESC" : "")
                 + (part.nullsFirst() == part.descending() ? "" : nulls);
+    }
+
+    /** Returns whether a key part has another collation than its column or expression, whose type may have changed. */
+    private boolean hasOwnCollation(int position) {
+        String name = requireIndex().columns().get(position).collation();
+        return name != null
+                && !name.equals(Collation.of(columns().get(position).type()).sqlName());
     }
 
     /** Returns the collation and the operator class of a key part, each after a space unless it is the default. */

@@ -232,19 +232,27 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         }
         WindowFrame frame = window.frame();
         if (frame != null) {
-            parts.add(() -> frame(frame));
+            parts.add(() -> frame(frame, window.orderBy()));
         }
         out.add("(").list(parts, " ", Runnable::run).add(")");
     }
 
-    private void frame(WindowFrame frame) {
+    private void frame(WindowFrame frame, List<SortItem> order) {
         List<WindowFrame.FrameBound> bounds =
                 frame.end() == null ? List.of(frame.start()) : List.of(frame.start(), frame.end());
         out.add(frame.unit() + (bounds.size() > 1 ? " BETWEEN " : " ")).list(bounds, " AND ", bound -> {
             if (bound.offset() != null) {
-                Runnable offset = frame.unit() == WindowFrame.Unit.RANGE
-                        ? resolve(term(bound.offset())).printer
-                        : assigned(bound.offset(), of(SqlType.BIGINT));
+                Runnable offset = frame.unit() != WindowFrame.Unit.RANGE
+                        ? assigned(bound.offset(), of(SqlType.BIGINT))
+                        : !order.isEmpty()
+                                        && term(order.get(0).expression())
+                                                .base()
+                                                .kind()
+                                                .isInteger()
+                                ? assigned(
+                                        bound.offset(),
+                                        of(term(order.get(0).expression()).base()))
+                                : resolve(term(bound.offset())).printer;
                 out.add(offset).add(" ");
             }
             out.add(words(bound.kind()));

@@ -338,7 +338,14 @@ final class QueryDeparser {
         }
         if (!clauses.orderBy().isEmpty()) {
             List<String> outputs = columns.stream().map(OutputColumn::label).toList();
-            List<SortItem> keys = distinct(clauses.orderBy(), item -> resolve(item.expression(), targets), targets);
+            Set<Integer> sorted = new HashSet<>();
+            List<SortItem> keys =
+                    distinct(clauses.orderBy(), item -> resolve(item.expression(), targets), targets).stream()
+                            .filter(item -> {
+                                int position = position(item.expression(), outputs);
+                                return position < 0 || sorted.add(position);
+                            })
+                            .toList();
             out.clause(" ORDER BY ", 1).list(keys, ", ", item -> {
                 int position = position(item.expression(), outputs);
                 if (position >= 0 && targets.isEmpty()) {
@@ -626,7 +633,7 @@ final class QueryDeparser {
                                         && sourceOf(other.name()) == sourceOf(column.name())))));
     }
 
-    /** Lists the keys of a GROUP BY clause that has a single grouping set. Returns any other clause as it is. */
+    /** Lists the keys of a GROUP BY clause that has a single grouping set. Removes only repeated plain keys from others. */
     private List<GroupingElement> groupingElements(List<GroupingElement> elements, List<Target> targets) {
         List<Expression> keys = new ArrayList<>();
         for (GroupingElement element : elements) {
@@ -634,7 +641,13 @@ final class QueryDeparser {
             if (sets.size() != 1
                     || !(sets.get(0) instanceof GroupingElement.GroupingSet set)
                     || set.expressions().isEmpty()) {
-                return elements;
+                Set<String> seen = new HashSet<>();
+                return elements.stream()
+                        .filter(other -> !(other instanceof GroupingElement.GroupingSet key)
+                                || key.expressions().size() != 1
+                                || seen.add(
+                                        keyText(resolveGrouped(key.expressions().get(0), targets))))
+                        .toList();
             }
             keys.addAll(set.expressions());
         }
@@ -869,7 +882,7 @@ final class QueryDeparser {
         if (limit.offset() != null) {
             out.clause(" OFFSET ", 0).add(expressions.assigned(limit.offset(), type));
         }
-        if (limit.count() == null ? limit.offset() == null : limit.count() instanceof Literal.NullLiteral) {
+        if (limit.count() instanceof Literal.NullLiteral) {
             out.clause(" LIMIT ALL", 0);
         } else if (limit.count() != null) {
             out.clause(limit.withTies() ? " FETCH FIRST (" : " LIMIT ", 0)

@@ -64,13 +64,7 @@ final class PgConstraintViews {
                 .column("indisvalid", i -> i.requireIndex().isActive())
                 .column("indisready", i -> i.requireIndex().isActive())
                 .column("indkey", i -> numbers(i.table(), PgRelation.ordinals(i.requireIndex())))
-                .column(
-                        "indcollation",
-                        i -> ofKeyParts(
-                                i,
-                                (part, type) -> part.collation() == null
-                                        ? PgTypeViews.collation(type)
-                                        : Collation.named(part.collation()).oid()))
+                .column("indcollation", i -> ofKeyParts(i, PgConstraintViews::collation))
                 .column(
                         "indclass",
                         i -> ofKeyParts(
@@ -86,6 +80,12 @@ final class PgConstraintViews {
                                 Stream.ofNullable(i.requireIndex().shape().predicate())
                                         .toList()))
                 .key(Key.OID, "indexrelid", "indrelid");
+    }
+
+    static long collation(IndexColumn part, SqlType type) {
+        return part.collation() == null
+                ? PgTypeViews.collation(type)
+                : Collation.named(part.collation()).oid();
     }
 
     private static List<Long> ofKeyParts(PgRelation index, BiFunction<IndexColumn, SqlType, Long> property) {

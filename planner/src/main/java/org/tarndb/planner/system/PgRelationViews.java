@@ -18,6 +18,7 @@ import org.tarndb.planner.optimizer.statistics.TableStatistics.ColumnSample;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.planner.system.ViewBuilder.Scan;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
@@ -55,10 +56,13 @@ final class PgRelationViews {
             return column.type();
         }
 
-        /** Returns whether this is a non-key column of an index. */
-        boolean isIncluded() {
-            return relation.index() != null
-                    && number > relation.requireIndex().columns().size();
+        /** Returns the OID of the collation, which is 0 for a non-key column of an index. */
+        long collation() {
+            if (relation.index() == null) {
+                return PgTypeViews.collation(type());
+            }
+            List<IndexColumn> key = relation.requireIndex().columns();
+            return number > key.size() ? 0 : PgConstraintViews.collation(key.get(number - 1), type());
         }
 
         boolean hasDefault() {
@@ -270,7 +274,7 @@ final class PgRelationViews {
                     default -> "";
                 })
                 .column("attisdropped", Attribute::dropped)
-                .column("attcollation", a -> a.isIncluded() ? 0 : PgTypeViews.collation(a.type()))
+                .column("attcollation", Attribute::collation)
                 .key(Key.OID, "attrelid");
     }
 

@@ -161,7 +161,7 @@ final class PgTypeViews {
         };
     }
 
-    /** Returns PostgreSQL's default storage mode for a type. */
+    /** Returns the OID of a type's collation, or 0 if it has none. */
     static long collation(SqlType type) {
         return (type.baseType().kind().isCharacter() && !type.baseType().equals(SqlType.BYTE_CHAR))
                         || type.equals(SystemType.NODE_TREE)

@@ -60,7 +60,7 @@ public record IndexColumn(
         return new IndexColumn(ordinal, expression, descending, nullsFirst, name, parameters, collation, tuning);
     }
 
-    public IndexColumn withCollation(String name) {
+    public IndexColumn withCollation(@Nullable String name) {
         return new IndexColumn(
                 ordinal, expression, descending, nullsFirst, operatorClass, classParameters, name, tuning);
     }

@@ -51,7 +51,7 @@ public record QueryExpression(
     /**
      * The LIMIT, OFFSET and FETCH FIRST clauses.
      *
-     * @param count the maximum number of rows, or null for no limit
+     * @param count the maximum number of rows, or null if there is only an offset; LIMIT ALL is LIMIT NULL
      * @param withTies whether to include rows that sort equal to the last row
      */
     public record RowLimit(

@@ -169,7 +169,8 @@ final class IndexShapeBuilder {
         }
         if (key.collation() != null) {
             Collation collation = Collation.named(key.collation());
-            if (!TypeNames.collate(type.get(0), collation).equals(type.get(0))) {
+            TypeNames.collate(type.get(0), collation);
+            if (collation.oid() != Collation.of(type.get(0)).oid()) {
                 column = column.withCollation(collation.sqlName());
             }
         }
