@@ -177,3 +177,18 @@ SELECT printed($$SELECT a FROM u UNION SELECT id FROM u ORDER BY 1, a LIMIT ALL 
 -->  SELECT u.a~   FROM u~UNION~ SELECT u.id AS a~   FROM u~  ORDER BY 1~ OFFSET 2~ LIMIT ALL;
 SELECT printed($$SELECT sum(a) OVER (ORDER BY a RANGE '1' PRECEDING) s FROM u GROUP BY a, u.a, ROLLUP (x, x)$$);
 -->  SELECT sum(a) OVER (ORDER BY a RANGE 1 PRECEDING) AS s~   FROM u~  GROUP BY a, ROLLUP(x, x);
+
+-- Forms that PostgreSQL reorders or rewrites
+SELECT printed($$WITH RECURSIVE x AS (TABLE y), w AS (SELECT 2 n), y AS (SELECT 1 n FROM z UNION TABLE y), z AS (SELECT 1 n) TABLE x$$);
+-->  WITH RECURSIVE w AS (~         SELECT 2 AS n~        ), z AS (~         SELECT 1 AS n~        ), y AS (~         SELECT 1 AS n~           FROM z~        UNION~         SELECT y.n~           FROM y~        ), x AS (~         SELECT y.n~           FROM y~        )~ SELECT n~   FROM x;
+SELECT printed($$SELECT x(u), (u).id, (u.*).id AS a FROM u ORDER BY (u).id$$);
+-->  SELECT x,~    id,~    id AS a~   FROM u~  ORDER BY id;
+SELECT printed($$SELECT id AS x FROM u ORDER BY x(u)$$);
+-->  SELECT id AS x~   FROM u~  ORDER BY u.x;
+SELECT printed($$SELECT JSON_ARRAY(SELECT a + 1 FROM t WHERE a = u.id RETURNING text)::int j FROM u$$);
+-->  SELECT (( SELECT JSON_ARRAYAGG(q.a RETURNING text) AS "json_arrayagg"~           FROM ( SELECT (t.a + 1) AS "?column?"~                   FROM t~                  WHERE (t.a = u.id)) q(a)))::integer AS j~   FROM u;
+SELECT printed($$SELECT sum(a) OVER (w RANGE '1' PRECEDING) a, string_agg(x, ',' ORDER BY a) g FROM u GROUP BY u.a WINDOW w AS (ORDER BY a)$$);
+-->  SELECT sum(a) OVER (w RANGE 1 PRECEDING) AS a,~    string_agg(x, ','::text ORDER BY u.a) AS g~   FROM u~  GROUP BY a~  WINDOW w AS (ORDER BY u.a);
+CREATE FUNCTION either(anycompatible, anycompatible) RETURNS anycompatible LANGUAGE sql AS 'SELECT $1';
+SELECT printed($$SELECT either(a, 1.5) a, either(NULL, a) b, pg_get_viewdef('u'::regclass) c, pg_get_viewdef('u') d FROM u$$);
+-->  SELECT either((a)::numeric, 1.5) AS a,~    either(NULL::integer, a) AS b,~    pg_get_viewdef(('u'::regclass)::oid) AS c,~    pg_get_viewdef('u'::text) AS d~   FROM u;

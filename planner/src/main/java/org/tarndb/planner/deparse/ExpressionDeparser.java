@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -72,6 +73,7 @@ import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ExtensionDef;
+import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ExtensionType;
@@ -189,7 +191,18 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         out.add(bare ? "" : "(").add(term.printer).add(bare ? "" : ")");
     }
 
-    /** Prints a key of ORDER BY, GROUP BY or PARTITION BY. */
+    /** Prints a key of ORDER BY, DISTINCT ON or PARTITION BY, where an output could hide a column. */
+    void sortKey(Expression node) {
+        if (node instanceof ColumnReference column) {
+            out.add(queries.sortColumn(column.name()));
+        } else if (node instanceof FieldSelection field && queries.columnOf(field, true) != null) {
+            out.add(Objects.requireNonNull(queries.columnOf(field, true)));
+        } else {
+            key(node);
+        }
+    }
+
+    /** Prints a key of GROUP BY. */
     void key(Expression node) {
         key(node, term(node));
     }
@@ -213,7 +226,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     void orderBy(String keywords, List<SortItem> items) {
         out.add(items.isEmpty() ? "" : keywords).list(queries.distinct(items, SortItem::expression), ", ", item -> {
-            key(item.expression());
+            sortKey(item.expression());
             direction(item);
         });
     }
@@ -224,15 +237,15 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             parts.add(() -> out.add(quote(Objects.requireNonNull(window.base()).text())));
         }
         if (!window.partitionBy().isEmpty()) {
-            parts.add(() ->
-                    out.add("PARTITION BY ").list(queries.distinct(window.partitionBy(), key -> key), ", ", this::key));
+            parts.add(() -> out.add("PARTITION BY ")
+                    .list(queries.distinct(window.partitionBy(), key -> key), ", ", this::sortKey));
         }
         if (!window.orderBy().isEmpty()) {
             parts.add(() -> orderBy("ORDER BY ", window.orderBy()));
         }
         WindowFrame frame = window.frame();
         if (frame != null) {
-            parts.add(() -> frame(frame, window.orderBy()));
+            parts.add(() -> frame(frame, queries.orderOf(window)));
         }
         out.add("(").list(parts, " ", Runnable::run).add(")");
     }
@@ -469,6 +482,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 converted.add(convert(term, SqlType.BPCHAR));
             } else if (name.equals("setweight") && converted.size() == 1) {
                 converted.add(convert(term, SqlType.BYTE_CHAR));
+            } else if (name.equals("pg_get_viewdef") && converted.isEmpty()) {
+                converted.add(convert(
+                        term, term.isUnknown() || term.base().kind().isCharacter() ? SqlType.TEXT : SqlType.OID));
             } else if (name.matches("(obj|shobj)_description") && converted.size() == 1) {
                 converted.add(convert(term, SqlType.NAME));
             } else if (declared.equals("text")
@@ -1035,6 +1051,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitFieldSelection(FieldSelection node) {
+        String column = queries.columnOf(node, false);
+        if (column != null) {
+            return make(Form.SIMPLE, node, () -> out.add(column));
+        }
         boolean bare = node.operand() instanceof Subscript || node.operand() instanceof FieldSelection;
         return make(
                 Form.SIMPLE,
@@ -1062,9 +1082,12 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                             "JSON" + kind + (test.uniqueKeys() ? " WITH UNIQUE KEYS" : "")));
         }
         JsonDeparser json = new JsonDeparser(context, out, queries, this);
-        return node instanceof JsonExpression.PathQuery query
-                ? make(Form.SIMPLE, node, () -> json.query(query, typeOf(node)))
-                : make(Form.CALL, node, () -> json.constructor((JsonExpression.Constructor) node, typeOf(node)));
+        if (node instanceof JsonExpression.PathQuery query) {
+            return make(Form.SIMPLE, node, () -> json.query(query, typeOf(node)));
+        }
+        JsonExpression.Constructor constructor = (JsonExpression.Constructor) node;
+        boolean isSubquery = constructor.function() == JsonExpression.ConstructorFunction.JSON_ARRAY_QUERY;
+        return make(isSubquery ? Form.PREDICATE : Form.CALL, node, () -> json.constructor(constructor, typeOf(node)));
     }
 
     @Override
@@ -1167,11 +1190,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         .map(SqlPrinter::print)
                         .toList()
                         .indexOf(SqlPrinter.print(item.expression()));
-                key(
-                        item.expression(),
-                        position >= 0 && given.get(position).base().kind() == TypeKind.VARCHAR
-                                ? arguments.get(position)
-                                : term(item.expression()));
+                if (position >= 0 && given.get(position).base().kind() == TypeKind.VARCHAR) {
+                    key(item.expression(), arguments.get(position));
+                } else {
+                    sortKey(item.expression());
+                }
                 direction(item);
             });
             out.add(node.withinGroup().isEmpty() ? "" : ") WITHIN GROUP (ORDER BY ")
@@ -1217,18 +1240,36 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 : name.endsWith("multirange") && node.arguments().size() > 1 ? 0 : -1;
     }
 
-    /** Adds the casts to domains. The stored text already has the other casts. */
+    /** Adds the casts to domains and to the common type of anycompatible. The stored text has the other casts. */
     private List<Term> routineArguments(FunctionCall node, RoutineDef routine, List<Term> given) {
         List<ColumnDef> inputs =
                 routine.inputs().stream().map(RoutineDef.Parameter::value).toList();
+        List<String> labels = inputs.stream().map(ColumnDef::name).toList();
+        int[] positions = IntStream.range(0, given.size())
+                .map(i -> node.arguments().get(i) instanceof NamedArgument named && named.name() != null
+                        ? labels.indexOf(named.name().text())
+                        : i)
+                .toArray();
+        IntFunction<@Nullable PseudoType> pseudo = i -> positions[i] < 0 || positions[i] >= inputs.size()
+                ? null
+                : routine.inputs().get(positions[i]).pseudo();
+        List<Integer> compatible = IntStream.range(0, given.size())
+                .filter(i -> pseudo.apply(i) == PseudoType.ANYCOMPATIBLE)
+                .boxed()
+                .toList();
+        // Arrays, ranges and defaults would also take part in choosing the common type.
+        boolean unifies = routine.inputs().stream()
+                        .filter(input ->
+                                input.pseudo() != null && input.pseudo().isCompatible())
+                        .count()
+                == compatible.size();
         return IntStream.range(0, given.size())
                 .mapToObj(i -> {
-                    int position = node.arguments().get(i) instanceof NamedArgument named && named.name() != null
-                            ? inputs.stream()
-                                    .map(ColumnDef::name)
-                                    .toList()
-                                    .indexOf(named.name().text())
-                            : i;
+                    if (unifies && compatible.contains(i)) {
+                        return unify(compatible.stream().map(given::get).toList())
+                                .get(compatible.indexOf(i));
+                    }
+                    int position = positions[i];
                     DomainDef.Use domain = position < 0 || position >= inputs.size()
                             ? null
                             : inputs.get(position).domain();

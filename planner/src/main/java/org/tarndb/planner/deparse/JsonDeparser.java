@@ -48,20 +48,26 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
     void constructor(Constructor node, ColumnDef type) {
         ConstructorFunction function = node.function();
         if (function == ConstructorFunction.JSON_ARRAY_QUERY) {
-            out.add("JSON_ARRAY(");
-            queries.query(((ArraySubquery) node.arguments().get(0).value()).query(), List.of(), List.of(), false);
-        } else {
-            out.add(function + "(");
-            for (int i = 0; i < node.arguments().size(); i++) {
-                Input argument = node.arguments().get(i);
-                if (function.buildsObject() && i % 2 == 0) {
-                    out.add(i == 0 ? "" : ", ")
-                            .add(expressions.term(argument.value()).printer())
-                            .add(" : ");
-                } else {
-                    out.add(i == 0 || function.buildsObject() ? "" : ", ");
-                    input(argument, function == ConstructorFunction.JSON && node.uniqueKeys());
-                }
+            // PostgreSQL stores this form as an aggregate over the query.
+            out.add("( SELECT JSON_ARRAYAGG(q.a");
+            returning(node.returning(), type);
+            out.level += Output.STEP;
+            out.add(") AS \"json_arrayagg\"").clause(" FROM ", 2);
+            queries.subquery(((ArraySubquery) node.arguments().get(0).value()).query(), true);
+            out.add(" q(a))");
+            out.level -= Output.STEP;
+            return;
+        }
+        out.add(function + "(");
+        for (int i = 0; i < node.arguments().size(); i++) {
+            Input argument = node.arguments().get(i);
+            if (function.buildsObject() && i % 2 == 0) {
+                out.add(i == 0 ? "" : ", ")
+                        .add(expressions.term(argument.value()).printer())
+                        .add(" : ");
+            } else {
+                out.add(i == 0 || function.buildsObject() ? "" : ", ");
+                input(argument, function == ConstructorFunction.JSON && node.uniqueKeys());
             }
         }
         expressions.orderBy(" ORDER BY ", node.call().orderBy());

@@ -5,6 +5,7 @@ import static org.tarndb.planner.deparse.Output.STEP;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,9 +27,11 @@ import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.ast.expression.Window;
 import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.GroupingElement;
 import org.tarndb.parser.ast.query.Join;
@@ -38,6 +41,7 @@ import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
+import org.tarndb.parser.ast.query.QueryExpression.CommonTable;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SelectItem.SelectExpression;
@@ -106,6 +110,11 @@ final class QueryDeparser {
 
     private boolean omitsQualifiers;
 
+    /** The outputs of the current query, with the labels that it prints. */
+    private List<Target> outputs = List.of();
+
+    private List<Select.NamedWindow> windows = List.of();
+
     /** The target of the current query if that is an INSERT, for whose columns the analyzer records no source. */
     private @Nullable Alias inserted;
 
@@ -126,10 +135,7 @@ final class QueryDeparser {
             return column;
         }
         if (source != null) {
-            return (qualified || depth > 1 || owner instanceof RoutineDef || aliases.size() > 1
-                            ? quote(source.printed) + "."
-                            : "")
-                    + column;
+            return qualifier(source, qualified) + column;
         }
         if (owner instanceof RoutineDef routine
                 && !bindings.sources().containsKey(name)
@@ -252,8 +258,13 @@ final class QueryDeparser {
         int level = out.level;
         int outerAliases = aliases.size();
         int outerTables = commonTables.size();
+        List<Target> outerOutputs = outputs;
+        List<Select.NamedWindow> outerWindows = windows;
+        outputs = List.of();
         depth++;
         printer.run();
+        outputs = outerOutputs;
+        windows = outerWindows;
         aliases.subList(outerAliases, aliases.size()).clear();
         commonTables.subList(outerTables, commonTables.size()).clear();
         depth--;
@@ -323,6 +334,10 @@ final class QueryDeparser {
         with(clauses.with());
         if (clauses.body() instanceof Select select) {
             targets.addAll(targets(select.items(), columns));
+            outputs = IntStream.range(0, targets.size())
+                    .mapToObj(i -> labels.isEmpty() ? targets.get(i) : new Target(targets.get(i).value, labels.get(i)))
+                    .toList();
+            windows = select.windows();
             select(select, targets, labels, results.isEmpty() ? columns : results, namesMatter);
         } else if (clauses.body() instanceof SetOperation operation) {
             setOperation(operation, labels, results.isEmpty() ? columns : results, namesMatter);
@@ -337,21 +352,22 @@ final class QueryDeparser {
                     .add(") unnamed_subquery");
         }
         if (!clauses.orderBy().isEmpty()) {
-            List<String> outputs = columns.stream().map(OutputColumn::label).toList();
+            List<String> outputLabels =
+                    columns.stream().map(OutputColumn::label).toList();
             Set<Integer> sorted = new HashSet<>();
             List<SortItem> keys =
                     distinct(clauses.orderBy(), item -> resolve(item.expression(), targets), targets).stream()
                             .filter(item -> {
-                                int position = position(item.expression(), outputs);
+                                int position = position(item.expression(), outputLabels);
                                 return position < 0 || sorted.add(position);
                             })
                             .toList();
             out.clause(" ORDER BY ", 1).list(keys, ", ", item -> {
-                int position = position(item.expression(), outputs);
+                int position = position(item.expression(), outputLabels);
                 if (position >= 0 && targets.isEmpty()) {
                     out.add(Integer.toString(position + 1));
                 } else {
-                    sortKey(resolve(item.expression(), targets), targets, labels);
+                    expressions.sortKey(resolve(item.expression(), targets));
                 }
                 expressions.direction(item);
             });
@@ -452,7 +468,7 @@ final class QueryDeparser {
         }
         with.tables().forEach(table -> commonTables.add(table.name().text()));
         out.level += STEP;
-        out.add(with.recursive() ? " WITH RECURSIVE " : " WITH ").list(with.tables(), ", ", table -> {
+        out.add(with.recursive() ? " WITH RECURSIVE " : " WITH ").list(ordered(with), ", ", table -> {
             out.add(quote(table.name().text()) + (table.columns().isEmpty() ? "" : identifiers(table.columns())))
                     .add(
                             table.materialized() == null
@@ -463,6 +479,31 @@ final class QueryDeparser {
             out.line(")", 0, 0, 0);
         });
         out.line("", -STEP, 0, 0);
+    }
+
+    /** Puts each table of a recursive list after those that it reads, by the same swaps as PostgreSQL. */
+    private static List<CommonTable> ordered(QueryExpression.With with) {
+        List<CommonTable> tables = new ArrayList<>(with.tables());
+        for (int i = 0; with.recursive() && i < tables.size(); i++) {
+            List<CommonTable> rest = tables.subList(i, tables.size());
+            IntStream.range(0, rest.size())
+                    .filter(j -> rest.stream().noneMatch(other -> other != rest.get(j) && reads(rest.get(j), other)))
+                    .findFirst()
+                    .ifPresent(j -> Collections.swap(rest, 0, j));
+        }
+        return tables;
+    }
+
+    private static boolean reads(CommonTable reader, CommonTable other) {
+        boolean[] found = {false};
+        SqlPrinter.rewrite(reader.query(), new SqlRewriter() {
+            @Override
+            public NamedTable table(NamedTable table) {
+                found[0] |= table.name().texts().equals(List.of(other.name().text()));
+                return table;
+            }
+        });
+        return found[0];
     }
 
     private static String identifiers(List<Identifier> names) {
@@ -505,7 +546,7 @@ final class QueryDeparser {
         if (!select.distinctOn().isEmpty()) {
             List<Expression> keys = distinct(select.distinctOn(), key -> resolve(key, targets), targets);
             out.add(" DISTINCT ON (")
-                    .list(keys, ", ", key -> sortKey(resolve(key, targets), targets, labels))
+                    .list(keys, ", ", key -> expressions.sortKey(resolve(key, targets)))
                     .add(")");
         }
         selectList(targets, labels, results, select == insertedRows, namesMatter);
@@ -541,10 +582,11 @@ final class QueryDeparser {
                             && bindings.sources().containsKey(column.name())
                     ? columnName(column.name())
                     : namesMatter ? null : "?column?";
+            String printed = value instanceof FieldSelection field ? columnOf(field, false) : null;
+            boolean isBare = label.equals(implied) || (printed != null && ("." + printed).endsWith("." + quote(label)));
             Runnable printer =
                     expressions.selected(value, untyped ? ExpressionDeparser.of(SqlType.UNKNOWN) : typeOf(results, i));
-            out.add(i == 0 ? " " : ", ")
-                    .item(i == 0, () -> out.add(printer).add(label.equals(implied) ? "" : " AS " + quote(label)));
+            out.add(i == 0 ? " " : ", ").item(i == 0, () -> out.add(printer).add(isBare ? "" : " AS " + quote(label)));
         }
     }
 
@@ -595,7 +637,7 @@ final class QueryDeparser {
 
     /** Removes repeated keys. Two outputs remain different keys even if they have the same expression. */
     private <T> List<T> distinct(List<T> items, Function<T, Expression> keys, List<Target> targets) {
-        List<String> outputs =
+        List<String> texts =
                 targets.stream().map(target -> keyText(target.value)).toList();
         Set<Object> seen = new HashSet<>();
         List<T> kept = new ArrayList<>();
@@ -605,7 +647,7 @@ final class QueryDeparser {
             int output = IntStream.range(0, targets.size())
                     .filter(i -> targets.get(i).value == key)
                     .findFirst()
-                    .orElse(outputs.indexOf(text));
+                    .orElse(texts.indexOf(text));
             if (seen.add(output < 0 ? text : output)) {
                 kept.add(item);
             }
@@ -617,20 +659,57 @@ final class QueryDeparser {
         return key instanceof ColumnReference column ? column(column.name(), true) : SqlPrinter.print(key);
     }
 
-    /** Qualifies a column if another output has its name. */
-    private void sortKey(Expression key, List<Target> targets, List<String> labels) {
-        if (!(key instanceof ColumnReference column)) {
-            expressions.key(key);
-            return;
-        }
-        String name = columnName(column.name());
-        out.add(column(
-                column.name(),
-                IntStream.range(0, targets.size())
-                        .anyMatch(i -> name.equals(labels.isEmpty() ? targets.get(i).label : labels.get(i))
-                                && !(targets.get(i).value instanceof ColumnReference other
+    /** Returns the name of a sort key, which is qualified if another output has that name. */
+    String sortColumn(QualifiedName column) {
+        String name = columnName(column);
+        return column(
+                column,
+                outputs.stream()
+                        .anyMatch(output -> name.equals(output.label)
+                                && !(output.value instanceof ColumnReference other
                                         && columnName(other.name()).equals(name)
-                                        && sourceOf(other.name()) == sourceOf(column.name())))));
+                                        && sourceOf(other.name()) == sourceOf(column))));
+    }
+
+    /** Returns the sort keys of a window, which may be those of the named window that it extends. */
+    List<SortItem> orderOf(Window.WindowSpecification window) {
+        Identifier base = window.base();
+        return base == null || !window.orderBy().isEmpty()
+                ? window.orderBy()
+                : windows.stream()
+                        .filter(named -> named.name().text().equals(base.text()))
+                        .flatMap(named -> orderOf(named.specification()).stream())
+                        .toList();
+    }
+
+    /** Returns the column that a field of a FROM item's whole row denotes, or null for a field of another value. */
+    @Nullable
+    String columnOf(FieldSelection node, boolean isSortKey) {
+        QualifiedName row = node.operand() instanceof WholeRow whole
+                ? whole.table()
+                : node.operand() instanceof ColumnReference column
+                                && column(column.name(), false).endsWith("*")
+                        ? column.name()
+                        : null;
+        Alias source = aliases.stream()
+                .filter(alias -> row != null && alias.stored.equals(row.last().text()))
+                .reduce((outer, inner) -> inner)
+                .orElse(null);
+        if (source == null || node.field() == null) {
+            return null;
+        }
+        String name = source.column(node.field().text());
+        boolean hidden = isSortKey
+                && outputs.stream()
+                        .anyMatch(output -> name.equals(output.label)
+                                && !keyText(output.value).equals(keyText(node)));
+        return qualifier(source, hidden) + quote(name);
+    }
+
+    private String qualifier(Alias source, boolean required) {
+        return required || depth > 1 || owner instanceof RoutineDef || aliases.size() > 1
+                ? quote(source.printed) + "."
+                : "";
     }
 
     /** Lists the keys of a GROUP BY clause that has a single grouping set. Removes only repeated plain keys from others. */
