@@ -385,6 +385,7 @@ public final class RowScope implements Scope {
         }
     }
 
+    /** Returns the error for a name that was not found, unless {@link #rejectSystemColumn} throws. */
     static TarnException undefinedColumn(QualifiedName name, List<OutputColumn> candidates) {
         rejectSystemColumn(name);
         return errorAt(

@@ -193,10 +193,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Prints a key of ORDER BY, DISTINCT ON or PARTITION BY, where an output could hide a column. */
     void sortKey(Expression node) {
-        if (node instanceof ColumnReference column) {
-            out.add(queries.sortColumn(column.name()));
-        } else if (node instanceof FieldSelection field && queries.columnOf(field, true) != null) {
-            out.add(Objects.requireNonNull(queries.columnOf(field, true)));
+        if (queries.isColumn(node)) {
+            out.add(queries.sortColumn(node));
         } else {
             key(node);
         }
@@ -210,7 +208,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     private void key(Expression node, Term term) {
         if (term.form == Form.CONSTANT && !term.isUnknown()) {
             out.add(constantText(term.literal, term.base()) + "::" + typeName(term.type));
-        } else if ((node instanceof ColumnReference && term.type.equals(typeOf(node)))
+        } else if ((queries.isColumn(node) && term.type.equals(typeOf(node)))
                 || term.form == Form.CONSTANT
                 || !(out.pretty || term.form == Form.CALL)) {
             out.add(resolve(term).printer);
@@ -255,22 +253,21 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 frame.end() == null ? List.of(frame.start()) : List.of(frame.start(), frame.end());
         out.add(frame.unit() + (bounds.size() > 1 ? " BETWEEN " : " ")).list(bounds, " AND ", bound -> {
             if (bound.offset() != null) {
-                Runnable offset = frame.unit() != WindowFrame.Unit.RANGE
-                        ? assigned(bound.offset(), of(SqlType.BIGINT))
-                        : !order.isEmpty()
-                                        && term(order.get(0).expression())
-                                                .base()
-                                                .kind()
-                                                .isInteger()
-                                ? assigned(
-                                        bound.offset(),
-                                        of(term(order.get(0).expression()).base()))
-                                : resolve(term(bound.offset())).printer;
-                out.add(offset).add(" ");
+                out.add(frameOffset(frame.unit(), bound.offset(), order)).add(" ");
             }
             out.add(words(bound.kind()));
         });
         out.add(frame.exclusion() == WindowFrame.Exclusion.NO_OTHERS ? "" : " EXCLUDE " + words(frame.exclusion()));
+    }
+
+    private Runnable frameOffset(WindowFrame.Unit unit, Expression offset, List<SortItem> order) {
+        if (unit != WindowFrame.Unit.RANGE) {
+            return assigned(offset, of(SqlType.BIGINT));
+        }
+        SqlType key = order.isEmpty()
+                ? SqlType.UNKNOWN
+                : term(order.get(0).expression()).base();
+        return key.kind().isInteger() ? assigned(offset, of(key)) : resolve(term(offset)).printer;
     }
 
     private static String words(Enum<?> constant) {

@@ -481,7 +481,7 @@ final class QueryDeparser {
         out.line("", -STEP, 0, 0);
     }
 
-    /** Puts each table of a recursive list after those that it reads, by the same swaps as PostgreSQL. */
+    /** Sorts a recursive WITH list by dependency, in the same order as PostgreSQL. */
     private static List<CommonTable> ordered(QueryExpression.With with) {
         List<CommonTable> tables = new ArrayList<>(with.tables());
         for (int i = 0; with.recursive() && i < tables.size(); i++) {
@@ -656,19 +656,23 @@ final class QueryDeparser {
     }
 
     private String keyText(Expression key) {
-        return key instanceof ColumnReference column ? column(column.name(), true) : SqlPrinter.print(key);
+        return isColumn(key) ? columnText(key, true) : SqlPrinter.print(key);
     }
 
-    /** Returns the name of a sort key, which is qualified if another output has that name. */
-    String sortColumn(QualifiedName column) {
-        String name = columnName(column);
-        return column(
-                column,
+    private String columnText(Expression node, boolean qualified) {
+        return node instanceof ColumnReference column
+                ? column(column.name(), qualified)
+                : Objects.requireNonNull(columnOf((FieldSelection) node, qualified));
+    }
+
+    /** Returns a column as a sort key, which is qualified if another output has its name. */
+    String sortColumn(Expression key) {
+        String text = keyText(key);
+        return columnText(
+                key,
                 outputs.stream()
-                        .anyMatch(output -> name.equals(output.label)
-                                && !(output.value instanceof ColumnReference other
-                                        && columnName(other.name()).equals(name)
-                                        && sourceOf(other.name()) == sourceOf(column))));
+                        .anyMatch(output ->
+                                text.endsWith("." + quote(output.label)) && !text.equals(keyText(output.value))));
     }
 
     /** Returns the sort keys of a window, which may be those of the named window that it extends. */
@@ -684,7 +688,7 @@ final class QueryDeparser {
 
     /** Returns the column that a field of a FROM item's whole row denotes, or null for a field of another value. */
     @Nullable
-    String columnOf(FieldSelection node, boolean isSortKey) {
+    String columnOf(FieldSelection node, boolean qualified) {
         QualifiedName row = node.operand() instanceof WholeRow whole
                 ? whole.table()
                 : node.operand() instanceof ColumnReference column
@@ -698,12 +702,13 @@ final class QueryDeparser {
         if (source == null || node.field() == null) {
             return null;
         }
-        String name = source.column(node.field().text());
-        boolean hidden = isSortKey
-                && outputs.stream()
-                        .anyMatch(output -> name.equals(output.label)
-                                && !keyText(output.value).equals(keyText(node)));
-        return qualifier(source, hidden) + quote(name);
+        return qualifier(source, qualified) + quote(source.column(node.field().text()));
+    }
+
+    /** Returns whether an expression is a column, which may be written as a field of a whole row. */
+    boolean isColumn(Expression node) {
+        return node instanceof ColumnReference
+                || (node instanceof FieldSelection field && columnOf(field, false) != null);
     }
 
     private String qualifier(Alias source, boolean required) {
@@ -712,7 +717,7 @@ final class QueryDeparser {
                 : "";
     }
 
-    /** Lists the keys of a GROUP BY clause that has a single grouping set. Removes only repeated plain keys from others. */
+    /** Removes repeated GROUP BY keys, and flattens the clause if it has a single grouping set. */
     private List<GroupingElement> groupingElements(List<GroupingElement> elements, List<Target> targets) {
         List<Expression> keys = new ArrayList<>();
         for (GroupingElement element : elements) {

@@ -153,7 +153,7 @@ final class ResultClauses {
     private AnalyzedQuery sortAndLimit(AnalyzedQuery query, List<SortKey> keys, boolean sorted) {
         RowLimit limit = clauses.limit();
         Expr offset = limit == null ? null : rowCount(limit.offset(), "OFFSET");
-        Expr fetch = limit == null ? null : rowCount(limit.count(), "LIMIT");
+        Expr fetch = limit == null || limit.count() instanceof NullLiteral ? null : rowCount(limit.count(), "LIMIT");
         List<SortKey> pending = sorted ? List.of() : keys;
         boolean isVolatile =
                 limit != null && OutputColumn.exprs(query.columns()).stream().anyMatch(Exprs::isVolatile);
@@ -185,7 +185,7 @@ final class ResultClauses {
         if (clauses.orderBy().isEmpty()) {
             throw errorAt(limit, ErrorCode.SYNTAX_ERROR, "WITH TIES cannot be specified without ORDER BY clause");
         }
-        if (fetch == null || limit.count() instanceof NullLiteral) {
+        if (fetch == null) {
             throw errorAt(
                     limit, ErrorCode.INVALID_LIMIT, "row count cannot be null in FETCH FIRST ... WITH TIES clause");
         }

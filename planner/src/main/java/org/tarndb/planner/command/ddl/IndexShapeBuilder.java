@@ -169,7 +169,7 @@ final class IndexShapeBuilder {
         }
         if (key.collation() != null) {
             Collation collation = Collation.named(key.collation());
-            TypeNames.collate(type.get(0), collation);
+            TypeNames.collate(type.get(0), collation); // Rejects a type that has no collation.
             if (collation.oid() != Collation.of(type.get(0)).oid()) {
                 column = column.withCollation(collation.sqlName());
             }
