@@ -417,3 +417,32 @@ CREATE TYPE couple AS (a int, b int);
 CREATE VIEW couples AS SELECT NULL IS DISTINCT FROM c AS present FROM (SELECT NULL::couple AS c) AS q;
 SELECT substring(pg_get_viewdef('couples') FROM 'SELECT (.*) AS present');
 --> (c IS DISTINCT FROM NULL)
+
+-- A field of a table's whole row is a column, also in function notation and in stored conditions.
+CREATE TABLE pair (a int, b int, c int, CHECK ((pair).b > 0), CHECK (b(pair) < 99), CHECK ((pair.*).c > 0));
+CREATE FUNCTION keep_row() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NEW; END';
+CREATE TRIGGER grows BEFORE UPDATE ON pair FOR EACH ROW WHEN ((new).b > b(old)) EXECUTE FUNCTION keep_row();
+CREATE VIEW second_of_pair AS SELECT b(pair) FROM pair;
+INSERT INTO pair VALUES (1, 30, 1);
+--> COUNT 1
+SELECT a(x), q(x) FROM pair x (q, a);
+--> 30|1
+SELECT b(x) FROM pair x (p, q);
+--> ERROR 42883
+ALTER TABLE pair RENAME b TO z;
+ALTER TABLE pair DROP c;
+ALTER TABLE pair RENAME TO duo;
+UPDATE duo SET z = 31;
+--> COUNT 1
+UPDATE duo SET z = 0;
+--> ERROR 23514
+TABLE second_of_pair;
+--> 31
+SELECT conname, pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'duo'::regclass;
+--> pair_b_check1|CHECK ((z < 99))
+--> pair_b_check|CHECK ((z > 0))
+SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE tgname = 'grows';
+--> CREATE TRIGGER grows BEFORE UPDATE ON public.duo FOR EACH ROW WHEN ((new.z > old.z)) EXECUTE FUNCTION keep_row()
+DROP VIEW second_of_pair;
+ALTER TABLE duo DROP z;
+--> ERROR 2BP01

@@ -192,3 +192,6 @@ SELECT printed($$SELECT sum(a) OVER (w RANGE '1' PRECEDING) a, string_agg(x, ','
 CREATE FUNCTION either(anycompatible, anycompatible) RETURNS anycompatible LANGUAGE sql AS 'SELECT $1';
 SELECT printed($$SELECT either(a, 1.5) a, either(NULL, a) b, pg_get_viewdef('u'::regclass) c, pg_get_viewdef('u') d FROM u$$);
 -->  SELECT either((a)::numeric, 1.5) AS a,~    either(NULL::integer, a) AS b,~    pg_get_viewdef(('u'::regclass)::oid) AS c,~    pg_get_viewdef('u'::text) AS d~   FROM u;
+CREATE DOMAIN whole AS int;
+SELECT printed($$SELECT either('v'::varchar(1), x::text) a, either('1', 2::whole) b FROM u$$);
+-->  SELECT either('v'::character varying(1), (x)::character varying) AS a,~    either((1)::whole, (2)::whole) AS b~   FROM u;

@@ -42,6 +42,10 @@ EXPLAIN (FORMAT JSON) SELECT 1;
 --> ERROR 0A000
 SELECT xmin FROM t;
 --> ERROR 0A000
+ALTER TABLE t ADD CHECK (t IS NOT NULL);
+--> ERROR 0A000
+CREATE INDEX ON t (a) WHERE t.* IS NOT NULL;
+--> ERROR 0A000
 CREATE VIEW addressed AS SELECT ctid AS address, a FROM t;
 SELECT is_updatable FROM information_schema.views WHERE table_name = 'addressed';
 --> YES

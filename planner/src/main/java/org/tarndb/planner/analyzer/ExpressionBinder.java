@@ -248,7 +248,8 @@ public final class ExpressionBinder {
     }
 
     /** Returns the FROM item whose columns are the fields of a row value, or null. */
-    private @Nullable QualifiedName relationOf(Expression node, Expr row) {
+    @Nullable
+    QualifiedName relationOf(Expression node, Expr row) {
         QualifiedName name = node instanceof ColumnReference column
                         && variable(column.name()) == null
                         && scope.column(column.name()) == null
@@ -293,7 +294,7 @@ public final class ExpressionBinder {
         }
     }
 
-    private List<OutputColumn> columnsOf(@Nullable QualifiedName relation, Node node) {
+    List<OutputColumn> columnsOf(@Nullable QualifiedName relation, Node node) {
         OutputColumn variable = rowVariable(relation);
         List<OutputColumn> columns =
                 variable == null ? scope.columns(relation) : OutputColumn.fieldsOf(variable.expr());

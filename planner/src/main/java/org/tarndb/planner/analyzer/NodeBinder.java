@@ -310,9 +310,15 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         if (bound.size() == 1 && bound.get(0).type().kind() == TypeKind.ROW && names.isEmpty()) {
             // f(row) is another notation for (row).f, unless a function matches.
+            QualifiedName relation = binder.relationOf(arguments.get(0), bound.get(0));
             OutputColumn field = RowScope.find(
-                    OutputColumn.fieldsOf(bound.get(0)), node.name().last());
+                    relation == null ? OutputColumn.fieldsOf(bound.get(0)) : binder.columnsOf(relation, node),
+                    node.name().last());
             if (field != null && node.name().isSimple() && !exists(node.name(), bound)) {
+                if (relation != null) {
+                    context.references().addColumns(node, relation, List.of(field));
+                    return field.expr();
+                }
                 context.references().addField(bound.get(0).type(), function);
                 context.references()
                         .addEquivalent(

@@ -65,6 +65,10 @@ public final class References {
                         .anyMatch(column -> relation.equals(column.column().table()));
     }
 
+    public boolean usesWholeRow() {
+        return !wholeRowColumns.isEmpty();
+    }
+
     /** Returns the table or view that each FROM item names, by identity of the item. */
     public Map<NamedTable, ObjectName> tables() {
         return tables;

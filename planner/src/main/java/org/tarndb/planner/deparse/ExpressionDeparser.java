@@ -1260,11 +1260,16 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                                 input.pseudo() != null && input.pseudo().isCompatible())
                         .count()
                 == compatible.size();
+        List<Term> known = compatible.stream()
+                .map(given::get)
+                .filter(term -> !term.isUnknown())
+                .toList();
+        List<Term> common = unifies ? unify(known) : List.of();
         return IntStream.range(0, given.size())
                 .mapToObj(i -> {
-                    if (unifies && compatible.contains(i)) {
-                        return unify(compatible.stream().map(given::get).toList())
-                                .get(compatible.indexOf(i));
+                    if (!common.isEmpty() && compatible.contains(i)) {
+                        ColumnDef type = common.get(0).type;
+                        return type.domain() == null ? convert(given.get(i), type.type()) : convert(given.get(i), type);
                     }
                     int position = positions[i];
                     DomainDef.Use domain = position < 0 || position >= inputs.size()

@@ -11,7 +11,9 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.TableConstraint.Deferrability;
 import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
@@ -29,6 +31,7 @@ import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.ddl.ForeignKeySpec;
@@ -131,10 +134,18 @@ final class ConstraintSpecs {
         if (context.coercer().routines().isEmpty()) {
             CheckCondition.compile(node.condition(), table);
         }
-        List<String> columns = RowExpressionService.columnNames(node.condition());
-        return new CheckDef(
-                name(node.name(), columns.size() == 1 ? columns : List.of(), "check"),
-                ddl.store(node.condition(), table.name(), table, context));
+        StoredSql sql = ddl.store(node.condition(), table.name(), table, context);
+        // The stored form has plain columns instead of the fields of the table's row.
+        Expression stored = new SqlParser().parseExpression(sql.text());
+        if (context.references().usesWholeRow()) {
+            BindContext again = ddl.newBindContext();
+            new ExpressionBinder(again, RowScope.of(table, null), "check constraint").bindCondition(stored);
+            if (again.references().usesWholeRow()) { // Its name would not follow a rename of the table.
+                throw StatementErrors.unsupported("a whole-row reference in a check constraint", node);
+            }
+        }
+        List<String> columns = RowExpressionService.columnNames(stored);
+        return new CheckDef(name(node.name(), columns.size() == 1 ? columns : List.of(), "check"), sql);
     }
 
     ForeignKeySpec foreignKey(TableConstraint.ForeignKey node, NameResolver resolver) {

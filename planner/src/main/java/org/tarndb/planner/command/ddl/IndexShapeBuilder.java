@@ -213,6 +213,9 @@ final class IndexShapeBuilder {
         BindContext whole = BindContext.of(catalog, statement.session().searchPath());
         whole.coercer().fixLiterals(statement);
         new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node);
+        if (whole.references().usesWholeRow()) {
+            throw StatementErrors.unsupported("a whole-row reference in an " + description, node);
+        }
         StoredSql sql;
         if (whole.coercer().routines().isEmpty() && catalog.extensions().isEmpty()) {
             RowExpressionBinder binder = new RowExpressionBinder(table, description, node);

@@ -12,7 +12,9 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.type.TypeName;
@@ -194,6 +196,13 @@ class ObjectReferences implements SqlRewriter {
         SqlType converted = coercer == null ? null : coercer.argumentType(expression);
         if (converted != null && withCast.add(expression)) {
             expression = ExplicitCasts.cast(expression, converted);
+        }
+        // A field of a table's whole row is stored as a column, so that it follows a rename and prevents a drop.
+        if (coercer != null
+                && (expression instanceof FunctionCall
+                        || (expression instanceof FieldSelection field && field.field() != null))
+                && coercer.references().expand(expression) instanceof ColumnReference column) {
+            return column;
         }
         if (expression instanceof Cast cast
                 && !cast.type().array()
