@@ -195,3 +195,15 @@ SELECT printed($$SELECT either(a, 1.5) a, either(NULL, a) b, pg_get_viewdef('u':
 CREATE DOMAIN whole AS int;
 SELECT printed($$SELECT either('v'::varchar(1), x::text) a, either('1', 2::whole) b FROM u$$);
 -->  SELECT either('v'::character varying(1), (x)::character varying) AS a,~    either((1)::whole, (2)::whole) AS b~   FROM u;
+
+-- A generation expression can select a field of its table's row, and its NULL keeps its type.
+CREATE TABLE own_row (a int, b int GENERATED ALWAYS AS ((own_row).a + 1) STORED, c int GENERATED ALWAYS AS (NULL) STORED);
+ALTER TABLE own_row RENAME a TO z;
+ALTER TABLE own_row ALTER c TYPE bigint;
+INSERT INTO own_row VALUES (1) RETURNING *;
+--> 1|2|NULL
+SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'own_row'::regclass ORDER BY adnum;
+--> (z + 1)
+--> NULL::integer
+ALTER TABLE own_row ADD d int GENERATED ALWAYS AS ((own_row).b) STORED;
+--> ERROR 42P17

@@ -174,3 +174,38 @@ SELECT regexp_replace(pattern => 'a', string => 'aa', replacement => 'b', start 
 --> ab|2020-01-02 03:04:05
 SELECT * FROM jsonb_each(from_json => '{"a": 1}');
 --> a|1
+
+-- The clauses inside and outside parentheses belong to one query.
+CREATE TABLE ranked (a int PRIMARY KEY, b int);
+INSERT INTO ranked VALUES (1, 10), (2, 20), (3, 20), (4, 40);
+--> COUNT 4
+(SELECT a FROM ranked ORDER BY a LIMIT 1) OFFSET 1;
+--> 2
+(SELECT a FROM ranked ORDER BY a OFFSET 1) LIMIT 1;
+--> 2
+((SELECT a FROM ranked OFFSET 1) ORDER BY a DESC) LIMIT 1;
+--> 3
+(SELECT a FROM ranked UNION SELECT 5 LIMIT 1) ORDER BY 1 DESC;
+--> 5
+(SELECT b FROM ranked ORDER BY b OFFSET 1) FETCH FIRST 1 ROW WITH TIES;
+--> 20
+--> 20
+(SELECT b FROM ranked ORDER BY b FETCH FIRST 1 ROW WITH TIES) OFFSET 1;
+--> 20
+SELECT ARRAY((SELECT a FROM ranked ORDER BY a LIMIT 2) OFFSET 1);
+--> {2,3}
+(SELECT a FROM ranked LIMIT ALL) LIMIT 1;
+--> ERROR 42601
+(SELECT a FROM ranked OFFSET 1) OFFSET 1;
+--> ERROR 42601
+(SELECT a FROM ranked ORDER BY a) ORDER BY b;
+--> ERROR 42601
+WITH x AS (SELECT 1) (WITH y AS (SELECT 2) TABLE y);
+--> ERROR 42601
+
+-- A repeated sort key counts once.
+SELECT a, sum(a) OVER (ORDER BY b, b DESC RANGE 10 PRECEDING) FROM ranked ORDER BY a;
+--> 1|1
+--> 2|6
+--> 3|6
+--> 4|4

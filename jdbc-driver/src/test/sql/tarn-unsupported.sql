@@ -118,3 +118,18 @@ ALTER TABLE filled ADD PRIMARY KEY USING INDEX filled_index;
 CREATE DOMAIN ascii_text AS text COLLATE "C";
 ALTER TABLE filled ADD b ascii_text COLLATE "default";
 --> ERROR 0A000
+CREATE TABLE whole (a int, s text);
+SELECT (whole).ctid FROM whole;
+--> ERROR 0A000
+SELECT tableoid(whole) FROM whole;
+--> ERROR 0A000
+SELECT JSON_ARRAY(SELECT s FROM whole FORMAT JSON);
+--> ERROR 0A000
+SELECT "numeric"(1.234, 327686);
+--> ERROR 0A000
+SELECT ROW(a, s)::record IN (SELECT a, s FROM whole) FROM whole;
+--> ERROR 0A000
+CREATE INDEX ON whole (s COLLATE "C");
+ALTER TABLE whole ALTER s TYPE text COLLATE "C";
+ALTER TABLE whole ALTER s TYPE text COLLATE "default";
+--> ERROR 0A000

@@ -8,7 +8,7 @@ jsonQuery
 
 jsonConstructor
     : (JSON | JSON_ARRAY | JSON_ARRAYAGG | JSON_OBJECT | JSON_OBJECTAGG | JSON_SERIALIZE)
-      (LPAREN (jsonArgument (COMMA jsonArgument)* orderBy? ((NULL_ | ABSENT) ON NULL_)? jsonUniqueness?)? | QUERY_LPAREN query)
+      (LPAREN (jsonArgument (COMMA jsonArgument)* orderBy? ((NULL_ | ABSENT) ON NULL_)? jsonUniqueness?)? | QUERY_LPAREN query jsonFormat?)
       jsonReturning? RPAREN (FILTER LPAREN WHERE filter=expression RPAREN)? (OVER window)?
     ;
 

@@ -174,10 +174,13 @@ final class JsonBuilder {
                                     .queryPrimary(0)
                                     .getSourceInterval());
             require(value || function == ConstructorFunction.JSON_ARRAY, context, "a query without parentheses");
+            if (!value && context.jsonFormat() != null) {
+                throw source.unsupported(context.jsonFormat(), "FORMAT JSON after a query");
+            }
             function = value ? function : ConstructorFunction.JSON_ARRAY_QUERY;
             arguments.add(new Input(
                     value ? new ScalarSubquery(query, query.position()) : new ArraySubquery(query, query.position()),
-                    Format.UNSPECIFIED));
+                    format(context.jsonFormat())));
         }
         int count = context.query() == null ? context.jsonArgument().size() : 1;
         checkClauses(context, function, count);

@@ -8,6 +8,7 @@ import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
@@ -90,13 +91,50 @@ final class QueryBuilder {
         if (plain) {
             return body;
         }
-        return new QueryExpression(
+        QueryExpression outer = new QueryExpression(
                 with == null ? null : with(with),
                 body,
                 orderBy(context.orderBy()),
                 context.rowLimit() == null ? null : limit(context.rowLimit()),
                 context.lockClause().stream().map(this::lock).toList(),
                 builders.source.position(with == null ? context : with));
+        return body instanceof QueryExpression inner ? merge(inner, outer) : outer;
+    }
+
+    /** Combines the clauses inside and outside parentheses. As in PostgreSQL, each may appear only once. */
+    private static QueryExpression merge(QueryExpression inner, QueryExpression outer) {
+        if (!inner.orderBy().isEmpty() && !outer.orderBy().isEmpty()) {
+            throw repeated("ORDER BY", outer.orderBy().get(0));
+        }
+        return new QueryExpression(
+                either(inner.with(), outer.with(), "WITH"),
+                inner.body(),
+                outer.orderBy().isEmpty() ? inner.orderBy() : outer.orderBy(),
+                merge(inner.limit(), outer.limit()),
+                Stream.concat(inner.locks().stream(), outer.locks().stream()).toList(),
+                outer.position());
+    }
+
+    private static @Nullable RowLimit merge(@Nullable RowLimit inner, @Nullable RowLimit outer) {
+        if (inner == null || outer == null) {
+            return inner == null ? outer : inner;
+        }
+        return new RowLimit(
+                either(inner.offset(), outer.offset(), "OFFSET"),
+                either(inner.count(), outer.count(), "LIMIT"),
+                outer.withTies(), // PostgreSQL also discards an inner WITH TIES.
+                inner.position());
+    }
+
+    private static <T extends Node> @Nullable T either(@Nullable T inner, @Nullable T outer, String keyword) {
+        if (inner != null && outer != null) {
+            throw repeated(keyword, outer);
+        }
+        return outer == null ? inner : outer;
+    }
+
+    private static ParseException repeated(String keyword, Node node) {
+        return new ParseException(node.position(), "multiple " + keyword + " clauses not allowed", null);
     }
 
     With with(WithContext context) {

@@ -8,6 +8,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.Between;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.InList;
 import org.tarndb.parser.ast.expression.Literal.NullLiteral;
@@ -274,8 +275,14 @@ final class ComparisonBinder {
 
     /** Binds the left side of a comparison with a subquery. */
     private List<Expr> operands(String operator, Expression left, BoundSubquery subquery) {
-        List<Expr> fields = new ArrayList<>(fields(left));
         List<SqlType> columns = types(subquery);
+        if (left instanceof Cast cast
+                && cast.operand() instanceof RowConstructor
+                && cast.type().builtinName().equals("record")
+                && (columns.size() != 1 || columns.get(0).kind() != TypeKind.ROW)) {
+            throw StatementErrors.unsupported("comparing the fields of a row that is cast to record", left);
+        }
+        List<Expr> fields = new ArrayList<>(fields(left));
         if (fields.size() != columns.size()) {
             throw errorAt(
                     left,

@@ -30,12 +30,12 @@ public final class CursorKeys {
     }
 
     private static Statement bodyOf(Statement statement) {
-        return statement instanceof QueryExpression clauses ? bodyOf(clauses.body()) : statement;
+        return statement instanceof QueryExpression clauses ? clauses.body() : statement;
     }
 
     /** Returns whether a query has a locking clause at its top level. */
     public static boolean locks(Statement query) {
-        return query instanceof QueryExpression clauses && (!clauses.locks().isEmpty() || locks(clauses.body()));
+        return query instanceof QueryExpression clauses && !clauses.locks().isEmpty();
     }
 
     /** Returns whether a query may pass on the rows of a table through a view, a subquery or UNION ALL. */

@@ -180,6 +180,9 @@ public final class ExpressionBinder {
                 return List.of(computed);
             }
             if (field == null) {
+                if (relation != null) {
+                    RowScope.rejectSystemColumn(QualifiedName.of(node.field()));
+                }
                 throw errorAt(node.field(), ErrorCode.UNDEFINED_COLUMN, "row has no field \"" + node.field() + "\"");
             }
             fields = List.of(field);

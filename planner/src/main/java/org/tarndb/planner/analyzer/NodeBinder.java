@@ -80,6 +80,10 @@ import org.tarndb.storage.type.TypeKind;
 
 /** The binding rule for each kind of expression. Comparisons are delegated to {@link ComparisonBinder}. */
 final class NodeBinder implements ExpressionVisitor<Expr> {
+    /** The functions through which PostgreSQL applies the length or precision of a type. */
+    private static final Set<String> TYPE_MODIFIER_FUNCTIONS = Set.of(
+            "bit", "bpchar", "interval", "numeric", "time", "timestamp", "timestamptz", "timetz", "varbit", "varchar");
+
     /** Functions whose first argument is a unit that may be written without quotes. */
     private static final Set<String> UNIT_FIRST = Set.of("timestampadd", "timestampdiff");
 
@@ -326,6 +330,12 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                                 new FieldSelection(arguments.get(0), node.name().last(), node.position()));
                 return field.expr();
             }
+            if (relation != null && !exists(node.name(), bound)) {
+                RowScope.rejectSystemColumn(node.name());
+            }
+        }
+        if (bound.size() > 1 && TYPE_MODIFIER_FUNCTIONS.contains(function) && !exists(node.name(), bound)) {
+            throw StatementErrors.unsupported("function " + function + " with several arguments", node);
         }
         SqlType target = bound.size() == 1 && names.isEmpty() ? castTarget(function) : null;
         if (target != null

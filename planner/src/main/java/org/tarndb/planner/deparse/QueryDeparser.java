@@ -376,13 +376,10 @@ final class QueryDeparser {
         clauses.locks().forEach(lock -> lock(lock, aliases.subList(outerAliases, aliases.size())));
     }
 
-    /** Combines the clauses inside and outside parentheses, unless one is repeated. */
     private static QueryExpression clausesOf(Query query) {
-        if (!(query instanceof QueryExpression outer)) {
-            return new QueryExpression(null, query, List.of(), null, List.of(), query.position());
-        }
-        QueryExpression merged = outer.merged();
-        return merged == null ? outer : clausesOf(merged);
+        return query instanceof QueryExpression clauses
+                ? clauses
+                : new QueryExpression(null, query, List.of(), null, List.of(), query.position());
     }
 
     /** Chooses the names of a FROM item, which is part of joins on the columns in {@code using}. */

@@ -1,7 +1,6 @@
 package org.tarndb.parser.ast.query;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
@@ -10,6 +9,7 @@ import org.tarndb.parser.ast.expression.Expression;
 
 /**
  * A query with at least one clause that applies to its whole result: WITH, ORDER BY, a row limit or a locking clause.
+ * The parser combines the clauses inside and outside parentheses, so the body is not another {@code QueryExpression}.
  */
 public record QueryExpression(
         @Nullable With with,
@@ -57,21 +57,4 @@ public record QueryExpression(
     public record RowLimit(
             @Nullable Expression offset, @Nullable Expression count, boolean withTies, Position position)
             implements Node {}
-
-    /** Combines the clauses inside and outside parentheses. Returns null if there are none inside or one is repeated. */
-    public @Nullable QueryExpression merged() {
-        if (!(body instanceof QueryExpression inner)
-                || (with != null && inner.with != null)
-                || (limit != null && inner.limit != null)
-                || (!orderBy.isEmpty() && !inner.orderBy.isEmpty())) {
-            return null;
-        }
-        return new QueryExpression(
-                with == null ? inner.with : with,
-                inner.body,
-                orderBy.isEmpty() ? inner.orderBy : orderBy,
-                limit == null ? inner.limit : limit,
-                Stream.concat(inner.locks.stream(), locks.stream()).toList(),
-                position);
-    }
 }

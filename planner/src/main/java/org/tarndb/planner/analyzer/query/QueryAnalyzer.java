@@ -94,10 +94,6 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
 
     @Override
     public AnalyzedQuery visitQueryExpression(QueryExpression node) {
-        QueryExpression merged = node.merged();
-        if (merged != null) {
-            return analyze(merged);
-        }
         Environment inner = node.with() == null ? environment : CommonTableDefinition.declare(node.with(), environment);
         return CommonTableDefinition.scope(applyClauses(node, inner), environment, inner);
     }

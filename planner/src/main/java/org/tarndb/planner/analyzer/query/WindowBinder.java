@@ -3,8 +3,10 @@ package org.tarndb.planner.analyzer.query;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
@@ -49,8 +51,10 @@ final class WindowBinder {
         }
         WindowSpecification node = (WindowSpecification) window;
         List<Expr> partition = node.partitionBy().stream().map(this::key).toList();
+        Set<Expr> seen = new HashSet<>();
         List<OrderKey> order = node.orderBy().stream()
                 .map(item -> OrderKey.of(key(item.expression()), item))
+                .filter(key -> seen.add(key.expr())) // A repeated key does not count against a RANGE offset.
                 .toList();
         if (node.base() != null) {
             BoundWindow base = lookUp(node.base());

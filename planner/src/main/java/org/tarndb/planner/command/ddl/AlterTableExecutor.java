@@ -592,9 +592,13 @@ final class AlterTableExecutor {
         if (using != null) { // Its errors precede those of the default and the indexes.
             columns.bind(using, table, column, "transform expressions");
         }
-        if (!before.isGenerated() && "NULL".equals(before.defaultSql())) { // It keeps its type, like any default.
-            change(columns.withDefault(
-                    before, ExplicitCasts.cast(defaultOf(before), before.type().unconstrained())));
+        if ("NULL".equals(before.defaultSql())) { // It keeps its type, like any default.
+            Expression typed =
+                    ExplicitCasts.cast(defaultOf(before), before.type().unconstrained());
+            change(
+                    before.isGenerated()
+                            ? columns.withExpression(before, typed, table)
+                            : columns.withDefault(before, typed));
         }
         ExplicitCasts.add(ddl, table, before, column.type());
         TableDef current = ddl.current(table);

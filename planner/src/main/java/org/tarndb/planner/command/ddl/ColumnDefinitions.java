@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
@@ -234,7 +235,9 @@ final class ColumnDefinitions {
         BindContext context = ddl.newBindContext();
         Expr bound = new ExpressionBinder(context, RowScope.of(row, null), "column generation expressions")
                 .bindAssigned(value, column);
-        for (String name : RowExpressionService.columnNames(value)) {
+        StoredSql sql = ddl.store(value, table, row, context);
+        // The stored form has plain columns instead of the fields of the table's row.
+        for (String name : RowExpressionService.columnNames(new SqlParser().parseExpression(sql.text()))) {
             if (row.ordinalOf(name) < 0
                     || row.columns().get(row.ordinalOf(name)).isGenerated()) {
                 throw errorAt(
@@ -247,7 +250,7 @@ final class ColumnDefinitions {
             throw errorAt(value, ErrorCode.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
         }
         StoredExpressions.rejectStyledCasts(ddl.newBindContext(), row, "generation expression", value);
-        return column.withDefault(ddl.store(value, table, row, context));
+        return column.withDefault(sql);
     }
 
     /** A domain's constraints do not affect the value, and they can change later. */

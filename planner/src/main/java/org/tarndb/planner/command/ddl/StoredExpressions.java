@@ -172,7 +172,25 @@ final class StoredExpressions {
                 validateIndex(changed, index.index(), columns.get(ordinal));
             }
             if (!index.isTask() && index.usesColumn(ordinal)) {
+                validateCollations(table, changed, index);
                 validateClasses(changed, index);
+            }
+        }
+    }
+
+    /** Rejects a change after which PostgreSQL would drop the COLLATE clause of a key, because it repeats the column's. */
+    private static void validateCollations(TableDef before, TableDef after, IndexEntries index) {
+        for (IndexColumn part : index.index().columns()) {
+            if (part.expression() == null && part.collation() != null) {
+                Collation collation = Collation.named(part.collation());
+                if (collation
+                                == Collation.of(
+                                        before.columns().get(part.ordinal()).type())
+                        && collation
+                                != Collation.of(
+                                        after.columns().get(part.ordinal()).type())) {
+                    throw cannotConvert(index);
+                }
             }
         }
     }
@@ -197,10 +215,14 @@ final class StoredExpressions {
             }
         }
         if (inverted != shape.isInverted()) {
-            throw new TarnException(
-                            ErrorCode.FEATURE_NOT_SUPPORTED, "cannot convert index \"" + index + "\" to the new type")
-                    .withHint("Drop the index, alter the column, and recreate the index.");
+            throw cannotConvert(index);
         }
+    }
+
+    private static TarnException cannotConvert(IndexEntries index) {
+        return new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED, "cannot convert index \"" + index + "\" to the new type")
+                .withHint("Drop the index, alter the column, and recreate the index.");
     }
 
     private static void validateIndex(TableDef changed, IndexDef index, ColumnDef column) {
