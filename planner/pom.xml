@@ -224,6 +224,13 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <!-- The compiler warns if it cannot resolve Calcite's annotations. -->
+      <groupId>org.apiguardian</groupId>
+      <artifactId>apiguardian-api</artifactId>
+      <version>1.1.2</version>
+      <scope>provided</scope>
+    </dependency>
   </dependencies>
   <build>
     <plugins>

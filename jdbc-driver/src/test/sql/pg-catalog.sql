@@ -242,3 +242,20 @@ SELECT pg_get_constraintdef(oid), pg_get_viewdef('styled_view') FROM pg_constrai
 COMMIT;
 SELECT pg_get_viewdef('styled_view');
 -->  SELECT '01:30:00'::interval AS i;
+
+-- The queries with which pgAdmin sets up a connection
+SELECT set_config('bytea_output', 'hex', false) FROM pg_show_all_settings() WHERE name = 'bytea_output';
+--> hex
+SELECT CASE WHEN pg_is_in_recovery() THEN pg_is_wal_replay_paused() ELSE false END;
+--> false
+SELECT pg_is_wal_replay_paused();
+--> ERROR 55000
+SELECT count(*) FROM (SELECT * FROM pg_show_all_settings() EXCEPT TABLE pg_settings) d;
+--> 0
+SELECT current_setting('max_connections')::int > 0;
+--> true
+
+CREATE TABLE eq_parent (a int, b text, PRIMARY KEY (a, b));
+CREATE TABLE eq_child (a int, b text, FOREIGN KEY (a, b) REFERENCES eq_parent);
+SELECT oprname, count(*) FROM pg_constraint, unnest(conpfeqop || conppeqop || conffeqop) e JOIN pg_operator o ON o.oid = e WHERE conrelid = 'eq_child'::regclass GROUP BY 1;
+--> =|6

@@ -46,3 +46,26 @@ SELECT * FROM outputs();
 CREATE PROCEDURE callee(INOUT a int) LANGUAGE sql AS 'SELECT 1';
 CREATE PROCEDURE caller(a int) LANGUAGE sql AS 'CALL callee(a)';
 --> ERROR 0A000
+
+-- A cast to record keeps the comparison by field in IN and IS DISTINCT FROM.
+CREATE TABLE pairs (a int PRIMARY KEY, b int);
+INSERT INTO pairs VALUES (1, 3), (2, NULL);
+--> COUNT 2
+SELECT ROW(2, NULL::int)::record IN (ROW(2, NULL::int)), ROW(2, NULL::int)::record NOT IN (ROW(2, 5));
+--> NULL|NULL
+SELECT a, ROW(a, b) IN (ROW(2, 5)::record, ROW(9, 9)) FROM pairs ORDER BY a;
+--> 1|false
+--> 2|NULL
+SELECT ROW(1, 2)::record IS DISTINCT FROM ROW(1, 2::bigint), ROW(1, 2)::record IN (ROW(1, 2::bigint), ROW(3, 4));
+--> false|true
+SELECT a, ROW(a, b)::record IN (SELECT a, b FROM pairs), ROW(a, b)::record < ALL (SELECT 2, 0) FROM pairs ORDER BY a;
+--> 1|true|true
+--> 2|NULL|NULL
+SELECT ROW(1, 2)::record IN (SELECT ROW(1, 2));
+--> ERROR 42601
+SELECT a, pairs BETWEEN ROW(1, 1) AND ROW(2, 9), ROW(a, b)::record BETWEEN ROW(2, 1) AND ROW(3, 9) FROM pairs ORDER BY a;
+--> 1|true|false
+--> 2|false|true
+SELECT a, (a, b) IN (pairs, (9, 9)), (a, b) IN ((2, NULL::int), NULL), (a, b) NOT IN (NULL::pairs, (1, 3)) FROM pairs ORDER BY a;
+--> 1|true|NULL|false
+--> 2|true|NULL|NULL

@@ -127,9 +127,14 @@ SELECT JSON_ARRAY(SELECT s FROM whole FORMAT JSON);
 --> ERROR 0A000
 SELECT "numeric"(1.234, 327686);
 --> ERROR 0A000
-SELECT ROW(a, s)::record IN (SELECT a, s FROM whole) FROM whole;
+SELECT ROW(a, s) BETWEEN whole AND ROW(1, 'a') FROM whole;
 --> ERROR 0A000
 CREATE INDEX ON whole (s COLLATE "C");
 ALTER TABLE whole ALTER s TYPE text COLLATE "C";
 ALTER TABLE whole ALTER s TYPE text COLLATE "default";
+--> ERROR 0A000
+CREATE TABLE lowered (s text COLLATE "C");
+CREATE INDEX ON lowered (lower(s) COLLATE "default");
+ALTER TABLE lowered ALTER s TYPE text;
+ALTER TABLE lowered ALTER s TYPE text COLLATE "C";
 --> ERROR 0A000

@@ -155,6 +155,7 @@ class SecurityTest {
                     TestServer.run(
                             connection,
                             "SELECT left(version, 3) FROM pg_stat_ssl WHERE ssl AND pid = pg_backend_pid()"));
+            assertEquals("f", run(connection, "SELECT encrypted FROM pg_stat_gssapi WHERE pid = pg_backend_pid()"));
             run(connection, "SELECT pg_sleep(0.4)");
             assertEquals("on", run(connection, "SHOW ssl"));
             assertEquals(

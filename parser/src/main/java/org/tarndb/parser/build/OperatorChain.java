@@ -216,11 +216,25 @@ final class OperatorChain {
                 : new Comparison(comparison, left, right, left.position());
     }
 
+    /** Removes the cast from {@code ROW(...)::record}, for the tests in which PostgreSQL still compares the fields. */
+    private static Expression withoutRecordCast(Expression node) {
+        return node instanceof Cast cast
+                        && cast.type().builtinName().equals("record")
+                        && !cast.type().array()
+                        && withoutRecordCast(cast.operand()) instanceof RowConstructor row
+                ? row
+                : node;
+    }
+
     private Expression quantified(Expression left, String operator, QuantifiedContext context) {
         Quantifier quantifier = context.ALL() == null ? Quantifier.ANY : Quantifier.ALL;
         return context.subquery() != null
                 ? new QuantifiedComparison(
-                        operator, left, quantifier, builders.queries.subquery(context.subquery()), left.position())
+                        operator,
+                        withoutRecordCast(left),
+                        quantifier,
+                        builders.queries.subquery(context.subquery()),
+                        left.position())
                 : new ArrayComparison(
                         operator,
                         left,
@@ -267,7 +281,11 @@ final class OperatorChain {
                     left, TruthValue.valueOf(truth.truth.getText().toUpperCase(Locale.ROOT)), negated, position);
         }
         if (test instanceof DistinctTestContext distinct) {
-            return new IsDistinctFrom(left, operand(distinct.operand(), Precedence.TRUTH_TEST), negated, position);
+            return new IsDistinctFrom(
+                    withoutRecordCast(left),
+                    withoutRecordCast(operand(distinct.operand(), Precedence.TRUTH_TEST)),
+                    negated,
+                    position);
         }
         if (test instanceof JsonTestContext json) {
             return builders.json.test(left, json);
@@ -292,8 +310,14 @@ final class OperatorChain {
         }
         if (test instanceof InTestContext in) {
             return in.subquery() != null
-                    ? new InQuery(left, builders.queries.subquery(in.subquery()), negated, position)
-                    : new InList(left, builders.expressions.list(in.expressionList()), negated, position);
+                    ? new InQuery(withoutRecordCast(left), builders.queries.subquery(in.subquery()), negated, position)
+                    : new InList(
+                            withoutRecordCast(left),
+                            builders.expressions.list(in.expressionList()).stream()
+                                    .map(OperatorChain::withoutRecordCast)
+                                    .toList(),
+                            negated,
+                            position);
         }
         if (test instanceof LikeTestContext like) {
             boolean ignoreCase = like.ILIKE() != null;

@@ -4,11 +4,11 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.Between;
-import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.InList;
 import org.tarndb.parser.ast.expression.Literal.NullLiteral;
@@ -166,9 +166,14 @@ final class ComparisonBinder {
     }
 
     Expr between(Between node) {
-        List<Expr> operand = fields(node.operand());
-        List<Expr> low = fields(node.low());
-        List<Expr> high = fields(node.high());
+        boolean byField = areRows(node.operand(), node.low()) && areRows(node.operand(), node.high());
+        if (!byField && (areRows(node.operand(), node.low()) || areRows(node.operand(), node.high()))) {
+            throw StatementErrors.unsupported("BETWEEN with a row constructor as only one of its bounds", node);
+        }
+        Function<Expression, List<Expr>> bind = byField ? this::fields : row -> List.of(binder.bindComparand(row));
+        List<Expr> operand = bind.apply(node.operand());
+        List<Expr> low = bind.apply(node.low());
+        List<Expr> high = bind.apply(node.high());
         Expr result = node.symmetric()
                 ? Logical.or(List.of(within(operand, low, high), within(operand, high, low)))
                 : within(operand, low, high);
@@ -187,15 +192,21 @@ final class ComparisonBinder {
         if (node.values().stream().allMatch(value -> areRows(node.operand(), value))) {
             return rowIn(node);
         }
+        if (node.values().stream().anyMatch(value -> areRows(node.operand(), value))) {
+            // Only the row constructors in the list are compared by field.
+            Expr any = Logical.or(node.values().stream()
+                    .map(value -> compare("=", node.operand(), value))
+                    .toList());
+            BindContext.checkLimit(Exprs.size(any), BindContext.MAX_EXPANSION, "terms in IN");
+            return any;
+        }
         List<Expr> all = new ArrayList<>(List.of(binder.bindOperand(node.operand())));
         all.addAll(binder.bindOperands(node.values()));
         List<Expr> typed =
                 all.stream().filter(value -> !Coercer.isUnknown(value)).toList();
         Exprs.types(typed).stream().distinct().forEach(type -> {
             context.overload("=", List.of(typed.get(0).type(), type));
-            if (!(node.operand() instanceof RowConstructor)) {
-                requireSimilar(typed.get(0).type(), type);
-            }
+            requireSimilar(typed.get(0).type(), type);
         });
         if (typed.size() < all.size()) {
             SqlType common = Coercions.commonType("IN", Exprs.types(all));
@@ -275,14 +286,8 @@ final class ComparisonBinder {
 
     /** Binds the left side of a comparison with a subquery. */
     private List<Expr> operands(String operator, Expression left, BoundSubquery subquery) {
-        List<SqlType> columns = types(subquery);
-        if (left instanceof Cast cast
-                && cast.operand() instanceof RowConstructor
-                && cast.type().builtinName().equals("record")
-                && (columns.size() != 1 || columns.get(0).kind() != TypeKind.ROW)) {
-            throw StatementErrors.unsupported("comparing the fields of a row that is cast to record", left);
-        }
         List<Expr> fields = new ArrayList<>(fields(left));
+        List<SqlType> columns = types(subquery);
         if (fields.size() != columns.size()) {
             throw errorAt(
                     left,

@@ -330,12 +330,15 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                                 new FieldSelection(arguments.get(0), node.name().last(), node.position()));
                 return field.expr();
             }
-            if (relation != null && !exists(node.name(), bound)) {
+            if (relation != null && node.name().isSimple() && !exists(node.name(), bound)) {
                 RowScope.rejectSystemColumn(node.name());
             }
         }
-        if (bound.size() > 1 && TYPE_MODIFIER_FUNCTIONS.contains(function) && !exists(node.name(), bound)) {
-            throw StatementErrors.unsupported("function " + function + " with several arguments", node);
+        if ((bound.size() == 2 || bound.size() == 3)
+                && TYPE_MODIFIER_FUNCTIONS.contains(function)
+                && !exists(node.name(), bound)) {
+            throw StatementErrors.unsupported(
+                    "function " + function + " with a type modifier or another extra argument", node);
         }
         SqlType target = bound.size() == 1 && names.isEmpty() ? castTarget(function) : null;
         if (target != null

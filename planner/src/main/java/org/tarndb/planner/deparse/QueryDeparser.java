@@ -341,15 +341,8 @@ final class QueryDeparser {
             select(select, targets, labels, results.isEmpty() ? columns : results, namesMatter);
         } else if (clauses.body() instanceof SetOperation operation) {
             setOperation(operation, labels, results.isEmpty() ? columns : results, namesMatter);
-        } else if (clauses.body() instanceof Values values) {
-            values(values, labels, columns);
         } else {
-            out.level += STEP;
-            out.add(" SELECT *")
-                    .clause(" FROM ", 2)
-                    .add("(")
-                    .add(() -> query(clauses.body(), labels, results, true))
-                    .add(") unnamed_subquery");
+            values((Values) clauses.body(), labels, columns);
         }
         if (!clauses.orderBy().isEmpty()) {
             List<String> outputLabels =

@@ -54,6 +54,7 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
                             "pg_sleep",
                             "pg_sleep_for",
                             "pg_is_in_recovery",
+                            "pg_is_wal_replay_paused",
                             "tarn_transaction_status" -> false;
                     default -> true;
                 };

@@ -17,7 +17,7 @@ import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.type.Inet;
 import org.tarndb.txn.SessionLocks;
 
-/** The views {@code pg_stat_activity} and {@code pg_stat_ssl}, which list the network connections. */
+/** The views that list the network connections, such as {@code pg_stat_activity}. */
 final class ActivityView {
 
     /**
@@ -72,6 +72,10 @@ final class ActivityView {
                         restricted(ViewBuilder.optional(
                                 b -> b.connection.tls(),
                                 (SSLSession tls) -> tls.getCipherSuite().contains("_128_") ? 128 : 256)));
+    }
+
+    static ViewBuilder<?> gssapi() {
+        return view("pg_stat_gssapi", scan -> list(scan.services())).column("pid", b -> b.connection.processId());
     }
 
     private static ViewBuilder.Property<Backend> restricted(ViewBuilder.Property<Backend> property) {

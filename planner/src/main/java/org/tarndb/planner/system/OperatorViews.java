@@ -30,6 +30,9 @@ import org.tarndb.storage.type.TypeOids;
 final class OperatorViews {
     private static final long FIRST_OID = 10000;
 
+    /** The OID of the polymorphic operator {@code =}, which the registry lists first. */
+    static final long EQUALITY_OID = FIRST_OID;
+
     /** An item with its OID. */
     private record Numbered<T>(long oid, T item) {}
 

@@ -3,6 +3,7 @@ package org.tarndb.planner.system;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -116,6 +117,10 @@ final class PgConstraintViews {
                 .key(Key.NAME, "indexname", "tablename");
     }
 
+    private static @Nullable List<Long> equalityOperators(PgConstraint c) {
+        return c.foreignKey() == null ? null : Collections.nCopies(c.columns().size(), OperatorViews.EQUALITY_OID);
+    }
+
     private static ViewBuilder<?> constraints() {
         return view("pg_constraint", scan -> scan.selected().constraints())
                 .column("oid", PgConstraint::oid)
@@ -143,6 +148,9 @@ final class PgConstraintViews {
                         c -> c.foreignKey() == null
                                 ? null
                                 : numbers(Objects.requireNonNull(c.index()).table(), c.indexColumns()))
+                .column("conpfeqop", PgConstraintViews::equalityOperators)
+                .column("conppeqop", PgConstraintViews::equalityOperators)
+                .column("conffeqop", PgConstraintViews::equalityOperators)
                 .column(
                         "conbin",
                         c -> c.check() == null || c.type() == 'n'

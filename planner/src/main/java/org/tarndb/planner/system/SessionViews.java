@@ -77,7 +77,8 @@ final class SessionViews {
                         .column("is_binary", Cursor::binary)
                         .column("is_scrollable", Cursor::scrollable)
                         .column("creation_time", Cursor::created),
-                ActivityView.encryption());
+                ActivityView.encryption(),
+                ActivityView.gssapi());
     }
 
     private static @Nullable List<NamedOid> types(@Nullable List<Long> oids, ViewBuilder.Scan scan) {

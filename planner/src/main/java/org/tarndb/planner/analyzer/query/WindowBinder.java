@@ -51,10 +51,11 @@ final class WindowBinder {
         }
         WindowSpecification node = (WindowSpecification) window;
         List<Expr> partition = node.partitionBy().stream().map(this::key).toList();
+        // Repeated keys are removed, because RANGE with an offset requires exactly one key.
         Set<Expr> seen = new HashSet<>();
         List<OrderKey> order = node.orderBy().stream()
                 .map(item -> OrderKey.of(key(item.expression()), item))
-                .filter(key -> seen.add(key.expr())) // A repeated key does not count against a RANGE offset.
+                .filter(key -> seen.add(key.expr()))
                 .toList();
         if (node.base() != null) {
             BoundWindow base = lookUp(node.base());

@@ -592,7 +592,7 @@ final class AlterTableExecutor {
         if (using != null) { // Its errors precede those of the default and the indexes.
             columns.bind(using, table, column, "transform expressions");
         }
-        if ("NULL".equals(before.defaultSql())) { // It keeps its type, like any default.
+        if ("NULL".equals(before.defaultSql())) { // A NULL default or generation expression keeps the old type.
             Expression typed =
                     ExplicitCasts.cast(defaultOf(before), before.type().unconstrained());
             change(

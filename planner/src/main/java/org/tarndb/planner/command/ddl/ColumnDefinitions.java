@@ -236,7 +236,7 @@ final class ColumnDefinitions {
         Expr bound = new ExpressionBinder(context, RowScope.of(row, null), "column generation expressions")
                 .bindAssigned(value, column);
         StoredSql sql = ddl.store(value, table, row, context);
-        // The stored form has plain columns instead of the fields of the table's row.
+        // In the stored form, (t).a has been replaced by a.
         for (String name : RowExpressionService.columnNames(new SqlParser().parseExpression(sql.text()))) {
             if (row.ordinalOf(name) < 0
                     || row.columns().get(row.ordinalOf(name)).isGenerated()) {

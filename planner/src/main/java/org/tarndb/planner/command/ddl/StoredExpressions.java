@@ -172,41 +172,26 @@ final class StoredExpressions {
                 validateIndex(changed, index.index(), columns.get(ordinal));
             }
             if (!index.isTask() && index.usesColumn(ordinal)) {
-                validateCollations(table, changed, index);
-                validateClasses(changed, index);
+                validateKeys(table, changed, index);
             }
         }
     }
 
-    /** Rejects a change after which PostgreSQL would drop the COLLATE clause of a key, because it repeats the column's. */
-    private static void validateCollations(TableDef before, TableDef after, IndexEntries index) {
-        for (IndexColumn part : index.index().columns()) {
-            if (part.expression() == null && part.collation() != null) {
-                Collation collation = Collation.named(part.collation());
-                if (collation
-                                == Collation.of(
-                                        before.columns().get(part.ordinal()).type())
-                        && collation
-                                != Collation.of(
-                                        after.columns().get(part.ordinal()).type())) {
-                    throw cannotConvert(index);
-                }
-            }
-        }
-    }
-
-    /** Checks that the method of an index has a class for each new type, and that these need the same structure. */
-    private static void validateClasses(TableDef changed, IndexEntries index) {
+    /**
+     * Checks that the method of an index has a class for each new type, and that these need the same structure. Also
+     * rejects a collation change if a key names its old collation, because PostgreSQL would drop that COLLATE clause.
+     */
+    private static void validateKeys(TableDef table, TableDef changed, IndexEntries index) {
         IndexShape shape = index.index().shape();
         boolean inverted = false;
-        for (int i = 0; i < shape.columns().size(); i++) {
-            IndexColumn part = shape.columns().get(i);
-            SqlType type = part.expression() == null
-                    ? changed.columns().get(part.ordinal()).type()
-                    : new RowExpressionService()
-                            .compile(changed, part.expression(), shape.routines())
-                            .type();
+        for (IndexColumn part : shape.columns()) {
+            SqlType type = typeOf(changed, shape, part);
             if (part.collation() != null) {
+                Collation named = Collation.named(part.collation());
+                boolean keepsName = type.baseType().kind().isCharacter() && named == Collation.of(type);
+                if (!keepsName && named == Collation.of(typeOf(table, shape, part))) {
+                    throw cannotConvert(index);
+                }
                 TypeNames.collate(type, Collation.DEFAULT);
             }
             if (shape.method() != IndexMethod.BTREE || part.operatorClass() != null) {
@@ -217,6 +202,14 @@ final class StoredExpressions {
         if (inverted != shape.isInverted()) {
             throw cannotConvert(index);
         }
+    }
+
+    private static SqlType typeOf(TableDef table, IndexShape shape, IndexColumn part) {
+        return part.expression() == null
+                ? table.columns().get(part.ordinal()).type()
+                : new RowExpressionService()
+                        .compile(table, part.expression(), shape.routines())
+                        .type();
     }
 
     private static TarnException cannotConvert(IndexEntries index) {

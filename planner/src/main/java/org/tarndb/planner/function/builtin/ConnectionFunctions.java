@@ -73,10 +73,14 @@ final class ConnectionFunctions implements FunctionLibrary {
                         "Whether a connection is waiting for one of the others, for PostgreSQL's isolation tester.",
                         a -> !Collections.disjoint(blockingPids(a), (List<?>) a.value(1)))
                 .volatileResult();
-        d.scalar(
-                        "pg_is_in_recovery() -> boolean",
-                        "Whether this node is a follower.",
-                        a -> "on".equals(SystemFunctions.services(a).setting("in_hot_standby")))
+        d.scalar("pg_is_in_recovery() -> boolean", "Whether this node is a follower.", ConnectionFunctions::isFollower)
+                .volatileResult();
+        d.scalar("pg_is_wal_replay_paused() -> boolean", "False on a follower, and an error elsewhere.", a -> {
+                    if (!isFollower(a)) {
+                        throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "recovery is not in progress");
+                    }
+                    return false;
+                })
                 .volatileResult();
         d.scalar("pg_stat_reset() -> void", "Resets the activity counters of the database. For administrators.", a -> {
                     activityToReset(a).reset();
@@ -88,6 +92,10 @@ final class ConnectionFunctions implements FunctionLibrary {
                         "Resets the activity counters of a table or an index. For administrators.",
                         ConnectionFunctions::resetRelation)
                 .volatileResult();
+    }
+
+    private static boolean isFollower(Arguments a) {
+        return "on".equals(SystemFunctions.services(a).setting("in_hot_standby"));
     }
 
     private static DatabaseActivity activityToReset(Arguments a) {

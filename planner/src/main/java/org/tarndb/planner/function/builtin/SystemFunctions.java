@@ -175,6 +175,17 @@ final class SystemFunctions implements FunctionLibrary {
                         SystemFunctions::setConfig)
                 .acceptsNulls()
                 .volatileResult();
+        d.setReturning(
+                        "pg_show_all_settings() -> table(name text, setting text, unit text, category text,"
+                                + " short_desc text, extra_desc text, context text, vartype text, source text,"
+                                + " min_val text, max_val text, enumvals text[], boot_val text, reset_val text,"
+                                + " sourcefile text, sourceline integer, pending_restart boolean)",
+                        "The rows of `pg_settings`.",
+                        a -> services(a).settings().stream()
+                                .map(SystemFunctions::settingRow)
+                                .iterator())
+                .mayReturnNull()
+                .stable();
         d.scalar(
                         "tarn_transaction_id() -> text",
                         "ID of the current transaction, if there is one.",
@@ -267,6 +278,28 @@ final class SystemFunctions implements FunctionLibrary {
                     ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + a.text(0) + "\"");
         }
         return value;
+    }
+
+    private static @Nullable Object[] settingRow(SessionServices.SettingInfo s) {
+        return new @Nullable Object[] {
+            s.name(),
+            s.value(),
+            s.unit(),
+            s.category(),
+            s.description(),
+            s.remark(),
+            s.context(),
+            s.type(),
+            s.source(),
+            s.min(),
+            s.max(),
+            s.choices(),
+            s.bootValue(),
+            s.resetValue(),
+            null,
+            null,
+            false
+        };
     }
 
     private static @Nullable String setConfig(Arguments a) {
