@@ -151,6 +151,7 @@
     <test.excluded.groups>nightly | interop | slow | application</test.excluded.groups>
     <test.groups/>
     <test.shaded.groups>shaded-jar</test.shaded.groups>
+    <test.archive.excluded.groups>strict</test.archive.excluded.groups>
     <test.extended>false</test.extended>
     <!-- The time limit for a test that has no @Timeout. -->
     <test.timeout>5m</test.timeout>
@@ -897,6 +898,7 @@
       <id>strict</id>
       <properties>
         <test.shaded.groups>shaded-jar | shaded-jar-strict</test.shaded.groups>
+        <test.archive.excluded.groups/>
         <cyclonedx.phase>prepare-package</cyclonedx.phase>
       </properties>
       <build>
@@ -1025,7 +1027,7 @@
         <module>testing/lincheck</module>
       </modules>
       <properties>
-        <test.excluded.groups>interop | slow | application</test.excluded.groups>
+        <test.excluded.groups>interop | application</test.excluded.groups>
         <test.timeout>8h</test.timeout>
         <test.jit.level>4</test.jit.level>
       </properties>

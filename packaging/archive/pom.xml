@@ -113,6 +113,7 @@
         </executions>
         <configuration>
           <skipITs>${test.extended}</skipITs>
+          <excludedGroups>${test.archive.excluded.groups}</excludedGroups>
           <systemPropertyVariables>
             <tarn.version>${project.version}</tarn.version>
           </systemPropertyVariables>

@@ -78,6 +78,7 @@ class DemoTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"20%", "0.2"})
+    @Tag("slow")
     void committedDuplicatesFailUniqueBuild(String fraction) throws IOException {
         JsonNode builds = runDemo("--duplicates=" + fraction);
         assertEquals(6, builds.size());
@@ -93,6 +94,7 @@ class DemoTest {
     }
 
     @Test
+    @Tag("slow")
     void survivesJournalFailures() throws IOException {
         JsonNode builds = runDemo("--sync-failures=3", "--url=jdbc:tarn:mem:failures;lock_timeout=60s");
         assertEquals(5, builds.size());

@@ -30,6 +30,7 @@ import org.tarndb.cli.support.Commands;
 import org.tarndb.storage.testkit.TypeSamples;
 
 /** Tests that dumps and backups reproduce their database. */
+@Tag("slow")
 class DumpAndBackupTest {
     private static final Path RESOURCES = Path.of("src/test/resources");
 
@@ -160,7 +161,6 @@ class DumpAndBackupTest {
     }
 
     @Test
-    @Tag("slow")
     void dumpLoadsTableLargerThanMemoryLimit() {
         csv("CREATE TABLE t AS SELECT n, repeat('x', 1000) s FROM generate_series(1, 10000) n", path("a"));
         assertEquals(
@@ -225,7 +225,6 @@ class DumpAndBackupTest {
     }
 
     @Test
-    @Tag("slow")
     void salvageRemovesViolatedConstraints() throws IOException {
         csv("""
                 CREATE TABLE parent (id int PRIMARY KEY, code int UNIQUE);

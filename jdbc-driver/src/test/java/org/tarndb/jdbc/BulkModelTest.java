@@ -90,7 +90,7 @@ class BulkModelTest {
     }
 
     @Test
-    @Tag("both-tiers")
+    @Tag("slow")
     void matchesDatabaseThatDoesNotSpill(@TempDir Path directory) throws SQLException {
         for (int seed = 0; seed < Sweep.count(1, 2); seed++) {
             try (Connection model = DriverManager.getConnection("jdbc:tarn:mem:;default_engine=memory");

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Compares every {@code supports} method of {@link DatabaseMetaData} with an attempt to use the feature. */
@@ -194,6 +195,7 @@ class CapabilitiesTest {
     }
 
     @Test
+    @Tag("slow")
     void conversionsMatchBehavior() throws SQLException {
         try (Connection connection = Sql.connect()) {
             List<String> wrong = new ArrayList<>();

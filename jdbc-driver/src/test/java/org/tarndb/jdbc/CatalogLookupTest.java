@@ -17,6 +17,7 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -25,6 +26,7 @@ import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.ObjectName;
 
 /** Tests that queries of the system views search their keys, and that a search finds the same rows as a scan. */
+@Tag("slow")
 class CatalogLookupTest {
     private static final Pattern ROWS_READ = Pattern.compile("VirtualScan .*actual rows=(\\d+)");
     private static Connection connection;

@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs a job queue and upserts on real threads and files, so that statements also encounter unconfirmed commits. */
+@Tag("slow")
 class DmlStressTest {
     private static final int WORKERS = 4;
 
@@ -62,7 +63,6 @@ class DmlStressTest {
     }
 
     /** Swaps and overwrites positions. The deferred trigger, which makes the checks events, counts the commits. */
-    @Tag("slow")
     @ParameterizedTest
     @ValueSource(strings = {"read_committed", "repeatable_read", "serializable"})
     void deferrableKeyStaysUnique(String isolation) throws Exception {

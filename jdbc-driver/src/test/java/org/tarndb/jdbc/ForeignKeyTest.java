@@ -18,6 +18,7 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Tests foreign keys and CHECK constraints through JDBC. */
@@ -238,6 +239,7 @@ class ForeignKeyTest {
      * because H2 does not check it.
      */
     @Test
+    @Tag("slow")
     void randomStatementsMatchH2() throws SQLException {
         for (long seed = 1; seed <= 12; seed++) {
             Random random = new Random(seed);

@@ -9,6 +9,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.Locale;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -68,6 +69,7 @@ class FunctionsTest {
                 "rtrim(repeat('a', 5000000), repeat('b', 1000000) || 'a') = ''",
                 "round(ln(2e-16000), 6) = -36840.668341"
             })
+    @Tag("slow")
     void finishesWithExtremeArguments(String condition) throws SQLException {
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
                 Statement statement = connection.createStatement()) {

@@ -694,7 +694,7 @@ class LsmEngineTest {
     /** Suspends a dump and the following compactions at each file operation, then crashes or drops the table. */
     @ParameterizedTest
     @ValueSource(strings = {"crash", "drop", "drop and fail"})
-    @Tag("both-tiers")
+    @Tag("slow")
     void survivesEventAtEveryStep(String event) throws SQLException {
         load(0, 300);
         run("VACUUM");

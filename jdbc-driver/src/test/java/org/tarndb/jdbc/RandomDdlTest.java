@@ -32,7 +32,7 @@ import org.tarndb.storage.testkit.PostgresServer;
  *
  * <p>{@code -Dseeds=500} runs more sequences, and {@code -Dseed=N} selects the first.
  */
-@Tag("both-tiers")
+@Tag("slow")
 class RandomDdlTest {
     private static final int STATEMENTS = 70;
 
@@ -231,7 +231,6 @@ class RandomDdlTest {
     }
 
     /** Groups the statements into migrations with savepoints, and compares them with the blocking forms. */
-    @Tag("slow")
     @ParameterizedTest
     @MethodSource("seeds")
     void onlineDdlGivesSameResults(int seed) throws SQLException {

@@ -20,6 +20,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +37,7 @@ import org.tarndb.txn.Database;
 
 /** Tests index builds that exceed their memory limit and spill to disk, including when the disk is full. */
 @Timeout(60)
+@Tag("slow")
 class SpillingBuildTest {
     private static final int KEY_LENGTH = 8000;
     private static final String ONLINE = "CREATE UNIQUE INDEX i ON t (v) ONLINE WITH (memory = '1MB')";

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -499,6 +500,7 @@ class BackupTest {
     /** Cuts the power during commits, archiving, checkpoints, backups and their expiry. */
     @ParameterizedTest
     @EnumSource(names = {"MEMORY", "LSM"})
+    @Tag("slow")
     void survivesPowerFailureAndKill(TestStorage storage) {
         for (long cut = 0; ; cut += STRIDE) {
             try (BackupFixture source = archiving(1, storage.options())) {

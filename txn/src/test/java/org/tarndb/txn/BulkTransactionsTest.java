@@ -10,6 +10,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -26,6 +27,7 @@ import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobSettings;
 
 /** Tests truncation, lock escalation and spilled write sets, with thresholds of a few dozen rows. */
+@Tag("slow")
 class BulkTransactionsTest {
     private static final DatabaseOptions OPTIONS = DatabaseOptions.defaults()
             .withMemoryLimitBytes(1 << 20)

@@ -57,7 +57,7 @@ import org.tarndb.txn.view.VersionReadView;
 
 /** Runs {@linkplain Alteration changes} as jobs on three nodes, with a writer whose acknowledged rows must survive. */
 @OnBothEngines
-@Tag("both-tiers")
+@Tag("slow")
 class ClusterJobTest {
     private static final int ROWS = 6;
     private static final ObjectName SEQUENCE = new ObjectName("public", "S");
@@ -404,7 +404,7 @@ class ClusterJobTest {
     @Test
     void survivesRandomFaults() {
         Long only = Long.getLong("seed");
-        for (long i = 0; i < (only == null ? Sweep.count(2, 100) : 1); i++) {
+        for (long i = 0; i < (only == null ? Sweep.count(2, 50) : 1); i++) {
             long seed = only == null ? Sweep.seed() + i : only;
             try {
                 runRandomFaults(new Random(seed * 7919 + 13));

@@ -83,7 +83,7 @@ class DiskUsageTest {
     /** Uses incompressible data and, for LSM, the journal threshold that a larger table would get. */
     @ParameterizedTest
     @EnumSource(TableEngine.class)
-    @Tag("both-tiers")
+    @Tag("slow")
     void diskUsageStaysBounded(TableEngine engine) {
         DatabaseOptions options = DatabaseOptions.defaults()
                 .withStorage(new StorageOptions(engine, LIVE_BYTES / 8, 0))

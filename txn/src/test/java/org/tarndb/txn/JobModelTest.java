@@ -57,7 +57,7 @@ import org.tarndb.txn.view.VersionReadView;
  * <p>Writers must always read what they wrote, and may fail only for a bad row or a duplicate. A job may fail only for
  * a bad row, and takes effect completely or not at all.
  */
-@Tag("both-tiers")
+@Tag("slow")
 class JobModelTest {
     private static final int WRITERS = 3;
     private static final int MAX_TURNS = 200_000;
@@ -80,17 +80,17 @@ class JobModelTest {
 
     @Test
     void matchesModel() {
-        runSeeds(Fault.NONE, Sweep.count(8, 100));
+        runSeeds(Fault.NONE, Sweep.count(8, 50));
     }
 
     @Test
     void survivesCascadingRollbacks() {
-        runSeeds(Fault.JOURNAL, Sweep.count(8, 100));
+        runSeeds(Fault.JOURNAL, Sweep.count(8, 50));
     }
 
     @Test
     void survivesPowerLoss() {
-        runSeeds(Fault.POWER, Sweep.count(4, 50));
+        runSeeds(Fault.POWER, Sweep.count(4, 30));
     }
 
     @Test

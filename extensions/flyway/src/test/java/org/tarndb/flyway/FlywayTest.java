@@ -34,6 +34,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of Flyway on Tarn. */
+@Tag("slow")
 class FlywayTest {
     private static final String CUSTOMER = "CREATE TABLE customer (id serial PRIMARY KEY, email text, online boolean);";
 
@@ -123,7 +124,6 @@ class FlywayTest {
                 "CREATE UNIQUE INDEX CONCURRENTLY a ON customer (id); DROP INDEX CONCURRENTLY a; CREATE UNIQUE INDEX CONCURRENTLY ON customer (email)",
                 "ALTER TABLE customer ADD UNIQUE (email) ONLINE; REINDEX TABLE customer ONLINE"
             })
-    @Tag("slow")
     void concurrentStartsBuildIndexWhileWriterIsOpen(String migration) throws Exception {
         assertEquals(1, migrateConcurrently(configure(CUSTOMER)));
         try (Connection connection = DriverManager.getConnection(url);

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvFileSource;
@@ -51,6 +52,7 @@ import org.tarndb.hibernate.Model.Stock;
 import org.tarndb.hibernate.Model.StockId;
 
 /** Tests of Hibernate on Tarn. Each test runs in a transaction that is rolled back. */
+@Tag("slow")
 class TarnDialectTest {
     private static final SessionFactory FACTORY = Model.open("jdbc:tarn:mem:hibernate", "create-drop");
 

@@ -46,6 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests of Liquibase on Tarn. */
+@Tag("slow")
 class LiquibaseTest {
     private static final String TABLES =
             "SELECT table_name FROM information_schema.tables WHERE table_schema = 'public' ORDER BY 1";
@@ -84,7 +85,6 @@ class LiquibaseTest {
     }
 
     @Test
-    @Tag("slow")
     void generatesChangeLogThatRecreatesSchema(@TempDir Path directory) throws Exception {
         update("reversible.yaml");
         List<String> columns = query("DESCRIBE person");

@@ -55,6 +55,7 @@ import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
 import org.springframework.transaction.PlatformTransactionManager;
 
 /** Tests of complete applications. */
+@Tag("slow")
 class TarnAutoConfigurationTest {
     @Test
     void initializesInMemoryDatabaseForEveryModule() throws Exception {
@@ -63,7 +64,6 @@ class TarnAutoConfigurationTest {
     }
 
     @Test
-    @Tag("slow")
     void switchesToPostgresDriver() throws Exception {
         assertTrue(runEveryModule("postgresql").startsWith("jdbc:postgresql:"));
     }
@@ -163,7 +163,6 @@ class TarnAutoConfigurationTest {
     }
 
     @Test
-    @Tag("slow")
     void leavesPersistentDatabaseUninitializedAndClosesIt(@TempDir Path directory) throws Exception {
         Set<Thread> before = tarnThreads();
         try (ConfigurableApplicationContext context =

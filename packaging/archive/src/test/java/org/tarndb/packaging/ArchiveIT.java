@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
@@ -47,6 +48,7 @@ class ArchiveIT {
     }
 
     @Test
+    @Tag("strict")
     void readmeWorksFromUnpackedArchive() throws Exception {
         unpack();
         String readme = Files.readString(home().resolve("README.md"));

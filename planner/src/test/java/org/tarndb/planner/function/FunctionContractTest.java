@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.planner.constraint.RowEvaluationContext;
 import org.tarndb.planner.expr.Call;
@@ -89,6 +90,7 @@ class FunctionContractTest {
     private final Random random = new Random(1);
 
     @Test
+    @Tag("slow")
     void overloadsHonorTheirDeclarations() {
         Map<String, String> failures = new TreeMap<>();
         for (Signature signature : signatures()) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.IndexDef;
@@ -22,6 +23,7 @@ import org.tarndb.txn.TestStorage;
  * index, and to the unindexed reference table {@code b}. Queries on {@code b} predict which changes the indexes must
  * reject. Indexes are created and dropped throughout, some online while a transaction is open.
  */
+@Tag("slow")
 class IndexKindsModelTest {
     /**
      * An index under test.

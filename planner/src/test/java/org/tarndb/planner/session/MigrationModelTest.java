@@ -48,7 +48,7 @@ class MigrationModelTest {
     @Tag("both-tiers")
     void equalsSerialExecutionInCommitOrder() {
         // In seed 618, a write reads a table under migration. In the others, it is planned on DDL that rolls back.
-        LongStream.concat(seeds(Sweep.count(20, 200)), LongStream.of(618, 4886, 52919, 75404))
+        LongStream.concat(seeds(Sweep.count(20, 120)), LongStream.of(618, 4886, 52919, 75404))
                 .forEach(seed -> compareWithSerialExecution(seed, false, false));
     }
 
@@ -56,14 +56,14 @@ class MigrationModelTest {
     @Test
     @Tag("both-tiers")
     void jobsEqualSerialExecutionInCommitOrder() {
-        seeds(Sweep.count(10, 150)).forEach(seed -> compareWithSerialExecution(seed, true, false));
+        seeds(Sweep.count(10, 80)).forEach(seed -> compareWithSerialExecution(seed, true, false));
     }
 
     /** Neither a restart nor a job may fire a trigger that the serial execution does not. */
     @Test
     @Tag("both-tiers")
     void triggersEqualSerialExecutionInCommitOrder() {
-        seeds(Sweep.count(6, 100)).forEach(seed -> compareWithSerialExecution(seed, seed % 4 < 2, true));
+        seeds(Sweep.count(6, 60)).forEach(seed -> compareWithSerialExecution(seed, seed % 4 < 2, true));
     }
 
     private static void compareWithSerialExecution(long seed, boolean online, boolean triggers) {

@@ -82,7 +82,7 @@ class SequenceCrashTest {
     }
 
     @Test
-    @Tag("both-tiers")
+    @Tag("slow")
     void neverReissuesValueAfterPowerFailureAtAnyFileChange() {
         SimulatedFileSystem initial = runAndCrash(
                 new SimulatedFileSystem(),
@@ -108,7 +108,7 @@ class SequenceCrashTest {
     }
 
     @Test
-    @Tag("both-tiers")
+    @Tag("slow")
     void keepsEffectsOfRoutinesAndTriggersAtomicAfterPowerFailure() {
         SimulatedFileSystem initial = runAndCrash(
                 new SimulatedFileSystem(),

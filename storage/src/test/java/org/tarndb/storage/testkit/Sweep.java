@@ -26,6 +26,11 @@ public final class Sweep {
         return FULL ? 1 : sample;
     }
 
+    /** Returns the distance between the cases of a sweep that only the nightly profile runs in full. */
+    public static int nightlyStride(int sample) {
+        return BUDGET > 1 ? 1 : sample;
+    }
+
     /** Returns the cases at the multiples of {@code stride(sample)}. */
     public static <T> List<T> sample(List<T> cases, int sample) {
         return IntStream.iterate(0, i -> i < cases.size(), i -> i + stride(sample))

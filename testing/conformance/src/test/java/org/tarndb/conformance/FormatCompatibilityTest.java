@@ -99,6 +99,7 @@ class FormatCompatibilityTest {
         }
 
         @Test
+        @Tag("slow")
         void restoresBackupAndArchive() throws Exception {
             try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=*")) {
                 assertAllOk(query(connection, "CHECK BACKUPS FROM '" + files.resolve("backups") + "'"));
@@ -110,6 +111,7 @@ class FormatCompatibilityTest {
         }
 
         @Test
+        @Tag("slow")
         void replaysClusterLog() throws Exception {
             try (Connection connection = openNode(files.resolve("node"))) {
                 check(connection);

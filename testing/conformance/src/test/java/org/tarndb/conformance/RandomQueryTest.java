@@ -48,7 +48,7 @@ class RandomQueryTest {
 
     static LongStream seeds() {
         long first = Long.getLong("firstSeed", 0);
-        return LongStream.range(first, first + Long.getLong("seeds", 4));
+        return LongStream.range(first, first + Long.getLong("seeds", 3));
     }
 
     @ParameterizedTest

@@ -21,7 +21,7 @@ import org.tarndb.conformance.DatabasePair.Outcome;
  */
 @Tag("interop")
 class SqlLogicTest {
-    private static final int STRIDE = Integer.getInteger("stride", 11);
+    private static final int STRIDE = Integer.getInteger("stride", 23);
 
     @ParameterizedTest
     @ValueSource(

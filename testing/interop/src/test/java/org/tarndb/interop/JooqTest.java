@@ -70,6 +70,7 @@ import org.tarndb.storage.testkit.PostgresServer;
 /** Runs jOOQ's PostgreSQL dialect, with bind values and with inlined values. */
 @TarnDatabase(JooqTest.Library.class)
 @SuppressWarnings("unchecked") // The DSL has generic varargs.
+@Tag("slow")
 class JooqTest {
     private static final Table<?> BOOK = table(name("book"));
     private static final Field<Integer> ID = field(name("book", "id"), SQLDataType.INTEGER.identity(true));

@@ -28,6 +28,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -81,6 +82,7 @@ class StoredFormatTest {
 
     @ParameterizedTest
     @MethodSource("storedTypes")
+    @Tag("slow")
     <T> void roundTripsRandomValues(Class<T> type) throws ReflectiveOperationException {
         assumeFalse(type == ExtensionDef.class, "needs a provider, which only the planner has");
         for (long seed = 0; seed < 50; seed++) {

@@ -26,6 +26,7 @@ import org.tarndb.cli.TerminalSession;
 import org.tarndb.cli.shell.ShellDriver;
 
 /** The shell against {@code tarn server} in a child JVM. */
+@Tag("slow")
 class RemoteShellTest {
     @TempDir
     static Path directory;
@@ -99,7 +100,6 @@ class RemoteShellTest {
     }
 
     @Test
-    @Tag("slow")
     void showsProgressAndCancels() throws Exception {
         try (TerminalSession shell = new TerminalSession(directory, address)) {
             shell.run("CREATE TABLE big AS SELECT * FROM generate_series(1, 20000) n;");
@@ -113,7 +113,6 @@ class RemoteShellTest {
     }
 
     @Test
-    @Tag("slow")
     void limitsMemoryOfAllSessionsTogether() throws Exception {
         ShellDriver driver = new RemoteDriver.Factory().forAddress(address);
         for (String sql : List.of(
@@ -143,7 +142,6 @@ class RemoteShellTest {
     }
 
     @Test
-    @Tag("slow")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "requires signals")
     void stopsCleanlyOnSigtermWith500OpenTransactions() throws Exception {
         ShellDriver driver = new RemoteDriver.Factory().forAddress(address);

@@ -13,6 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.cli.support.Commands;
 
+@Tag("slow")
 class SnapshotsDemoTest {
     private final StringWriter output = new StringWriter();
 
@@ -26,7 +27,6 @@ class SnapshotsDemoTest {
     }
 
     @Test
-    @Tag("slow")
     void versionSurvivesCrashOnlyIfClaimed() {
         String text = run(0, "--kill-points=before_claim,between_tables");
         assertTrue(text.matches("(?s).*before claiming the version +3  survivor.*"), text);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
 
 /** Tests PUBLISH TABLE end to end with a DynamoDB manifest store. */
+@Tag("slow")
 class DynamoDbSqlTest {
     @TempDir
     Path directory;
@@ -101,7 +102,6 @@ class DynamoDbSqlTest {
     }
 
     @Test
-    @Tag("slow")
     void outageFailsStatementAndPublishesNothing() throws SQLException, IOException {
         publish();
         sql.run("DELETE FROM u");

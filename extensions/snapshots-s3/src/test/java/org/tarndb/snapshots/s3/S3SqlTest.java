@@ -30,7 +30,7 @@ import org.tarndb.snapshots.objectstore.ObjectStore;
 import org.tarndb.snapshots.testkit.SqlClient;
 
 /** Tests the snapshot statements end to end on S3, with each manifest store. */
-@Tag("both-tiers")
+@Tag("slow")
 class S3SqlTest {
     private static final String ROWS = "SELECT id, name FROM ";
 
@@ -157,7 +157,6 @@ class S3SqlTest {
         "HEAD, 403, AccessDenied, 08007",
         "DELETE, 403, AccessDenied, 08007"
     })
-    @Tag("slow")
     void failedRequestNamesLocationOnlyOnce(String method, int status, String code, String partialSqlState)
             throws Exception {
         for (ManifestDatabase manifests : List.of(ManifestDatabase.OBJECT_STORE, ManifestDatabase.H2)) {

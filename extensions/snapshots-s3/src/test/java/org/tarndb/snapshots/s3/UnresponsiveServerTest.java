@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +22,7 @@ import org.tarndb.storage.testkit.Interleavings;
 
 /** Tests that cancellation and query timeouts end a statement while S3 accepts requests but never responds. */
 @Timeout(60)
+@Tag("slow")
 class UnresponsiveServerTest {
     /** Creates a client whose object store "proxy" has a one-hour request timeout. */
     private static S3SqlClient createTable(String manifestStore, FaultInjectingProxy proxy) throws SQLException {

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +43,7 @@ class DirectoryManifestStoreTest extends ManifestStoreContract {
     }
 
     @Test
+    @Tag("slow")
     void multiTableClaimIsAtomicAcrossCrash() throws IOException {
         SimulatedFileSystem baseline = new SimulatedFileSystem();
         assertTrue(open(baseline).putIfNotExists(claims("first")));

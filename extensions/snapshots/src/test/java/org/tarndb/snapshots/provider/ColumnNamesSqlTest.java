@@ -14,6 +14,7 @@ import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.storage.testkit.Sweep;
 
 /** Tests predicates on columns whose names contain characters that are special in Parquet, Iceberg or paths. */
+@Tag("slow")
 class ColumnNamesSqlTest {
     @TempDir
     Path directory;
@@ -24,7 +25,6 @@ class ColumnNamesSqlTest {
 
     @ParameterizedTest
     @MethodSource("names")
-    @Tag("both-tiers")
     void filtersOnColumnWithSpecialCharacters(String name) throws SQLException {
         String column = "\"" + name + "\"";
         try (SqlClient sql = new SqlClient()) {

@@ -8,11 +8,13 @@ import java.sql.SQLException;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
 
 /** Tests mixing statements with and without {@code manifest_store} on one location. */
+@Tag("slow")
 class CommitAuthoritySqlTest {
     @TempDir
     Path directory;

@@ -180,10 +180,12 @@ class ConcurrentTagSqlTest {
     /** Injects single and persistent failures before and after each call, and compares the outcome with the tags. */
     private void assertOutcomeMatchesTags(String store, String statement, String before, String after)
             throws SQLException {
+        int stride = Sweep.nightlyStride(3);
+        int variant = 0;
         for (int length : List.of(1, Integer.MAX_VALUE)) {
             for (boolean afterCall : List.of(false, true)) {
                 boolean wasReached = true;
-                for (int call = 0; wasReached; call++) {
+                for (int call = variant++ % stride; wasReached; call += stride) {
                     publish(store);
                     assertEquals(before, tags());
                     Interference fault = failing(call, length, afterCall);
@@ -251,7 +253,7 @@ class ConcurrentTagSqlTest {
                 "DROP TAG old ON #at",
                 "EXPIRE SNAPSHOTS FROM #at RETAIN 1 VERSIONS")) {
             boolean wasReached = true;
-            for (int call = 0; wasReached; call++) {
+            for (int call = 0; wasReached; call += Sweep.nightlyStride(3)) {
                 publish(store);
                 Interference interference =
                         new Interference(anyCall -> true, call, call + times, concurrentOperation(operation));

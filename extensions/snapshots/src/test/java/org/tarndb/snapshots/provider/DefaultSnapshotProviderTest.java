@@ -18,6 +18,7 @@ import java.util.ServiceLoader;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,7 @@ import org.tarndb.txn.snapshot.SnapshotTable;
 import org.tarndb.txn.snapshot.VersionSelector;
 
 /** Tests the provider API on local files, with and without a manifest store. */
+@Tag("slow")
 class DefaultSnapshotProviderTest {
     private static final VersionSelector LATEST = new VersionSelector.Latest();
 

@@ -14,6 +14,7 @@ import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.storage.testkit.Sweep;
 
 /** Tests predicates on old versions after their columns were renamed, dropped or retyped. */
+@Tag("slow")
 class EarlierVersionsSqlTest {
     /** Predicates on the original schema from {@link #create}. */
     private static final List<String> PREDICATES = List.of(
@@ -49,7 +50,6 @@ class EarlierVersionsSqlTest {
 
     @ParameterizedTest
     @MethodSource("alterations")
-    @Tag("both-tiers")
     void queriesOldVersionWithItsOwnSchema(String changes) throws SQLException {
         for (String options : List.of("", " WITH (partition_by = 'tag, bucket(4, price)', sort_by = 'price')")) {
             try (SqlClient sql = new SqlClient()) {

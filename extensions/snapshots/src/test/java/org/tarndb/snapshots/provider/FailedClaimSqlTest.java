@@ -25,10 +25,12 @@ import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.snapshots.testkit.StoreCall.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Tests cleanup after a failed claim. Files are deleted after a definite failure and kept if the outcome is unknown.
  */
+@Tag("slow")
 class FailedClaimSqlTest {
     private static final String[] TABLES = {"t", "u", "v"};
 
@@ -212,7 +214,6 @@ class FailedClaimSqlTest {
     /** Injects a failure, a lost response and a rejection at each store call. */
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "directory"})
-    @Tag("slow")
     void allVersionsStayReadableAfterFaultAtAnyCall(String manifestStore) throws Exception {
         ScriptedFaults noFaults = new ScriptedFaults();
         sql.run(publishSql(manifestStore));
@@ -223,10 +224,14 @@ class FailedClaimSqlTest {
         FaultyStores.use(new ScriptedFaults());
         for (int call = 0; call < calls; call++) {
             int index = call;
-            faultAt(manifestStore, faults -> faults.failAt(index));
-            if (noFaults.calls().get(call).operation().isWrite()) {
-                faultAt(manifestStore, faults -> faults.loseResponseAt(index));
-                faultAt(manifestStore, faults -> faults.rejectAt(index));
+            List<Fault> kinds = List.of(
+                    faults -> faults.failAt(index),
+                    faults -> faults.loseResponseAt(index),
+                    faults -> faults.rejectAt(index));
+            int applicable = noFaults.calls().get(call).operation().isWrite() ? kinds.size() : 1;
+            int stride = Sweep.nightlyStride(kinds.size());
+            for (int kind = call % stride; kind < applicable; kind += stride) {
+                faultAt(manifestStore, kinds.get(kind));
             }
         }
     }

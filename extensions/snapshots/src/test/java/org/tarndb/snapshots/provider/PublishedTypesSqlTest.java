@@ -6,12 +6,14 @@ import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.testkit.SqlClient;
 import org.tarndb.storage.testkit.TypeSamples;
 
 /** Tests the types that Iceberg lacks, across incremental publications and type changes. */
+@Tag("slow")
 class PublishedTypesSqlTest {
     @TempDir
     Path directory;

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -22,6 +23,7 @@ import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 
+@Tag("slow")
 class DifferencesTest {
     private static final int RANGES = 30;
     private static final RowLayout LAYOUT = new RowLayout(List.of(SqlType.TEXT));

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.table.PublishResult.Kind;
@@ -18,6 +19,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 
 /** Tests layout and schema changes between snapshots. All snapshots must remain readable. */
+@Tag("slow")
 class LayoutEvolutionTest {
     @TempDir
     Path temporary;

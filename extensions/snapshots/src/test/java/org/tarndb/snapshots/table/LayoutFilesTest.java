@@ -24,6 +24,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /** Tests which files are written and read for partitioned and sorted tables. */
+@Tag("slow")
 class LayoutFilesTest {
     private static final long MICROS_PER_DAY = 86_400_000_000L;
     private static final long ENOUGH_MEMORY = 1 << 20;
@@ -152,7 +153,6 @@ class LayoutFilesTest {
     }
 
     @Test
-    @Tag("slow")
     void predicatesPrunePartitions() {
         LayoutFixture table = new LayoutFixture(temporary, ENOUGH_MEMORY);
         table.define(SqlType.VARCHAR, SqlType.TIMESTAMP, SqlType.UUID);

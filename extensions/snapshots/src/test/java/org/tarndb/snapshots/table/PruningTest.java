@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.tarndb.snapshots.iceberg.MetadataLog;
@@ -32,6 +33,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /** Tests file pruning by column statistics. */
+@Tag("slow")
 class PruningTest {
     @TempDir
     Path temporary;

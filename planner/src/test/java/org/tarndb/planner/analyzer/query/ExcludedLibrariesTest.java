@@ -6,6 +6,7 @@ import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.testkit.ChildJvm;
 
@@ -13,6 +14,7 @@ import org.tarndb.storage.testkit.ChildJvm;
  * Runs queries in a child JVM and checks that they need none of the Calcite dependencies that the POM excludes. The JVM
  * verifies bytecode, as an application's does, because verification loads further classes.
  */
+@Tag("slow")
 class ExcludedLibrariesTest {
     private static final List<String> QUERIES = List.of(
             "SELECT e.name, d.name FROM emp e JOIN dept d ON e.dept_id = d.id WHERE e.salary > 10 ORDER BY 1",

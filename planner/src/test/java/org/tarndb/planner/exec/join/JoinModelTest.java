@@ -144,7 +144,7 @@ class JoinModelTest {
 
     @ParameterizedTest
     @EnumSource(JoinKind.class)
-    @Tag("both-tiers")
+    @Tag("slow")
     void hashAndNestedLoopJoinsMatchModel(JoinKind kind) {
         for (long seed = 0; seed < Sweep.count(6, 60); seed++) {
             Random random = new Random(seed);
