@@ -31,6 +31,7 @@ import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.type.SqlType;
 
 /** Compares joins of random rows, including NULL and duplicate keys, with a naive nested loop model. */
+@Tag("slow")
 class JoinModelTest {
     /** The columns of the left input: two join keys and a row number. */
     private static final List<SqlType> LEFT = List.of(SqlType.INTEGER, SqlType.VARCHAR, SqlType.BIGINT);
@@ -144,7 +145,6 @@ class JoinModelTest {
 
     @ParameterizedTest
     @EnumSource(JoinKind.class)
-    @Tag("slow")
     void hashAndNestedLoopJoinsMatchModel(JoinKind kind) {
         for (long seed = 0; seed < Sweep.count(6, 60); seed++) {
             Random random = new Random(seed);
