@@ -138,3 +138,7 @@ CREATE INDEX ON lowered (lower(s) COLLATE "default");
 ALTER TABLE lowered ALTER s TYPE text;
 ALTER TABLE lowered ALTER s TYPE text COLLATE "C";
 --> ERROR 0A000
+SELECT '=(int,int)'::regoperator;
+--> ERROR 0A000
+SELECT '"C"'::pg_catalog.regcollation;
+--> ERROR 0A000

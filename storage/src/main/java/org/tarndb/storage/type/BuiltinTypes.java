@@ -51,7 +51,7 @@ public final class BuiltinTypes {
 
     private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(\\d{1,9}))?\\)");
     private static final Pattern UNSUPPORTED =
-            Pattern.compile("point|line|lseg|box|path|polygon|circle|money|(sql)?xml");
+            Pattern.compile("point|line|lseg|box|path|polygon|circle|money|(sql)?xml|regoper(ator)?|regcollation");
 
     static {
         for (TypeKind kind : TypeKind.values()) {
