@@ -29,7 +29,7 @@ import org.tarndb.snapshots.testkit.StoreFaults;
 import org.tarndb.storage.testkit.Sweep;
 
 /**
- * Publishes and expires concurrently before each store call of a statement. The statement must succeed or report a
+ * Publishes and expires concurrently before sampled store calls of a statement. The statement must succeed or report a
  * missing version, never corruption.
  */
 @Tag("slow")
@@ -122,7 +122,7 @@ class ConcurrentExpirySqlTest {
     }
 
     /**
-     * Runs a statement with an expiry at each store call and returns the unexpected errors. {@code #at} and
+     * Runs a statement with an expiry at sampled store calls and returns the unexpected errors. {@code #at} and
      * {@code #version} are placeholders.
      */
     private List<String> unexpectedErrors(String text, int files, int times) throws SQLException {

@@ -27,8 +27,8 @@ import org.tarndb.snapshots.testkit.StoreFaults;
 import org.tarndb.storage.testkit.Sweep;
 
 /**
- * Tests tagging and expiry with concurrent changes and store failures at each call. The reported outcome must match the
- * resulting state.
+ * Tests tagging and expiry with concurrent changes and store failures at sampled calls. The reported outcome must match
+ * the resulting state.
  */
 @Tag("slow")
 class ConcurrentTagSqlTest {
@@ -177,7 +177,7 @@ class ConcurrentTagSqlTest {
         }
     }
 
-    /** Injects single and persistent failures before and after each call, and compares the outcome with the tags. */
+    /** Injects single and persistent failures before and after sampled calls, and compares the outcome with the tags. */
     private void assertOutcomeMatchesTags(String store, String statement, String before, String after)
             throws SQLException {
         int stride = Sweep.nightlyStride(3);

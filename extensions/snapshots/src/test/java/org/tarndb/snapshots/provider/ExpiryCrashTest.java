@@ -31,8 +31,8 @@ import org.tarndb.snapshots.testkit.StoreCall;
 import org.tarndb.storage.testkit.Sweep;
 
 /**
- * Interrupts EXPIRE SNAPSHOTS at each store call. Retained versions must stay readable, other versions must be intact
- * or absent, and a second run must complete the expiry.
+ * Interrupts EXPIRE SNAPSHOTS at sampled store calls. Retained versions must stay readable, other versions must be
+ * intact or absent, and a second run must complete the expiry.
  */
 @Tag("slow")
 class ExpiryCrashTest {

@@ -211,7 +211,7 @@ class FailedClaimSqlTest {
                 "Not published: " + uri("u").substring("faulty-".length()) + ".");
     }
 
-    /** Injects a failure, a lost response and a rejection at each store call. */
+    /** Injects failures, lost responses and rejections at the store calls. The nightly profile tries every pair. */
     @ParameterizedTest
     @ValueSource(strings = {"object_store", "directory"})
     void allVersionsStayReadableAfterFaultAtAnyCall(String manifestStore) throws Exception {
