@@ -177,7 +177,7 @@ class ConcurrentTagSqlTest {
         }
     }
 
-    /** Injects single and persistent failures before and after sampled calls, and compares the outcome with the tags. */
+    /** Injects single and persistent failures around sampled calls, and compares the outcome with the tags. */
     private void assertOutcomeMatchesTags(String store, String statement, String before, String after)
             throws SQLException {
         int stride = Sweep.nightlyStride(3);
