@@ -1,6 +1,7 @@
 package org.tarndb.planner.deparse;
 
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -13,6 +14,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.BindContext;
@@ -25,6 +27,7 @@ import org.tarndb.planner.analyzer.query.QueryCompilation;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.Catalog;
@@ -34,6 +37,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TextStyle;
@@ -49,6 +53,15 @@ import org.tarndb.storage.type.TextStyle;
 public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<PlanContext> sources)
         implements Definitions {
     private static final Pattern SMALL_NUMBER = Pattern.compile("\\d{1,9}");
+
+    /** Returns a stored expression of a table in a form that can be stored again, with its implicit casts written out. */
+    public static String withImplicitCasts(String sql, TableDef table, PgObjects objects) {
+        Deparser deparser =
+                new Deparser(new PgNames(objects, SearchPath.of()), ZoneOffset.UTC, TextStyle.DEFAULT, () -> {
+                    throw TarnException.internal("an expression of a table contains a query");
+                });
+        return SqlPrinter.print(new SqlParser().parseExpression(deparser.expression(sql, table, null, false)));
+    }
 
     @Override
     public String expression(String sql, @Nullable SchemaObject owner, @Nullable ColumnDef target, boolean pretty) {

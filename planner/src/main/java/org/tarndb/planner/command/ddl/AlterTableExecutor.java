@@ -17,6 +17,7 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
@@ -28,6 +29,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.planner.constraint.ColumnConversion;
 import org.tarndb.planner.constraint.RowExpressionService;
@@ -113,10 +115,11 @@ final class AlterTableExecutor {
                 .sorted(Comparator.comparingInt(action -> lateDrops.contains(action) ? LATE_DROP_PASS : pass(action)))
                 .toList());
         Set<Long> usedSequences = new HashSet<>();
+        Runnable restore = null;
         for (AlterTableAction action; (action = pending.poll()) != null; ) {
-            if (action instanceof AlterTableAction.SetDataType) {
+            if (action instanceof AlterTableAction.SetDataType && restore == null) {
                 lateDrops.forEach(drop -> dropDependents(ddl, target.id(), (AlterTableAction.DropColumn) drop));
-                lateDrops.clear();
+                restore = prepareTypeChanges(ddl, target, node);
             }
             SchemaObject current = Objects.requireNonNull(ddl.catalog().object(target.id()));
             if (action instanceof AlterTableAction.RenameColumn rename) {
@@ -135,7 +138,32 @@ final class AlterTableExecutor {
                 throw errorAt(
                         action, ErrorCode.WRONG_OBJECT_TYPE, "this action cannot be performed on " + target.describe());
             }
+            if (action instanceof AlterTableAction.SetDataType
+                    && !(pending.peek() instanceof AlterTableAction.SetDataType)) {
+                Objects.requireNonNull(restore).run();
+            }
         }
+    }
+
+    /** Prepares the checks and indexes for a statement's type changes. Returns the action that follows the last one. */
+    private static Runnable prepareTypeChanges(DdlContext ddl, SchemaObject target, AlterTable node) {
+        if (!(ddl.current(target) instanceof TableDef table) || table.query() != null) {
+            return () -> {};
+        }
+        Set<String> changed = new HashSet<>();
+        boolean compatible = true;
+        for (AlterTableAction action : node.actions()) {
+            if (action instanceof AlterTableAction.SetDataType set) {
+                ColumnDef column = table.columns().get(NameResolver.requireColumn(table, set.column()));
+                changed.add(column.name());
+                compatible &= set.using() == null
+                        && ExplicitCasts.haveSameOperators(
+                                column.type(),
+                                TypeNames.declare(set.type(), ddl.names()).type());
+            }
+        }
+        ExplicitCasts.add(ddl, table, changed);
+        return compatible ? () -> {} : ExplicitCasts.suspend(ddl, ddl.current(table), changed);
     }
 
     /** Returns the order in which PostgreSQL runs an action, regardless of its position in the statement. */
@@ -592,7 +620,7 @@ final class AlterTableExecutor {
         if (using != null) { // Its errors precede those of the default and the indexes.
             columns.bind(using, table, column, "transform expressions");
         }
-        if ("NULL".equals(before.defaultSql())) { // A NULL default or generation expression keeps the old type.
+        if (isUntyped(before, column)) { // The default or generation expression keeps the old type.
             Expression typed =
                     ExplicitCasts.cast(defaultOf(before), before.type().unconstrained());
             change(
@@ -600,7 +628,6 @@ final class AlterTableExecutor {
                             ? columns.withExpression(before, typed, table)
                             : columns.withDefault(before, typed));
         }
-        ExplicitCasts.add(ddl, table, before, column.type());
         TableDef current = ddl.current(table);
         int ordinal = current.ordinalOf(column.name());
         String defaultSql = current.columns().get(ordinal).defaultSql();
@@ -623,6 +650,14 @@ final class AlterTableExecutor {
                 .withDimensions(column.dimensions())
                 .withTuning(
                         PgTuning.only(column.tuning(), ColumnTuning.Kind.STATISTICS, ColumnTuning.Kind.PARAMETERS)));
+    }
+
+    /** Returns whether a column's expression is a literal that the new type would read differently. */
+    private static boolean isUntyped(ColumnDef before, ColumnDef after) {
+        return "NULL".equals(before.defaultSql())
+                || (before.defaultSql() != null
+                        && defaultOf(before) instanceof Literal.StringLiteral
+                        && !before.type().unconstrained().equals(after.type().unconstrained()));
     }
 
     /** Parses the default or generation expression of a column, and checks it against the new type. */

@@ -1,10 +1,18 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.Between;
 import org.tarndb.parser.ast.expression.BinaryExpression;
@@ -16,56 +24,114 @@ import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.InList;
 import org.tarndb.parser.ast.expression.IsDistinctFrom;
 import org.tarndb.parser.ast.expression.IsNull;
-import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.LogicalExpression;
 import org.tarndb.parser.ast.expression.Not;
 import org.tarndb.parser.ast.expression.UnaryExpression;
+import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
-import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.constraint.RowExpressionService;
+import org.tarndb.planner.deparse.Deparser;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.Namespace;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.ddl.TableAlteration;
 
 /**
- * A rewriter that writes out the conversions that a stored expression derives from a column's type, so that they
- * survive a change of that type. The default {@code 'f'} of a BOOLEAN column thus becomes {@code 'false'} as TEXT.
+ * The treatment of checks and indexes when the types of their columns change. As in PostgreSQL, an expression keeps the
+ * casts that the old types implied. Thus {@code a / 2} remains a {@code numeric} division if {@code a} changes from
+ * {@code numeric} to {@code integer}.
  */
-final class ExplicitCasts implements SqlRewriter {
+final class ExplicitCasts {
     private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "/", "%");
+    private static final Set<String> NUMBERS = Set.of("integer", "bigint", "numeric", "real", "double precision");
 
-    private final Coercer coercer;
-    private final ColumnDef column;
-    /** The operands that need no further cast. */
-    private final Set<Expression> done = Collections.newSetFromMap(new IdentityHashMap<>());
+    private ExplicitCasts() {}
 
-    private ExplicitCasts(Coercer coercer, ColumnDef column) {
-        this.coercer = coercer;
-        this.column = column;
+    /** Writes out the implicit casts in the checks and indexes that depend on some columns of a locked table. */
+    static void add(DdlContext ddl, TableDef table, Set<String> columns) {
+        PgObjects objects =
+                ddl.session().context().session().services().catalog().describe(ddl.catalog());
+        UnaryOperator<String> print = sql -> Deparser.withImplicitCasts(sql, table, objects);
+        List<CheckDef> checks = table.checks().stream()
+                .filter(check -> !check.notNull() && countColumns(check.sql(), columns) > 0)
+                .map(check -> check.rewrite(print))
+                .toList();
+        SortedMap<Long, IndexShape> shapes = new TreeMap<>();
+        for (IndexDef index : table.indexes()) {
+            boolean depends =
+                    columns.stream().anyMatch(column -> table.entries(index).usesColumn(table.ordinalOf(column)));
+            shapes.put(index.id(), depends ? index.shape().withExpressions(print) : index.shape());
+        }
+        if (!checks.isEmpty()
+                || table.indexes().stream().anyMatch(index -> !index.shape().equals(shapes.get(index.id())))) {
+            ddl.schema()
+                    .alterTable(
+                            table,
+                            new TableAlteration.ChangeColumn(0, table.columns().get(0), checks, shapes));
+        }
     }
 
-    /** Prepares the default, check constraints and indexes of a column for a change to another type. */
-    static void add(DdlContext ddl, TableDef table, ColumnDef column, SqlType newType) {
-        if (column.type().unconstrained().equals(newType.unconstrained())) {
-            return;
+    /**
+     * Drops the checks and indexes that combine several of some columns in one expression, because such an expression
+     * may be invalid while only one of the columns is converted. Returns the action that creates them again.
+     */
+    static Runnable suspend(DdlContext ddl, TableDef table, Set<String> columns) {
+        List<Runnable> restore = new ArrayList<>();
+        BiConsumer<ObjectAddress, Supplier<ObjectAddress>> replace = (address, create) -> {
+            String comment = ddl.catalog().comment(address);
+            ddl.drop(List.of(address), false);
+            restore.add(() -> ddl.schema().setComment(create.get(), comment));
+        };
+        for (IndexDef index : table.indexes()) {
+            if (index.isActive()
+                    && index.shape().expressions().stream().anyMatch(sql -> countColumns(sql, columns) > 1)) {
+                IndexSpec spec = new IndexSpec(index.name(), index.shape(), false, Collections.emptySortedMap());
+                replace.accept(ObjectAddress.index(index), () -> {
+                    StoredExpressions.validateIndex(table, ddl.current(table), table.entries(index));
+                    return ObjectAddress.index(ddl.schema().indexes().createIndex(ddl.current(table), spec));
+                });
+            }
         }
-        boolean sameOperands = operandType(column.type()).equals(operandType(newType));
-        StoredExpressions.rewriteBound(ddl, table, ddl.catalog(), (coercer, expression, target) -> {
-            boolean affected = target < 0
-                    ? !sameOperands
-                            && RowExpressionService.columnNames(expression).contains(column.name())
-                    : target == table.ordinalOf(column.name()) && expression instanceof Literal;
-            return affected ? new ExplicitCasts(coercer, column) : new SqlRewriter() {};
-        });
+        for (CheckDef check : table.checks()) {
+            if (!check.notNull() && countColumns(check.sql(), columns) > 1) {
+                replace.accept(ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), check.id()), () -> {
+                    TableDef current = ddl.current(table);
+                    TableConstraint.Check node = new TableConstraint.Check(
+                            Identifiers.of(check.name()), new SqlParser().parseExpression(check.sql()), Position.NONE);
+                    CheckDef added = new ConstraintSpecs(current, ddl.catalog())
+                            .check(node, ddl)
+                            .withValidated(check.validated());
+                    ddl.schema()
+                            .runAsOwner(table, () -> ddl.schema().constraints().addCheck(current, added));
+                    return Objects.requireNonNull(
+                            ddl.catalog().findPart(table.id(), Namespace.CONSTRAINT, check.name()));
+                });
+            }
+        }
+        return () -> restore.forEach(Runnable::run);
+    }
+
+    private static long countColumns(String sql, Set<String> columns) {
+        return RowExpressionService.columnNames(new SqlParser().parseExpression(sql)).stream()
+                .filter(columns::contains)
+                .count();
     }
 
     /**
      * Returns whether a stored expression certainly keeps its results if a column is widened. Comparisons and arithmetic
-     * do not depend on the size of an integer unless they overflow, which stored rows do not. Shifts, casts and
-     * functions may.
+     * do not depend on the size of an integer unless they overflow, which stored rows do not. Shifts, functions and
+     * casts to other types than numbers may.
      */
     static boolean keepsResult(String sql, ColumnDef column, SqlType newType) {
         Expression root = new SqlParser().parseExpression(sql);
@@ -92,6 +158,11 @@ final class ExplicitCasts implements SqlRewriter {
         return keeps[0];
     }
 
+    /** Returns whether the operators that accept the values of one type accept those of another in the same way. */
+    static boolean haveSameOperators(SqlType a, SqlType b) {
+        return (a.kind().isInteger() && b.kind().isInteger()) || operandType(a).equals(operandType(b));
+    }
+
     private static boolean ignoresIntegerSize(Expression node) {
         return node instanceof ColumnReference
                 || node instanceof Comparison
@@ -103,6 +174,7 @@ final class ExplicitCasts implements SqlRewriter {
                 || node instanceof LogicalExpression
                 || node instanceof Not
                 || node instanceof UnaryExpression
+                || (node instanceof Cast cast && NUMBERS.contains(cast.type().builtinName()))
                 || (node instanceof BinaryExpression binary && ARITHMETIC.contains(binary.operator()));
     }
 
@@ -111,38 +183,8 @@ final class ExplicitCasts implements SqlRewriter {
         return type.kind() == TypeKind.VARCHAR ? SqlType.TEXT : type.unconstrained();
     }
 
-    @Override
-    public Expression expression(Expression expression) {
-        if (expression instanceof Cast cast) {
-            done.add(cast.operand());
-        } else if (expression instanceof IsNull test) {
-            done.add(test.operand());
-        }
-        SqlType type = implicitType(expression);
-        if (type == null || !done.add(expression)) {
-            return expression;
-        }
-        return cast(expression, type);
-    }
-
     static Cast cast(Expression expression, SqlType type) {
         Cast template = (Cast) new SqlParser().parseExpression("CAST(NULL AS " + DdlGenerator.type(type) + ")");
         return new Cast(expression, template.type(), expression.position());
-    }
-
-    /** Returns the type to which an operand is converted because of the column's type, or null. */
-    private @Nullable SqlType implicitType(Expression operand) {
-        if (operand instanceof ColumnReference reference) {
-            return column.type().kind() == TypeKind.VARCHAR
-                            && reference.name().last().text().equals(column.name())
-                    ? SqlType.TEXT
-                    : null;
-        }
-        SqlType type = operand instanceof Literal.StringLiteral literal ? coercer.typeOf(literal.value()) : null;
-        return type != null
-                        && operandType(type.baseType())
-                                .equals(operandType(column.type().baseType()))
-                ? type.unconstrained()
-                : null;
     }
 }

@@ -168,12 +168,17 @@ final class StoredExpressions {
         TableDef changed =
                 TableDef.builder(table.id(), table.name()).columns(columns).build();
         for (IndexEntries index : table.entries()) {
-            if (index.usesInExpression(ordinal)) {
-                validateIndex(changed, index.index(), columns.get(ordinal));
+            if (index.usesColumn(ordinal)) {
+                validateIndex(table, changed, index);
             }
-            if (!index.isTask() && index.usesColumn(ordinal)) {
-                validateKeys(table, changed, index);
-            }
+        }
+    }
+
+    /** Checks that an index of a table remains valid with the column types of {@code changed}. */
+    static void validateIndex(TableDef table, TableDef changed, IndexEntries index) {
+        validateExpressions(changed, index.index());
+        if (!index.isTask()) {
+            validateKeys(table, changed, index);
         }
     }
 
@@ -218,7 +223,7 @@ final class StoredExpressions {
                 .withHint("Drop the index, alter the column, and recreate the index.");
     }
 
-    private static void validateIndex(TableDef changed, IndexDef index, ColumnDef column) {
+    private static void validateExpressions(TableDef changed, IndexDef index) {
         try {
             for (IndexColumn part : index.columns()) {
                 if (part.expression() != null) {
@@ -249,9 +254,7 @@ final class StoredExpressions {
         } catch (TarnException e) {
             throw e.wrap(
                             e.code(),
-                            "cannot change column \"" + column.name() + "\" of table \"" + changed.name()
-                                    + "\" to type " + column.type() + " because index \"" + index.name()
-                                    + "\" depends on it: " + e.primaryMessage())
+                            "cannot convert index \"" + index.name() + "\" to the new type: " + e.primaryMessage())
                     .withHint("Drop the index, alter the column, and recreate the index.");
         }
     }
