@@ -207,3 +207,22 @@ SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 'own_row'::re
 --> NULL::integer
 ALTER TABLE own_row ADD d int GENERATED ALWAYS AS ((own_row).b) STORED;
 --> ERROR 42P17
+
+-- The pretty form parenthesizes the operand of a cast that it does not show.
+CREATE TABLE hidden_casts (a bigint DEFAULT 1 + 2, b numeric(5, 2) DEFAULT 1.5 * 2, c varchar(5) DEFAULT 'a' || 'b', d int DEFAULT 1 + 2);
+SELECT pg_get_expr(adbin, adrelid, true) FROM pg_attrdef WHERE adrelid = 'hidden_casts'::regclass ORDER BY adnum;
+--> (1 + 2)
+--> (1.5 * 2::numeric)
+--> (('a'::text || 'b'::text))
+--> 1 + 2
+CREATE VIEW hidden_limit AS SELECT (ARRAY[1])[a + 1] FROM hidden_casts LIMIT (SELECT 2) OFFSET 1 + 1;
+SELECT replace(pg_get_viewdef('hidden_limit', true), E'\n', '~');
+-->  SELECT (ARRAY[1])[(a + 1)] AS "array"~   FROM hidden_casts~ OFFSET (1 + 1)~ LIMIT (( SELECT 2));
+SELECT printed($$SELECT a FROM u LIMIT NULL::bigint$$);
+-->  SELECT a~   FROM u~ LIMIT ALL;
+CREATE FUNCTION within(anycompatible, anycompatiblearray, anycompatible DEFAULT 1.5) RETURNS int LANGUAGE sql AS 'SELECT 1';
+SELECT printed($$SELECT within(a, ARRAY[a]) a, within(a, '{1}', 2::bigint) b FROM u$$);
+-->  SELECT within((a)::numeric, (ARRAY[a])::numeric[]) AS a,~    within((a)::bigint, '{1}'::bigint[], (2)::bigint) AS b~   FROM u; (unstable)
+-- PostgreSQL's functions take the name or the OID of an object, but not a regclass.
+SELECT printed($$SELECT pg_get_serial_sequence('u', 'a') a, has_table_privilege('x', x, 'select') b, has_column_privilege(a, 'a', 'select') c, pg_has_role(x, 'member') d, convert_to(x, 'UTF8') e FROM u$$);
+-->  SELECT pg_get_serial_sequence('u'::text, 'a'::text) AS a,~    has_table_privilege('x'::name, x, 'select'::text) AS b,~    has_column_privilege((a)::oid, 'a'::text, 'select'::text) AS c,~    pg_has_role((x)::name, 'member'::text) AS d,~    convert_to(x, 'UTF8'::name) AS e~   FROM u;

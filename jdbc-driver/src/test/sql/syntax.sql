@@ -209,3 +209,7 @@ SELECT a, sum(a) OVER (ORDER BY b, b DESC RANGE 10 PRECEDING) FROM ranked ORDER 
 --> 2|6
 --> 3|6
 --> 4|4
+SELECT "?column?", bit::text FROM (SELECT B'101', bit '1') s;
+--> 101|1
+SELECT 1 UNION (SELECT 2 FROM pg_am FOR UPDATE);
+--> ERROR 0A000

@@ -11,6 +11,8 @@ import org.tarndb.parser.error.ParseException;
 /** The text being parsed. It maps tokens to positions. */
 public final class SourceText {
 
+    private final String text;
+
     /** The code point indexes of the characters that take two chars. ANTLR counts offsets in code points. */
     private final int[] supplementary;
 
@@ -22,6 +24,7 @@ public final class SourceText {
                 offset++;
             }
         }
+        this.text = text;
         this.supplementary = indexes.build().toArray();
     }
 
@@ -35,6 +38,11 @@ public final class SourceText {
 
     Position position(ParserRuleContext context) {
         return position(context.getStart());
+    }
+
+    /** Returns whether some text, such as a comment, directly precedes a position. */
+    boolean follows(Position position, String prefix) {
+        return text.startsWith(prefix, position.offset() - prefix.length());
     }
 
     ParseException unsupported(ParserRuleContext context, String feature) {

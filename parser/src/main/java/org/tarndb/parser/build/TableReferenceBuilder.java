@@ -1,6 +1,7 @@
 package org.tarndb.parser.build;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
@@ -10,6 +11,7 @@ import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.NamedTable.AsOf;
+import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
@@ -78,11 +80,14 @@ final class TableReferenceBuilder {
             return builders.json.table(context.jsonTable(), alias);
         }
         if (context.subquery() != null) {
-            return new DerivedTable(lateral, builders.queries.subquery(context.subquery()), alias, position);
+            Query query = builders.queries.subquery(context.subquery());
+            boolean marked = !lateral && alias != null && builders.source.follows(position, DerivedTable.MARK);
+            return new DerivedTable(lateral, query, marked ? joinOf(query) : null, alias, position);
         }
         if (context.tableReference() != null) {
             TableReference joined = table(context.tableReference());
-            return alias == null ? joined : new DerivedTable(false, Select.allFrom(joined), alias, position);
+            Select all = Select.allFrom(joined);
+            return alias == null ? joined : new DerivedTable(false, all, joinOf(all), alias, position);
         }
         return new NamedTable(
                 builders.names.qualified(context.qualifiedName()),
@@ -90,6 +95,26 @@ final class TableReferenceBuilder {
                 timePoint(context.timePoint()),
                 alias,
                 position);
+    }
+
+    /** Returns the join of a query that has only a select list and a FROM item, or null. */
+    private static @Nullable Join joinOf(Query query) {
+        return query instanceof Select select
+                        && select.from().size() == 1
+                        && select.from().get(0) instanceof Join join
+                        && select.equals(new Select(
+                                false,
+                                List.of(),
+                                select.items(),
+                                select.from(),
+                                null,
+                                null,
+                                null,
+                                List.of(),
+                                null,
+                                select.position()))
+                ? join
+                : null;
     }
 
     private TableReference call(TableFactorContext factor) {
@@ -166,11 +191,14 @@ final class TableReferenceBuilder {
     }
 
     private @Nullable TableAlias alias(@Nullable TableAliasContext context) {
-        return context == null
-                ? null
-                : new TableAlias(
-                        builders.names.identifier(context.identifier()),
-                        builders.names.list(context.identifierList()),
-                        builders.source.position(context));
+        if (context == null) {
+            return null;
+        }
+        Identifier name = builders.names.identifier(context.identifier());
+        List<Identifier> columns = builders.names.list(context.identifierList());
+        long written = Stream.concat(Stream.of(name), columns.stream())
+                .takeWhile(next -> !builders.source.follows(next.position(), TableAlias.MARK))
+                .count();
+        return new TableAlias(name, columns, (int) written, builders.source.position(context));
     }
 }

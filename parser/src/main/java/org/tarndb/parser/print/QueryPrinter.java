@@ -223,7 +223,11 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
 
     @Override
     public SqlBuffer visitDerivedTable(DerivedTable node) {
-        return alias(out.addIf(node.lateral(), "LATERAL ").subquery(node.query()), node.alias());
+        return alias(
+                out.addIf(node.lateral(), "LATERAL ")
+                        .addIf(node.join() != null, DerivedTable.MARK)
+                        .subquery(node.query()),
+                node.alias());
     }
 
     @Override
@@ -277,7 +281,16 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
     }
 
     private static SqlBuffer alias(SqlBuffer out, @Nullable TableAlias alias) {
-        return alias == null ? out : out.add(" AS ").name(alias.name()).names(alias.columns());
+        if (alias == null) {
+            return out;
+        }
+        out.add(" AS ").addIf(alias.written() == 0, TableAlias.MARK).name(alias.name());
+        for (int i = 0; i < alias.columns().size(); i++) {
+            out.add(i == 0 ? " (" : ", ")
+                    .addIf(alias.written() == i + 1, TableAlias.MARK)
+                    .name(alias.columns().get(i));
+        }
+        return out.addIf(!alias.columns().isEmpty(), ")");
     }
 
     /** Iterates over the left operands, because recursion could overflow the stack on a long chain. */

@@ -9,18 +9,28 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.storage.catalog.ColumnDef;
 
 /**
  * What the analyzer found for the nodes of a syntax tree, by identity.
  *
- * @param columns the outputs of each query and the columns of each FROM item
+ * @param columns the outputs of each query, and the columns of each FROM item and {@code *}
  * @param sources the FROM item of each column name, or null for a column that a full join merges
+ * @param parameters the parameter that receives each argument of a routine, with its polymorphic type resolved
+ * @param commonTables the definition that each reference to a WITH query denotes
  */
 public record Bindings(
         Map<Expression, Expr> expressions,
         Map<Node, List<OutputColumn>> columns,
-        Map<QualifiedName, @Nullable TableReference> sources) {
+        Map<QualifiedName, @Nullable TableReference> sources,
+        Map<Expression, ColumnDef> parameters,
+        Map<TableReference, Node> commonTables) {
     public Bindings() {
-        this(new IdentityHashMap<>(), new IdentityHashMap<>(), new IdentityHashMap<>());
+        this(
+                new IdentityHashMap<>(),
+                new IdentityHashMap<>(),
+                new IdentityHashMap<>(),
+                new IdentityHashMap<>(),
+                new IdentityHashMap<>());
     }
 }

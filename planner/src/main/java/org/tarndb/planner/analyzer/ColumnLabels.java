@@ -39,10 +39,16 @@ public final class ColumnLabels {
         if (node instanceof Collate collate) {
             return of(collate.operand(), subqueries);
         }
-        if (node instanceof Cast cast) {
+        if (node instanceof Cast cast && !isBitString(cast)) {
             return cast.type().name().last().text();
         }
         return node instanceof CaseExpression ? "case" : "?column?";
+    }
+
+    /** Returns whether a cast stands for a literal such as {@code B'101'}, whose parts all have the same position. */
+    private static boolean isBitString(Cast cast) {
+        return cast.type().builtinName().equals("bit")
+                && cast.type().position().equals(cast.operand().position());
     }
 
     /** Returns a name that an enclosing cast or CASE keeps, or null if there is none. */

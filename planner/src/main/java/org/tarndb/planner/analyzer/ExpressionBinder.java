@@ -147,6 +147,7 @@ public final class ExpressionBinder {
             } else {
                 List<OutputColumn> expanded = expand(((SelectItem.AllColumns) item).qualifier(), item);
                 context.references().addStar(item, expanded, scope.row());
+                context.recordColumns(item, expanded);
                 columns.addAll(expanded);
             }
             BindContext.checkLimit(columns.size(), BindContext.MAX_COLUMNS, "columns in a select list");

@@ -244,6 +244,10 @@ public final class RoutineBinder {
                     && !all.get(i).type().unconstrained().equals(target.type().unconstrained())) {
                 context.coercer().setArgumentType(nodes.get(i), target.type());
             }
+            Bindings bindings = context.bindings();
+            if (bindings != null && i < nodes.size()) {
+                bindings.parameters().put(nodes.get(i), target);
+            }
             DomainDef.Use domain = i < nodes.size() ? context.domains().of(nodes.get(i)) : null;
             byParameter.computeIfAbsent(position, unused -> new ArrayList<>()).add(convert(all.get(i), domain, target));
         }

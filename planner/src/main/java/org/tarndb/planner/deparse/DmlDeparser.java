@@ -145,7 +145,11 @@ record DmlDeparser(
     private void row(List<ColumnTarget> columns, List<Expression> values, String separator) {
         Iterator<ColumnTarget> column = columns.iterator();
         out.add("(")
-                .list(values, separator, value -> out.add(expressions.selected(value, typeOf(column.next()))))
+                .list(
+                        values,
+                        separator,
+                        value -> out.add(
+                                expressions.selected(value, expressions.assigned(value, typeOf(column.next())))))
                 .add(")");
     }
 

@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -73,7 +72,6 @@ import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ExtensionDef;
-import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ExtensionType;
@@ -153,14 +151,43 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             return () -> list("ROW(", fields(row, target.type()), ")");
         }
         Term term = term(node);
-        return term.isUnknown() && term.form == Form.CONSTANT
-                ? constant(term.literal, target == null ? SqlType.TEXT : literalType(target.type())).printer
-                : term.printer;
+        if (term.isUnknown() && term.form == Form.CONSTANT) {
+            return constant(term.literal, target == null ? SqlType.TEXT : literalType(target.type())).printer;
+        }
+        if (target == null
+                || target.type().isPseudoType()
+                || term.type.typeOid() == target.typeOid() && modifier(target) < 0) {
+            return term.printer;
+        }
+        Term converted = hiddenCast(term, of(target.type().unconstrained()));
+        return (TypeOids.modifier(target.type()) < 0 ? converted : hiddenCast(converted, of(target.type()))).printer;
     }
 
-    /** Returns the printer of an item of a select list, in which a whole row needs a cast to remain one value. */
-    Runnable selected(Expression node, @Nullable ColumnDef target) {
-        return isWholeRow(node) ? single(node).printer : assigned(node, target);
+    /** Adds a cast that appears only as the parentheses around its operand in the pretty form. */
+    private Term hiddenCast(Term operand, ColumnDef type) {
+        boolean needed = operand.type.typeOid() != type.typeOid()
+                || (modifier(type) >= 0 && modifier(type) != modifier(operand.type));
+        return needed
+                ? new Term(cast(operand, type).form, type, null, () -> operand(operand, Form.OTHER, false))
+                : operand;
+    }
+
+    /** Returns the printer of a value that is converted only if it is an untyped literal. */
+    Runnable typed(Expression node, @Nullable ColumnDef target) {
+        return assigned(node, term(node).isUnknown() || node instanceof RowConstructor ? target : null);
+    }
+
+    /** Returns the printer of an item of a list, in which a whole row needs a cast to remain one value. */
+    Runnable selected(Expression node, Runnable printer) {
+        return isWholeRow(node) ? single(node).printer : printer;
+    }
+
+    /** Returns whether the count of a LIMIT is a null constant that needs no conversion. */
+    boolean isUnlimited(Expression count) {
+        Term term = term(count);
+        return term.form == Form.CONSTANT
+                && term.literal == null
+                && (term.isUnknown() || term.base().equals(SqlType.BIGINT));
     }
 
     private boolean isWholeRow(Expression node) {
@@ -267,7 +294,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         SqlType key = order.isEmpty()
                 ? SqlType.UNKNOWN
                 : term(order.get(0).expression()).base();
-        return key.kind().isInteger() ? assigned(offset, of(key)) : resolve(term(offset)).printer;
+        return key.kind().isInteger() ? typed(offset, of(key)) : resolve(term(offset)).printer;
     }
 
     private static String words(Enum<?> constant) {
@@ -473,19 +500,21 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         for (Term term : terms) {
             String declared = call.definition().parameterType(converted.size());
             SqlType type = call.argumentTypes().get(converted.size());
+            SqlType ofName = nameType(name, converted.size(), terms.size());
             if (type.kind() == TypeKind.TEXT
                     && term.base().kind() == TypeKind.CHAR
                     && name.matches("(char_|character_|octet_)?length")) {
                 converted.add(convert(term, SqlType.BPCHAR));
             } else if (name.equals("setweight") && converted.size() == 1) {
                 converted.add(convert(term, SqlType.BYTE_CHAR));
-            } else if (name.equals("pg_get_viewdef") && converted.isEmpty()) {
-                converted.add(convert(
-                        term, term.isUnknown() || term.base().kind().isCharacter() ? SqlType.TEXT : SqlType.OID));
-            } else if (name.matches("(obj|shobj)_description") && converted.size() == 1) {
-                converted.add(convert(term, SqlType.NAME));
+            } else if (ofName != null) {
+                boolean byName = term.isUnknown() || term.base().kind().isCharacter();
+                converted.add(convert(term, byName ? ofName : SqlType.OID));
+            } else if (name.equals("pg_size_pretty")
+                    || (name.equals("timestamptz") && term.base().kind() == TypeKind.TIME)) {
+                converted.add(term.isUnknown() ? convert(term, type) : term);
             } else if (declared.equals("text")
-                    || (term.isUnknown() && name.matches("quote_(literal|nullable)"))
+                    || ((term.isUnknown() || type.kind().isCharacter()) && name.matches("quote_(literal|nullable)"))
                     || (type.kind() == TypeKind.VARCHAR && name.matches("m(in|ax)"))) {
                 converted.add(convert(term, SqlType.TEXT));
             } else {
@@ -495,6 +524,22 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             }
         }
         return converted;
+    }
+
+    /** Returns PostgreSQL's type for a parameter that takes the name or OID of an object, or null for another parameter. */
+    private static @Nullable SqlType nameType(String function, int position, int count) {
+        if (function.matches("has_\\w+_privilege")) {
+            int object = count - (function.equals("has_column_privilege") ? 3 : 2);
+            return position < object ? SqlType.NAME : position == object ? SqlType.TEXT : null;
+        }
+        if (position == 0 && function.matches("pg_get_viewdef|pg_get_serial_sequence|row_security_active")) {
+            return SqlType.TEXT;
+        }
+        return function.matches("pg_(database|tablespace)_size")
+                        || (position < count - 1 && function.equals("pg_has_role"))
+                        || (position > 0 && function.matches("(obj|shobj)_description|convert(_from|_to)?"))
+                ? SqlType.NAME
+                : null;
     }
 
     /** Converts operands to the types of PostgreSQL's operator. Some operators take two types of one family. */
@@ -1032,17 +1077,16 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Prints the brackets of a subscript or slice. Beside a slice, a subscript is an upper bound. */
     void subscript(Expression step, boolean sliced, SqlType container) {
-        ColumnDef type = of(
-                container.kind() == TypeKind.ARRAY || container.kind() == TypeKind.ROW
-                        ? SqlType.INTEGER
-                        : SqlType.TEXT);
+        boolean isArray = container.kind() == TypeKind.ARRAY || container.kind() == TypeKind.ROW;
         out.add(sliced && step instanceof Subscript ? "[1:" : "[")
                 .list(
                         step instanceof Slice slice
                                 ? Arrays.asList(slice.lower(), slice.upper())
                                 : List.of(((Subscript) step).index()),
                         ":",
-                        bound -> Stream.ofNullable(bound).forEach(value -> out.add(assigned(value, type))))
+                        bound -> Stream.ofNullable(bound)
+                                .forEach(value ->
+                                        out.add(isArray ? assigned(value, of(SqlType.INTEGER)) : typed(value, TEXT))))
                 .add("]");
     }
 
@@ -1099,7 +1143,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         List<Term> given = terms(node.arguments());
         if (routine != null) {
             String printed = names.isVisible(routine) ? quote(name) : PgNames.qualified(routine.name());
-            return call(node, printed, given, routineArguments(node, routine, given), variadicStart(node, routine));
+            return call(node, printed, given, routineArguments(node, given), variadicStart(node, routine));
         }
         if (name.matches("coalesce|greatest|least|nullif|grouping|json_scalar|merge_action")) {
             List<Term> operands = switch (name) {
@@ -1121,7 +1165,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         List<Term> shown = IntStream.range(0, given.size())
                 .mapToObj(i -> (given.get(i).isUnknown() ? arguments : given).get(i))
                 .toList();
-        if (name.equals("extract") && given.get(0).literal != null) {
+        if (name.equals("extract")
+                && given.get(0).literal != null
+                && !node.name().last().quoted()) {
             return make(
                     Form.CALL,
                     node,
@@ -1158,7 +1204,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 && TypeOids.of(from) != TypeOids.of(to)
                 && (isConvertedByFunction(from, to)
                         || from.kind().isNetwork()
-                        || (from.kind().isCharacter() && to.shortName().matches("name|char|regclass")));
+                        || (from.kind().isCharacter()
+                                && to.shortName().matches(from.equals(SqlType.NAME) ? "char" : "name|char|regclass")));
     }
 
     /**
@@ -1199,7 +1246,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         Term key = term(item.expression());
                         boolean interpolates = name.equals("percentile_cont")
                                 && key.base().kind().isNumeric();
-                        key(item.expression(), interpolates ? convert(key, SqlType.DOUBLE) : key);
+                        if (interpolates && !key.base().equals(SqlType.DOUBLE)) {
+                            key(item.expression(), convert(key, SqlType.DOUBLE));
+                        } else {
+                            sortKey(item.expression());
+                        }
                         direction(item);
                     });
             endCall(node);
@@ -1237,47 +1288,18 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 : name.endsWith("multirange") && node.arguments().size() > 1 ? 0 : -1;
     }
 
-    /** Adds the casts to domains and to the common type of anycompatible. The stored text has the other casts. */
-    private List<Term> routineArguments(FunctionCall node, RoutineDef routine, List<Term> given) {
-        List<ColumnDef> inputs =
-                routine.inputs().stream().map(RoutineDef.Parameter::value).toList();
-        List<String> labels = inputs.stream().map(ColumnDef::name).toList();
-        int[] positions = IntStream.range(0, given.size())
-                .map(i -> node.arguments().get(i) instanceof NamedArgument named && named.name() != null
-                        ? labels.indexOf(named.name().text())
-                        : i)
-                .toArray();
-        IntFunction<@Nullable PseudoType> pseudo = i -> positions[i] < 0 || positions[i] >= inputs.size()
-                ? null
-                : routine.inputs().get(positions[i]).pseudo();
-        List<Integer> compatible = IntStream.range(0, given.size())
-                .filter(i -> pseudo.apply(i) == PseudoType.ANYCOMPATIBLE)
-                .boxed()
-                .toList();
-        // Arrays, ranges and defaults would also take part in choosing the common type.
-        boolean unifies = routine.inputs().stream()
-                        .filter(input ->
-                                input.pseudo() != null && input.pseudo().isCompatible())
-                        .count()
-                == compatible.size();
-        List<Term> known = compatible.stream()
-                .map(given::get)
-                .filter(term -> !term.isUnknown())
-                .toList();
-        List<Term> common = unifies ? unify(known) : List.of();
+    /** Adds the casts to domains and polymorphic types. The stored text has the other casts. */
+    private List<Term> routineArguments(FunctionCall node, List<Term> given) {
         return IntStream.range(0, given.size())
                 .mapToObj(i -> {
-                    if (!common.isEmpty() && compatible.contains(i)) {
-                        ColumnDef type = common.get(0).type;
-                        return type.domain() == null ? convert(given.get(i), type.type()) : convert(given.get(i), type);
-                    }
-                    int position = positions[i];
-                    DomainDef.Use domain = position < 0 || position >= inputs.size()
-                            ? null
-                            : inputs.get(position).domain();
-                    return domain == null || domain.array()
+                    Expression argument = node.arguments().get(i);
+                    ColumnDef parameter = bindings.parameters()
+                            .get(argument instanceof NamedArgument named ? named.value() : argument);
+                    return parameter == null
                             ? resolve(given.get(i))
-                            : convert(given.get(i), inputs.get(position));
+                            : parameter.domain() == null
+                                    ? convert(given.get(i), parameter.type())
+                                    : convert(given.get(i), parameter);
                 })
                 .toList();
     }

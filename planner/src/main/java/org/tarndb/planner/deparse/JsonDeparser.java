@@ -49,13 +49,14 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
         ConstructorFunction function = node.function();
         if (function == ConstructorFunction.JSON_ARRAY_QUERY) {
             // PostgreSQL stores this form as an aggregate over the query.
-            out.add("( SELECT JSON_ARRAYAGG(q.a");
-            returning(node.returning(), type);
-            out.level += Output.STEP;
-            out.add(") AS \"json_arrayagg\"").clause(" FROM ", 2);
-            queries.subquery(((ArraySubquery) node.arguments().get(0).value()).query(), true);
-            out.add(" q(a))");
-            out.level -= Output.STEP;
+            queries.withAlias("q", name -> {
+                out.add("( SELECT JSON_ARRAYAGG(" + name + ".a");
+                returning(node.returning(), type);
+                out.level += Output.STEP;
+                out.add(") AS \"json_arrayagg\"").clause(" FROM ", 2);
+                queries.subquery(((ArraySubquery) node.arguments().get(0).value()).query(), true);
+                out.add(" " + name + "(a))");
+            });
             return;
         }
         out.add(function + "(");

@@ -6,15 +6,18 @@ import static org.tarndb.planner.deparse.Output.STEP;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -65,6 +68,7 @@ import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
@@ -77,11 +81,24 @@ final class QueryDeparser {
     /**
      * A FROM item with its name in the stored text, and a name that is unique among the enclosing queries.
      *
-     * @param columns the names to print for the columns that the stored text calls otherwise
+     * @param item the FROM item, or null for one that only PostgreSQL's form of the query has
+     * @param stored the name in the stored text, or an empty string if that cannot refer to the item
+     * @param labels the columns in the stored text
+     * @param columns the names to print for those columns
      */
-    private record Alias(TableReference item, String stored, String printed, int depth, Map<String, String> columns) {
+    private record Alias(
+            @Nullable TableReference item,
+            String stored,
+            String printed,
+            int depth,
+            List<String> labels,
+            List<String> columns) {
         String column(String label) {
-            return columns.getOrDefault(label, label);
+            return labels.contains(label) ? columns.get(labels.indexOf(label)) : label;
+        }
+
+        Alias withStored(String name) {
+            return new Alias(item, name, printed, depth, labels, columns);
         }
     }
 
@@ -105,6 +122,9 @@ final class QueryDeparser {
 
     /** The columns that the joins so far have merged. */
     private final Set<String> joined = new HashSet<>();
+
+    /** The FROM items inside each aliased join, which are visible only there. */
+    private final Map<Join, List<Alias>> hidden = new IdentityHashMap<>();
 
     private int depth;
 
@@ -271,31 +291,58 @@ final class QueryDeparser {
         out.level = level;
     }
 
-    private static List<Target> targets(List<SelectItem> items, List<OutputColumn> columns) {
+    /** Runs a printer in a subquery that has one FROM item, and passes it a unique name for that item. */
+    void withAlias(String name, Consumer<String> printer) {
+        nested(() -> printer.accept(add(null, "", name, List.of(), List.of()).printed));
+    }
+
+    private List<Target> targets(List<SelectItem> items, List<OutputColumn> columns) {
         List<Target> targets = new ArrayList<>();
         for (SelectItem item : items) {
-            if (!(item instanceof SelectExpression selected)) {
-                throw StatementErrors.unsupported("printing a query with repeated column names", item);
+            for (Expression value : item instanceof SelectExpression selected
+                    ? List.of(selected.expression())
+                    : expand((SelectItem.AllColumns) item)) {
+                targets.add(new Target(value, columns.get(targets.size()).label()));
             }
-            targets.add(new Target(
-                    selected.expression(), columns.get(targets.size()).label()));
         }
         return targets;
     }
 
-    String wholeRow(QualifiedName table) {
-        String name = table.last().text();
-        for (int i = aliases.size() - 1; i >= 0; i--) {
-            if (aliases.get(i).stored.equals(name)) {
-                boolean isScalar = aliases.get(i).item instanceof TableFunction
-                        && columnsOf(aliases.get(i).item).size() == 1;
-                return quote(aliases.get(i).printed) + "."
-                        + (isScalar
-                                ? quote(columnsOf(aliases.get(i).item).get(0).label())
-                                : "*");
+    /** Returns the columns of a {@code *}, which stored text has only for an item whose labels repeat. */
+    private List<Expression> expand(SelectItem.AllColumns star) {
+        Alias source = star.qualifier() == null ? null : named(star.qualifier());
+        if (source == null) {
+            throw StatementErrors.unsupported("printing this *", star);
+        }
+        Iterator<OutputColumn> column = columnsOf(star).iterator();
+        List<Expression> values = new ArrayList<>();
+        for (String label : source.labels) {
+            if (!label.isEmpty()) {
+                QualifiedName name = Identifiers.qualified(List.of(source.stored, label));
+                ColumnReference value = new ColumnReference(name, star.position());
+                bindings.sources().put(name, source.item);
+                bindings.expressions().put(value, column.next().expr());
+                values.add(value);
             }
         }
-        return quote(name) + (depth == 0 ? ".*" : "");
+        return values;
+    }
+
+    /** Returns the innermost FROM item with a name in the stored text, or null. */
+    private @Nullable Alias named(QualifiedName name) {
+        return aliases.stream()
+                .filter(alias -> alias.stored.equals(name.last().text()))
+                .reduce((outer, inner) -> inner)
+                .orElse(null);
+    }
+
+    String wholeRow(QualifiedName table) {
+        Alias source = named(table);
+        if (source == null) {
+            return quote(table.last().text()) + (depth == 0 ? ".*" : "");
+        }
+        boolean isScalar = source.item instanceof TableFunction && source.columns.size() == 1;
+        return quote(source.printed) + "." + (isScalar ? quote(source.columns.get(0)) : "*");
     }
 
     List<OutputColumn> columnsOf(Node node) {
@@ -342,7 +389,10 @@ final class QueryDeparser {
         } else if (clauses.body() instanceof SetOperation operation) {
             setOperation(operation, labels, results.isEmpty() ? columns : results, namesMatter);
         } else {
-            values((Values) clauses.body(), labels, columns);
+            targets.addAll(declareValues(clauses, columns));
+            boolean sortsByExpression =
+                    clauses.orderBy().stream().anyMatch(item -> !isColumn(resolve(item.expression(), targets)));
+            values((Values) clauses.body(), targets, labels, columns, sortsByExpression);
         }
         if (!clauses.orderBy().isEmpty()) {
             List<String> outputLabels =
@@ -366,7 +416,7 @@ final class QueryDeparser {
             });
         }
         limit(clauses.limit());
-        clauses.locks().forEach(lock -> lock(lock, aliases.subList(outerAliases, aliases.size())));
+        locks(clauses.locks(), aliases.subList(outerAliases, aliases.size()));
     }
 
     private static QueryExpression clausesOf(Query query) {
@@ -387,50 +437,128 @@ final class QueryDeparser {
         }
         TableReference.TableAlias alias = aliasOf(item);
         String stored = alias != null ? alias.name().text() : ownName(item);
-        Set<String> taken = aliases.stream().map(Alias::printed).collect(Collectors.toSet());
-        aliases.add(new Alias(
-                item,
-                stored,
-                unique(stored, taken),
-                depth,
-                hasPreservedNames(item) ? currentNames(item, using) : Map.of()));
-    }
-
-    /** Returns whether the column aliases of a table only preserve the names from before a change of the table. */
-    private static boolean hasPreservedNames(TableReference item) {
-        return item instanceof NamedTable table
-                && !table.name().isSimple()
-                && table.alias() != null
-                && table.alias().preservesNames();
-    }
-
-    private static boolean hasOwnAlias(TableReference item) {
-        TableReference.TableAlias alias = aliasOf(item);
-        return alias != null && !(hasPreservedNames(item) && alias.name().text().equals(ownName(item)));
-    }
-
-    /** Maps preserved names to the current ones, except those that a join needs or that an unqualified name denotes. */
-    private Map<String, String> currentNames(TableReference item, Set<String> using) {
-        Set<String> taken = new HashSet<>(using);
-        bindings.sources().forEach((name, source) -> {
-            if (source == null && name.isSimple()) {
-                taken.add(name.last().text());
-            }
-        });
-        Map<String, String> current = new HashMap<>();
-        for (OutputColumn column : columnsOf(item)) {
-            if (!using.contains(column.label())) {
-                String name = unique(column.column().name(), taken);
-                taken.add(name);
-                current.put(column.label(), name);
+        int written = alias == null ? 0 : alias.written();
+        List<String> labels = new ArrayList<>(labelsOf(item).toList());
+        Join join = joinOf(item);
+        if (join != null) {
+            int first = aliases.size();
+            declare(join, Set.of());
+            List<Alias> inner = aliases.subList(first, aliases.size());
+            hidden.put(join, List.copyOf(inner));
+            inner.replaceAll(child -> child.withStored(""));
+            // The query cannot refer to the columns that the joined tables have gained.
+            List<Expr> selected = selectedBy((DerivedTable) item);
+            Iterator<OutputColumn> column = columnsOf(join).iterator();
+            List<String> all = columnNames(join, Alias::labels);
+            for (int i = 0; i < all.size(); i++) {
+                if (all.get(i).isEmpty() || !selected.contains(column.next().expr())) {
+                    labels.add(i, "");
+                }
             }
         }
-        return current;
+        // A name that the user has not written follows a rename, unless a join needs it.
+        List<String> columns = new ArrayList<>(ownColumns(item));
+        for (int i = 0, position = 1; i < columns.size(); i++) {
+            String label = labels.get(i);
+            if (!label.isEmpty() && (position++ < written || using.contains(label))) {
+                columns.set(i, label);
+            }
+        }
+        makeUnique(columns, labels, using);
+        add(item, stored, written > 0 ? stored : ownName(item), labels, columns);
     }
 
-    private static String unique(String name, Set<String> taken) {
+    private Alias add(
+            @Nullable TableReference item, String stored, String name, List<String> labels, List<String> columns) {
+        Set<String> taken = aliases.stream().map(Alias::printed).collect(Collectors.toSet());
+        aliases.add(new Alias(item, stored, unique(name, taken::contains), depth, labels, columns));
+        return aliases.get(aliases.size() - 1);
+    }
+
+    /** Numbers the repeated labels, and the names that repeat or that an unqualified name in the query would denote. */
+    private void makeUnique(List<String> columns, List<String> labels, Set<String> using) {
+        Set<String> reserved = new HashSet<>(using);
+        bindings.sources().forEach((name, source) -> {
+            if (source == null && name.isSimple()) {
+                reserved.add(name.last().text());
+            }
+        });
+        Set<String> taken = new HashSet<>();
+        Set<String> seen = new HashSet<>();
+        for (int i : IntStream.range(0, columns.size())
+                .boxed()
+                .sorted(Comparator.comparing(j -> labels.get(j).isEmpty()))
+                .toList()) {
+            String label = labels.get(i);
+            boolean repeats = !label.isEmpty() && !seen.add(label);
+            boolean keeps = !repeats && columns.get(i).equals(label) && !taken.contains(label);
+            columns.set(
+                    i, keeps ? label : unique(columns.get(i), name -> taken.contains(name) || reserved.contains(name)));
+            taken.add(columns.get(i));
+            labels.set(i, repeats ? label + "\0" + i : label);
+        }
+    }
+
+    /** Returns the names that the columns of a FROM item have without column aliases, if those can be told apart. */
+    private List<String> ownColumns(TableReference item) {
+        Join join = joinOf(item);
+        if (join != null) {
+            return columnNames(join, Alias::columns);
+        }
+        return isRelation(item)
+                ? columnsOf(item).stream().map(column -> column.column().name()).toList()
+                : labelsOf(item).toList();
+    }
+
+    /** Returns the stored or printed column names of a declared FROM item, in the order of {@code *}. */
+    private List<String> columnNames(TableReference item, Function<Alias, List<String>> names) {
+        if (!(item instanceof Join join)) {
+            return names.apply(Objects.requireNonNull(aliasFor(item)));
+        }
+        List<String> using = usingOf(join).stream().map(Identifier::text).toList();
+        List<String> columns = new ArrayList<>(using);
+        for (TableReference side : List.of(join.left(), join.right())) {
+            columnNames(side, names).stream()
+                    .filter(name -> !using.contains(name))
+                    .forEach(columns::add);
+        }
+        return columns;
+    }
+
+    /** Returns whether a FROM item is a table or view, rather than a WITH query. */
+    private static boolean isRelation(TableReference item) {
+        return item instanceof NamedTable table && !table.name().isSimple();
+    }
+
+    /** Returns the join for which a FROM item is the alias, or null. */
+    private @Nullable Join joinOf(TableReference item) {
+        if (!(item instanceof DerivedTable derived) || derived.join() == null) {
+            return null;
+        }
+        List<Expr> selected = selectedBy(derived);
+        return OutputColumn.exprs(columnsOf(derived.join())).stream()
+                        .filter(selected::contains)
+                        .toList()
+                        .equals(selected)
+                ? derived.join()
+                : null;
+    }
+
+    private List<Expr> selectedBy(DerivedTable join) {
+        return ((Select) join.query())
+                .items().stream()
+                        .flatMap(item -> item instanceof SelectExpression selected
+                                ? Stream.of(
+                                        selected.alias() == null
+                                                ? bindings.expressions().get(selected.expression())
+                                                : null)
+                                : OutputColumn.exprs(columnsOf(item)).stream())
+                        .toList();
+    }
+
+    private static String unique(String name, Predicate<String> isTaken) {
         String unique = name;
-        for (int i = 1; taken.contains(unique); i++) {
+        for (int i = 1; isTaken.test(unique); i++) {
             unique = Identifier.truncate(name, Identifier.MAX_BYTES - ("_" + i).length()) + "_" + i;
         }
         return unique;
@@ -472,7 +600,7 @@ final class QueryDeparser {
     }
 
     /** Sorts a recursive WITH list by dependency, in the same order as PostgreSQL. */
-    private static List<CommonTable> ordered(QueryExpression.With with) {
+    private List<CommonTable> ordered(QueryExpression.With with) {
         List<CommonTable> tables = new ArrayList<>(with.tables());
         for (int i = 0; with.recursive() && i < tables.size(); i++) {
             List<CommonTable> rest = tables.subList(i, tables.size());
@@ -484,12 +612,12 @@ final class QueryDeparser {
         return tables;
     }
 
-    private static boolean reads(CommonTable reader, CommonTable other) {
+    private boolean reads(CommonTable reader, CommonTable other) {
         boolean[] found = {false};
         SqlPrinter.rewrite(reader.query(), new SqlRewriter() {
             @Override
             public NamedTable table(NamedTable table) {
-                found[0] |= table.name().texts().equals(List.of(other.name().text()));
+                found[0] |= bindings.commonTables().get(table) == other;
                 return table;
             }
         });
@@ -500,26 +628,56 @@ final class QueryDeparser {
         return names.stream().map(name -> quote(name.text())).collect(Collectors.joining(", ", "(", ")"));
     }
 
-    private void values(Values values, List<String> labels, List<OutputColumn> columns) {
+    /** Adds the FROM item as which PostgreSQL stores a VALUES list, and returns its columns. */
+    private List<Target> declareValues(QueryExpression clauses, List<OutputColumn> columns) {
+        List<String> labels = columns.stream().map(OutputColumn::label).toList();
+        DerivedTable item = new DerivedTable(false, clauses.body(), null, null, clauses.position());
+        add(item, "", "*VALUES*", labels, labels);
+        clauses.orderBy()
+                .forEach(key -> SqlPrinter.rewrite(key.expression(), new SqlRewriter() {
+                    @Override
+                    public QualifiedName column(QualifiedName name) {
+                        if (name.isSimple() && labels.contains(name.last().text())) {
+                            bindings.sources().putIfAbsent(name, item);
+                        }
+                        return name;
+                    }
+                }));
+        return labels.stream()
+                .map(label -> {
+                    QualifiedName name = QualifiedName.of(Identifiers.of(label));
+                    bindings.sources().put(name, item);
+                    return new Target(new ColumnReference(name, item.position()), label);
+                })
+                .toList();
+    }
+
+    private void values(
+            Values values,
+            List<Target> targets,
+            List<String> labels,
+            List<OutputColumn> columns,
+            boolean sortsByExpression) {
         out.level += STEP;
-        boolean renamed = !labels.isEmpty()
-                && !labels.equals(columns.stream().map(OutputColumn::label).toList());
-        if (renamed) {
+        boolean selects = sortsByExpression
+                || (!labels.isEmpty()
+                        && !labels.equals(targets.stream().map(Target::label).toList()));
+        String name = aliases.get(aliases.size() - 1).printed;
+        if (selects) {
             out.add(" SELECT");
-            for (int i = 0; i < labels.size(); i++) {
-                String item = columns.get(i).label() + " AS " + quote(labels.get(i));
-                out.add(i == 0 ? " " : ", ").item(i == 0, () -> out.add(item));
-            }
+            selectList(targets, labels, columns, false, true);
             out.clause(" FROM ", 2);
         }
-        out.add(renamed ? "(VALUES " : " VALUES ").list(values.rows(), ", ", row -> {
+        out.add(selects ? "(VALUES " : " VALUES ").list(values.rows(), ", ", row -> {
             out.add("(");
             for (int i = 0; i < row.values().size(); i++) {
-                out.add(i == 0 ? "" : ",").add(expressions.selected(row.values().get(i), typeOf(columns, i)));
+                Expression value = row.values().get(i);
+                out.add(i == 0 ? "" : ",")
+                        .add(expressions.selected(value, expressions.assigned(value, typeOf(columns, i))));
             }
             out.add(")");
         });
-        out.add(renamed ? ") \"*VALUES*\"" : "");
+        out.add(selects ? ") " + quote(name) : "");
     }
 
     private static @Nullable ColumnDef typeOf(List<OutputColumn> columns, int position) {
@@ -574,8 +732,9 @@ final class QueryDeparser {
                     : namesMatter ? null : "?column?";
             String printed = value instanceof FieldSelection field ? columnOf(field, false) : null;
             boolean isBare = label.equals(implied) || (printed != null && ("." + printed).endsWith("." + quote(label)));
-            Runnable printer =
-                    expressions.selected(value, untyped ? ExpressionDeparser.of(SqlType.UNKNOWN) : typeOf(results, i));
+            Runnable printer = expressions.selected(
+                    value,
+                    expressions.typed(value, untyped ? ExpressionDeparser.of(SqlType.UNKNOWN) : typeOf(results, i)));
             out.add(i == 0 ? " " : ", ").item(i == 0, () -> out.add(printer).add(isBare ? "" : " AS " + quote(label)));
         }
     }
@@ -685,10 +844,7 @@ final class QueryDeparser {
                                 && column(column.name(), false).endsWith("*")
                         ? column.name()
                         : null;
-        Alias source = aliases.stream()
-                .filter(alias -> row != null && alias.stored.equals(row.last().text()))
-                .reduce((outer, inner) -> inner)
-                .orElse(null);
+        Alias source = row == null ? null : named(row);
         if (source == null || node.field() == null) {
             return null;
         }
@@ -765,6 +921,7 @@ final class QueryDeparser {
         }
         Alias declared = Objects.requireNonNull(aliasFor(item));
         TableReference.TableAlias alias = aliasOf(item);
+        Join aliased = joinOf(item);
         List<TypeName> types = List.of();
         if (item instanceof NamedTable table) {
             if (table.asOf() != null) {
@@ -778,6 +935,11 @@ final class QueryDeparser {
                                     : commonTables.contains(parts.get(1))
                                             ? quote(parts.get(0)) + "." + quote(parts.get(1))
                                             : names.printRelation(new ObjectName(parts.get(0), parts.get(1))));
+        } else if (aliased != null) {
+            int size = aliases.size();
+            aliases.addAll(Objects.requireNonNull(hidden.get(aliased)));
+            out.add(out.pretty ? "(" : "").add(() -> join(aliased)).add(out.pretty ? ")" : "");
+            aliases.subList(size, aliases.size()).clear();
         } else if (item instanceof DerivedTable derived) {
             out.add(derived.lateral() ? "LATERAL " : "");
             subquery(derived.query(), true);
@@ -812,14 +974,11 @@ final class QueryDeparser {
                     .add(function.withOrdinality() ? " WITH ORDINALITY" : "");
             types = function.columnTypes();
         }
-        boolean listsColumns = hasPreservedNames(item)
-                ? columnsOf(item).stream()
-                        .anyMatch(column -> !declared.column(column.label())
-                                .equals(column.column().name()))
-                : item instanceof TableFunction
-                        || (alias != null && !alias.columns().isEmpty());
+        boolean listsColumns = !declared.columns.equals(ownColumns(item))
+                || item instanceof TableFunction
+                || (!isRelation(item) && alias != null && !alias.columns().isEmpty());
         if (listsColumns
-                || hasOwnAlias(item)
+                || (alias != null && alias.written() > 0)
                 || item instanceof DerivedTable
                 || !declared.printed.equals(ownName(item))) {
             out.add(" " + quote(declared.printed));
@@ -828,9 +987,9 @@ final class QueryDeparser {
             Iterator<TypeName> type = types.iterator();
             out.add("(")
                     .list(
-                            columnsOf(item),
+                            declared.columns,
                             ", ",
-                            column -> out.add(quote(declared.column(column.label()))
+                            column -> out.add(quote(column)
                                     + (type.hasNext() ? " " + expressions.typeName(context.declare(type.next())) : "")))
                     .add(")");
         }
@@ -849,7 +1008,10 @@ final class QueryDeparser {
                         && aliases.stream()
                                 .anyMatch(other -> other.depth == depth
                                         && (bindings.sources().containsKey(name)
-                                                ? other == sourceOf(name)
+                                                ? other.item != null
+                                                        && other.item
+                                                                == bindings.sources()
+                                                                        .get(name)
                                                 : other.stored.equals(
                                                         name.last().text())));
                 return node;
@@ -956,7 +1118,7 @@ final class QueryDeparser {
         if (limit.offset() != null) {
             out.clause(" OFFSET ", 0).add(expressions.assigned(limit.offset(), type));
         }
-        if (limit.count() instanceof Literal.NullLiteral) {
+        if (limit.count() != null && !limit.withTies() && expressions.isUnlimited(limit.count())) {
             out.clause(" LIMIT ALL", 0);
         } else if (limit.count() != null) {
             out.clause(limit.withTies() ? " FETCH FIRST (" : " LIMIT ", 0)
@@ -965,17 +1127,32 @@ final class QueryDeparser {
         }
     }
 
-    private void lock(LockClause lock, List<Alias> items) {
-        for (Alias alias : items) {
-            if (lock.tables().isEmpty()
-                    ? !(alias.item instanceof TableFunction || alias.item instanceof JsonTable)
-                    : lock.tables().stream().anyMatch(name -> name.last().text().equals(alias.stored))) {
-                out.clause(" FOR " + lock.strength() + " OF " + quote(alias.printed), 0)
-                        .add(
-                                lock.policy() == LockClause.WaitPolicy.NOWAIT
-                                        ? " NOWAIT"
-                                        : lock.policy() == LockClause.WaitPolicy.SKIP_LOCKED ? " SKIP LOCKED" : "");
-            }
+    /** Prints one clause for each locked item, with the strongest mode and policy that apply to it. */
+    private void locks(List<LockClause> clauses, List<Alias> items) {
+        Map<Alias, List<LockClause>> locked = new LinkedHashMap<>();
+        for (LockClause lock : clauses) {
+            (lock.tables().isEmpty()
+                            ? items.stream()
+                                    .filter(alias -> !(alias.item instanceof TableFunction
+                                            || alias.item instanceof JsonTable
+                                            || alias.stored.isEmpty()))
+                            : lock.tables().stream().flatMap(name -> Stream.ofNullable(named(name))))
+                    .forEach(alias -> locked.computeIfAbsent(alias, unused -> new ArrayList<>())
+                            .add(lock));
         }
+        locked.forEach((alias, locks) -> {
+            List<LockClause.WaitPolicy> policies =
+                    locks.stream().map(LockClause::policy).toList();
+            out.clause(
+                            " FOR "
+                                    + Collections.max(locks.stream()
+                                            .map(LockClause::strength)
+                                            .toList()) + " OF " + quote(alias.printed),
+                            0)
+                    .add(
+                            policies.contains(LockClause.WaitPolicy.NOWAIT)
+                                    ? " NOWAIT"
+                                    : policies.contains(LockClause.WaitPolicy.SKIP_LOCKED) ? " SKIP LOCKED" : "");
+        });
     }
 }

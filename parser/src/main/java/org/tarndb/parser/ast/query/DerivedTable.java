@@ -4,9 +4,19 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 
-/** A subquery in FROM. */
+/**
+ * A subquery in FROM, or a join with an alias.
+ *
+ * @param join the aliased join whose columns the query selects, or null. Stored SQL lists those columns in a subquery,
+ *     and precedes it with {@link #MARK}. This affects only the printed definition.
+ */
 public record DerivedTable(
-        boolean lateral, Query query, @Nullable TableAlias alias, Position position) implements TableReference {
+        boolean lateral,
+        Query query,
+        @Nullable Join join,
+        @Nullable TableAlias alias,
+        Position position) implements TableReference {
+    public static final String MARK = "/* aliased join */ ";
 
     @Override
     public <R extends @Nullable Object> R accept(TableReferenceVisitor<R> visitor) {

@@ -11,18 +11,22 @@ public sealed interface TableReference extends Node permits DerivedTable, Join, 
 
     <R extends @Nullable Object> R accept(TableReferenceVisitor<R> visitor);
 
-    /** A table alias with optional column aliases: {@code AS name [(columns)]}. */
-    record TableAlias(Identifier name, List<Identifier> columns, Position position) implements Node {
+    /**
+     * A table alias with optional column aliases: {@code AS name [(columns)]}.
+     *
+     * @param written how many of the names the user wrote, counting from the table's. In stored SQL, the others follow
+     *     {@link #MARK} and preserve the names from before a change of the table. This affects only the printed
+     *     definition.
+     */
+    record TableAlias(Identifier name, List<Identifier> columns, int written, Position position) implements Node {
+        public static final String MARK = "/* former names */ ";
+
         public TableAlias {
             columns = List.copyOf(columns);
         }
 
-        /**
-         * Returns whether the first column alias is quoted. In stored SQL, this marks a list that only preserves the
-         * names from before a change of the table. The mark affects the printed definition, but never its meaning.
-         */
-        public boolean preservesNames() {
-            return !columns.isEmpty() && columns.get(0).quoted();
+        public TableAlias(Identifier name, List<Identifier> columns, Position position) {
+            this(name, columns, 1 + columns.size(), position);
         }
     }
 }

@@ -18,6 +18,7 @@ import org.tarndb.parser.ast.query.QueryExpression.CommonTable;
 import org.tarndb.parser.ast.query.QueryExpression.With;
 import org.tarndb.parser.ast.query.SetOperation;
 import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
@@ -148,6 +149,10 @@ final class CommonTableDefinition {
 
     /** Returns the rows for a reference in FROM. */
     AnalyzedQuery read(NamedTable reference, Environment reader) {
+        Bindings bindings = environment.context().bindings();
+        if (bindings != null) {
+            bindings.commonTables().put(reference, node);
+        }
         analyze();
         if (result == null) {
             return readWorkTable(reference, reader);

@@ -188,6 +188,9 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         operands.addFirst(leftmost);
         List<AnalyzedQuery> inputs = new ArrayList<>();
         for (Query operand : operands) {
+            if (operand instanceof QueryExpression clauses) {
+                LockClauses.rejectWith(clauses.locks(), "UNION, INTERSECT or EXCEPT");
+            }
             boolean monotonic = switch (node.operator()) {
                 case UNION -> true;
                 case INTERSECT -> !node.all();

@@ -8,7 +8,6 @@ import java.util.stream.IntStream;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
@@ -23,8 +22,8 @@ import org.tarndb.storage.error.TarnException;
 
 /**
  * A rewriter that adapts a view's query to a changed table or view. It changes only the FROM items, using aliases to
- * preserve the names that the rest of the query uses: {@code t} becomes {@code renamed AS t ("old_column")}. See
- * {@link TableAlias#preservesNames}.
+ * preserve the names that the rest of the query uses: {@code t} becomes {@code renamed AS t (old_column)}. See
+ * {@link TableAlias#written}.
  */
 record RelationChange(SchemaObject before, SchemaObject after, String viewSql) implements SqlRewriter {
     /**
@@ -41,17 +40,17 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
             public NamedTable table(NamedTable table) {
                 NamedTable renamed = RelationChange.this.table(table);
                 TableAlias alias = renamed.alias();
-                boolean unnamed = table.alias() == null
-                        || (table.alias().preservesNames()
-                                && table.alias().name().text().equals(oldName));
-                if (renamed.equals(table) || alias == null || !unnamed) {
+                if (renamed.equals(table)
+                        || alias == null
+                        || alias.written() > 0
+                        || !alias.name().text().equals(oldName)) {
                     return renamed;
                 }
                 return renamed.with(
                         renamed.name(),
                         alias.columns().isEmpty()
                                 ? null
-                                : new TableAlias(renamed.name().last(), alias.columns(), alias.position()));
+                                : new TableAlias(renamed.name().last(), alias.columns(), 0, alias.position()));
             }
 
             @Override
@@ -75,17 +74,31 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
                 .equals(ObjectReferences.qualified(before.name()).texts())) {
             return table;
         }
-        TableAlias alias = table.alias();
-        Identifier name = alias == null ? table.name().last() : alias.name();
-        List<Identifier> columns = columnAliases(alias == null ? List.of() : alias.columns());
-        boolean needsAlias =
-                !columns.isEmpty() || !name.text().equals(after.name().name());
-        if (alias != null && !alias.columns().isEmpty() && !alias.preservesNames() && !columns.isEmpty()) {
-            columns.set(0, Identifiers.of(columns.get(0).text()));
+        TableAlias alias = Objects.requireNonNullElse(
+                table.alias(), new TableAlias(table.name().last(), List.of(), 0, table.position()));
+        List<Identifier> columns = new ArrayList<>();
+        int written = Math.min(1, alias.written());
+        int needed = 0;
+        for (int i = 0; i < after.columns().size(); i++) {
+            String name = after.columns().get(i).name();
+            int old = before.ordinalOfNumber(after.columnNumber(i));
+            String kept = old < 0
+                    ? unusedName(name)
+                    : old < alias.columns().size()
+                            ? alias.columns().get(old).text()
+                            : before.columns().get(old).name();
+            columns.add(Identifiers.of(kept));
+            written += old >= 0 && old + 1 < alias.written() ? 1 : 0;
+            needed = kept.equals(name) && i + 1 >= written ? needed : i + 1;
         }
+        boolean needsAlias = written > 0
+                || needed > 0
+                || !alias.name().text().equals(after.name().name());
         return table.with(
                 ObjectReferences.qualified(after.name()),
-                needsAlias ? new TableAlias(name, columns, table.position()) : null);
+                needsAlias
+                        ? new TableAlias(alias.name(), columns.subList(0, needed), written, table.position())
+                        : null);
     }
 
     /** Renames the target of a routine's statement. It has no column aliases, so most changes are rejected. */
@@ -109,23 +122,6 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
                     .withHint("Drop the routine first, and create it again afterward.");
         }
         return ObjectReferences.qualified(after.name());
-    }
-
-    private List<Identifier> columnAliases(List<Identifier> oldAliases) {
-        List<Identifier> aliases = new ArrayList<>();
-        int needed = 0;
-        for (int i = 0; i < after.columns().size(); i++) {
-            String name = after.columns().get(i).name();
-            int old = before.ordinalOfNumber(after.columnNumber(i));
-            String alias = old < 0
-                    ? unusedName(name)
-                    : old < oldAliases.size()
-                            ? oldAliases.get(old).text()
-                            : before.columns().get(old).name();
-            aliases.add(new Identifier(alias, true, Position.NONE));
-            needed = alias.equals(name) ? needed : i + 1;
-        }
-        return aliases.subList(0, needed);
     }
 
     /** Returns an alias for a new column that matches no name in the view and takes no part in a natural join. */
