@@ -81,7 +81,6 @@ public record HashLookup(Plan input, List<Integer> columns, List<CompiledExpr> v
             this.input = plan.input;
             this.context = context;
             this.table = new JoinTable(new JoinSpec(JoinKind.INNER, types, input.outputTypes(), keys, null), context);
-            table.keepOrder();
             this.overflow = new RowSpool(input.outputTypes(), context.memory());
             context.onCloseShared(() -> {
                 closeSource();

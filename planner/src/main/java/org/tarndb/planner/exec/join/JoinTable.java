@@ -3,7 +3,6 @@ package org.tarndb.planner.exec.join;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.BatchCursor;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -36,8 +35,8 @@ final class JoinTable {
     /** For each row, the next row with the same key, or NONE. */
     private int[] links = new int[INITIAL_ROWS];
 
-    /** The last row for each key number, or null if the rows of a key are linked from the newest to the oldest. */
-    private int @Nullable [] tails;
+    /** The last row for each key number. Candidates keep their order, on which some catalog queries of tools rely. */
+    private int[] tails = new int[INITIAL_ROWS];
 
     JoinTable(JoinSpec join, ExecutionContext context) {
         this.context = context;
@@ -79,11 +78,6 @@ final class JoinTable {
         return !memory.isExhausted();
     }
 
-    /** Makes an empty table return the candidates for a key in the order in which they were added. */
-    void keepOrder() {
-        tails = new int[INITIAL_ROWS];
-    }
-
     private void add(Batch batch, ColumnVector[] key, int position) {
         int row = rows.size();
         long before = rows.bytes();
@@ -95,20 +89,17 @@ final class JoinTable {
         if (row >= links.length) {
             links = Arrays.copyOf(links, 2 * row);
             heads = Arrays.copyOf(heads, 2 * row);
-            tails = tails == null ? null : Arrays.copyOf(tails, 2 * row);
+            tails = Arrays.copyOf(tails, 2 * row);
         }
         int known = keys.size();
         int number = keys.add(key, position);
-        if (tails == null || number == known) {
-            links[row] = number == known ? NONE : heads[number];
+        if (number == known) {
             heads[number] = row;
         } else {
-            links[row] = NONE;
             links[tails[number]] = row;
         }
-        if (tails != null) {
-            tails[number] = row;
-        }
+        links[row] = NONE;
+        tails[number] = row;
     }
 
     Batch rows() {
@@ -163,6 +154,7 @@ final class JoinTable {
         keys.clear();
         heads = new int[INITIAL_ROWS];
         links = new int[INITIAL_ROWS];
+        tails = new int[INITIAL_ROWS];
         memory.release();
     }
 }
