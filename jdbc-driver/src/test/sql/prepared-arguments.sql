@@ -46,3 +46,33 @@ EXECUTE objects ('missing', NULL);
 PREPARE inferred (unknown, int) AS SELECT $1 + 1, $2;
 EXECUTE inferred ('1', 5);
 --> 2|5
+
+-- A declared type follows its definition.
+CREATE TYPE stage AS ENUM ('new', 'paid');
+CREATE TYPE growing AS (a int);
+PREPARE later (stage) AS SELECT $1, $1 > 'paid';
+PREPARE as_json (growing) AS SELECT to_json($1);
+EXECUTE later ('new');
+--> new|false
+ALTER TYPE stage ADD VALUE 'checked' BEFORE 'paid';
+ALTER TYPE stage RENAME VALUE 'new' TO 'open';
+ALTER TYPE growing ADD ATTRIBUTE b int;
+EXECUTE later ('checked');
+--> checked|false
+EXECUTE later ('new');
+--> ERROR 22P02
+EXECUTE as_json ('(1,2)');
+--> {"a":1,"b":2}
+
+-- These places give a parameter no type.
+PREPARE untyped AS SELECT $1 IS NULL;
+--> ERROR 42P18
+PREPARE untyped AS SELECT concat('a', $1);
+--> ERROR 42P18
+PREPARE untyped AS SELECT json_build_object('a', $1);
+--> ERROR 42P18
+PREPARE untyped AS SELECT count($1);
+--> ERROR 42P18
+PREPARE untyped AS SELECT 1 = $1 OR $1 IS NULL, format($2, 1), $3;
+EXECUTE untyped (1, '%s', 'a');
+--> true|1|a

@@ -44,6 +44,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.postgresql.PGConnection;
 import org.postgresql.PGNotification;
 import org.postgresql.copy.CopyManager;
+import org.postgresql.util.PGobject;
 import org.postgresql.util.PSQLException;
 import org.postgresql.util.PSQLWarning;
 
@@ -222,6 +223,24 @@ class JavaClientsTest {
             assertEquals(3, insert.executeQuery().getMetaData().getColumnCount());
         }
         assertEquals("sad,ok,ok", server.run("SELECT v FROM t ORDER BY id"));
+    }
+
+    @Test
+    void honorsDeclaredUserTypeOfParameter() throws SQLException {
+        server.run("CREATE TYPE stage AS ENUM ('new', 'done')");
+        try (Connection connection = server.connect("prepareThreshold=1");
+                PreparedStatement compare = connection.prepareStatement("SELECT ? < 'done'")) {
+            for (String label : List.of("new", "paid")) {
+                server.run("ALTER TYPE stage ADD VALUE IF NOT EXISTS '" + label + "' BEFORE 'done'");
+                PGobject value = new PGobject();
+                value.setType("stage");
+                value.setValue(label);
+                compare.setObject(1, value);
+                try (ResultSet rows = compare.executeQuery()) {
+                    assertTrue(rows.next() && rows.getBoolean(1), label);
+                }
+            }
+        }
     }
 
     @Test

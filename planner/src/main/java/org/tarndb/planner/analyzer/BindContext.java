@@ -60,6 +60,19 @@ import org.tarndb.storage.type.TypeKind;
 
 /** The state that all binders of one statement or stored expression share. Not thread-safe. */
 public final class BindContext {
+    /** The functions that give their arguments no type in PostgreSQL. */
+    private static final Set<String> UNTYPED_ARGUMENTS = Set.of(
+            "concat",
+            "concat_ws",
+            "format",
+            "count",
+            "num_nulls",
+            "num_nonnulls",
+            "json_build_array",
+            "json_build_object",
+            "jsonb_build_array",
+            "jsonb_build_object");
+
     /** The maximum nesting of expressions, queries and joins. Every later phase recurses this deep. */
     public static final int MAX_DEPTH = 400;
     /** The maximum size of anything that the analyzer builds by copying, such as nested views. */
@@ -580,6 +593,11 @@ public final class BindContext {
             for (int i = 0; i < arguments.size() && argumentNames.isEmpty(); i++) {
                 Coercer.requireSameFields(
                         arguments.get(i).type(), call.argumentTypes().get(i));
+            }
+        }
+        for (int i = 0; i < arguments.size() && UNTYPED_ARGUMENTS.contains(name); i++) {
+            if (call.definition().parameterType(i).equals("ANY")) {
+                parameters().requireType(arguments.get(i));
             }
         }
         if (call.function().volatility() == Volatility.VOLATILE) {

@@ -5,7 +5,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -16,7 +19,10 @@ public final class ParameterTypes {
     private final List<Integer> uses = new ArrayList<>();
     private final Map<Integer, SqlType> targets;
 
-    /** Starts from the types that the caller supplied, by parameter index. Null or missing entries are inferred. */
+    /**
+     * Starts from the types that the caller supplied, by parameter index. Null or missing entries are inferred. So are
+     * those of type UNKNOWN, but by PostgreSQL's rules, which {@link #requireType} applies.
+     */
     public ParameterTypes(List<@Nullable SqlType> declared) {
         this(declared, new HashMap<>());
     }
@@ -47,6 +53,18 @@ public final class ParameterTypes {
             types.set(index, type.unconstrained());
         }
         return new ParameterRef(index, types.get(index));
+    }
+
+    /** Rejects an untyped parameter in a place that accepts any type. Some drivers then prepare again with types. */
+    void requireType(Expr operand) {
+        if (operand instanceof ParameterRef parameter
+                && Coercer.isUnknown(parameter)
+                && parameter.index() < declared.size()
+                && declared.get(parameter.index()) != null) {
+            throw new TarnException(
+                    ErrorCode.INDETERMINATE_DATATYPE,
+                    "could not determine data type of parameter $" + (parameter.index() + 1));
+        }
     }
 
     /** Returns the index of each parameter marker that has been bound, in binding order. */

@@ -126,7 +126,7 @@ public final class ParsedStatement {
         return syntax.statement();
     }
 
-    int parameterCount() {
+    public int parameterCount() {
         return syntax.parameterCount();
     }
 

@@ -26,6 +26,7 @@ import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
@@ -136,7 +137,9 @@ public record PlannedStatement(
         return plan instanceof RowsPlan
                 && !plan.hasEffects()
                 && asOfNodes.isEmpty()
-                && !privileges.builtIns().isEmpty();
+                && !privileges.builtIns().isEmpty()
+                && plan.parameterTypes().stream()
+                        .allMatch(type -> TypeDef.addressesOf(type).isEmpty());
     }
 
     /** Returns whether the catalog is unchanged and the tables are still roughly the same size. */

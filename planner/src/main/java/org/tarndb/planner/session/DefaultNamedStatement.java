@@ -15,8 +15,10 @@ import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
@@ -36,6 +38,10 @@ final class DefaultNamedStatement implements NamedStatement {
     private final @Nullable DefaultPreparedSql prepared;
     private final List<SqlType> parameterTypes = new ArrayList<>();
     private final int[] declaredOids;
+    private final boolean hasUserTypes;
+    /** The catalog whose enum labels and composite fields the parameter types have. */
+    private @Nullable Catalog typesCatalog;
+
     private long planBytes;
 
     // The numbers of executions whose plan was chosen without and with regard to the parameter values.
@@ -52,6 +58,8 @@ final class DefaultNamedStatement implements NamedStatement {
             parameterTypes.add(
                     type != null ? type : i < inferred.size() ? inferred.get(i).unconstrained() : SqlType.TEXT);
         }
+        hasUserTypes = parameterTypes.stream()
+                .anyMatch(type -> !TypeDef.addressesOf(type).isEmpty());
     }
 
     @Nullable
@@ -156,6 +164,13 @@ final class DefaultNamedStatement implements NamedStatement {
 
     @Override
     public List<SqlType> parameterTypes() {
+        if (prepared != null && hasUserTypes) {
+            Catalog catalog = prepared.session().catalog();
+            if (catalog != typesCatalog) {
+                parameterTypes.replaceAll(type -> TypeDef.refresh(type, catalog));
+                typesCatalog = catalog;
+            }
+        }
         return parameterTypes;
     }
 

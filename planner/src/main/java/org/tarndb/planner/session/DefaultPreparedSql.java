@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -89,10 +90,11 @@ final class DefaultPreparedSql implements PreparedSql {
             ParsedStatement parsed,
             List<@Nullable SqlType> declared,
             Cancellation cancellation) {
+        List<@Nullable SqlType> types = new ArrayList<>(declared);
+        types.addAll(Collections.nCopies(Math.max(0, parsed.parameterCount() - types.size()), SqlType.UNKNOWN));
+        types.replaceAll(type -> Objects.requireNonNullElse(type, SqlType.UNKNOWN));
         return session.preparer()
-                .prepare(
-                        declared.isEmpty() ? parsed : session.engine().withParameterTypes(parsed, declared),
-                        cancellation)
+                .prepare(types.isEmpty() ? parsed : session.engine().withParameterTypes(parsed, types), cancellation)
                 .fixTypes(cancellation);
     }
 

@@ -22,6 +22,7 @@ import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.Session;
+import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.storage.catalog.DatabaseDef;
@@ -194,7 +195,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     private DefaultNamedStatement prepare(String sql, List<@Nullable SqlType> types, int[] oids) {
         Cancellation cancellation = start(sql, session.newCancellation());
-        if (types.isEmpty() && !transaction.hasFailed()) {
+        if (types.isEmpty() && sql.indexOf('$') < 0 && !transaction.hasFailed()) {
             DefaultPreparedSql prepared = session.engine().prepare(session, sql, cancellation);
             return new DefaultNamedStatement(prepared.fixTypes(cancellation), types, oids);
         }
@@ -204,10 +205,15 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
                 DefaultPreparedSql.withFixedTypes(session, parsed, types, cancellation), types, oids);
     }
 
-    /** Returns null for a type to infer. That includes enums, so that each new plan sees their current labels. */
-    private static @Nullable SqlType declaredType(int oid) {
+    /** Returns null for a type to infer, and the base type for a domain. */
+    private @Nullable SqlType declaredType(int oid) {
+        if (oid >= TypeOids.FIRST_USER_OID) {
+            PgType found =
+                    session.engine().systemViews().describe(session.catalog()).type(oid);
+            return found == null ? null : found.type().unconstrained();
+        }
         SqlType type = TypeOids.builtin(oid);
-        if (type == null && oid > 0 && oid < TypeOids.FIRST_USER_OID) {
+        if (type == null && oid > 0) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "parameter type with OID " + oid + " is not supported");
         }

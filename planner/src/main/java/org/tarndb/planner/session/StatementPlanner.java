@@ -44,6 +44,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
@@ -62,10 +63,17 @@ record StatementPlanner(
         return StatementTable.plan(statement, this);
     }
 
+    /** Returns the declared types with their current enum labels and composite fields. */
+    private List<@Nullable SqlType> parameterTypes() {
+        return parsed.parameterTypes().stream()
+                .<@Nullable SqlType>map(type -> type == null ? null : TypeDef.refresh(type, view.catalog()))
+                .toList();
+    }
+
     QueryPlanner queries() {
         QueryPlanner planner = session.engine()
                 .planners()
-                .create(parsed.path(), view, parsed.parameterTypes(), parsed.variables(), context, privileges, guards);
+                .create(parsed.path(), view, parameterTypes(), parsed.variables(), context, privileges, guards);
         if (!(parsed.statement() instanceof Copy)) { // PostgreSQL analyzes COPY in each execution.
             planner.context().setLiterals(parsed.literals());
         }
@@ -135,7 +143,7 @@ record StatementPlanner(
     private CreateTableAsPlan.SourcePlanner sources(@Nullable StoredSql stored) {
         QueryPlanners planners = session.engine().planners();
         SearchPath path = stored != null ? SearchPath.DEFAULT : parsed.path();
-        List<@Nullable SqlType> types = stored != null ? List.of() : parsed.parameterTypes();
+        List<@Nullable SqlType> types = stored != null ? List.of() : parameterTypes();
         Variables variables = stored != null ? null : parsed.variables();
         SessionLiterals literals = stored != null ? null : parsed.literals();
         return (query, scope, running) -> {
