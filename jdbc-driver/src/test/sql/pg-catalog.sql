@@ -259,3 +259,83 @@ CREATE TABLE eq_parent (a int, b text, PRIMARY KEY (a, b));
 CREATE TABLE eq_child (a int, b text, FOREIGN KEY (a, b) REFERENCES eq_parent);
 SELECT oprname, count(*) FROM pg_constraint, unnest(conpfeqop || conppeqop || conffeqop) e JOIN pg_operator o ON o.oid = e WHERE conrelid = 'eq_child'::regclass GROUP BY 1;
 --> =|6
+
+-- Operators and collations
+SELECT '=(int,int)'::regoperator, '-(none,int)'::regoperator, '||/'::regoper, 0::regoper, '=(text, text)'::regoperator::regoper;
+--> =(integer,integer)|-(NONE,integer)|||/|0|pg_catalog.=
+SELECT '"C"'::regcollation, 100::regcollation, 'pg_catalog."POSIX"'::regcollation::oid, to_regcollation('absent'), to_regoper('='), to_regoperator('=(int,text)');
+--> "C"|"default"|951|NULL|NULL|NULL
+SELECT '='::regoper;
+--> ERROR 42725
+SELECT '=(int)'::regoperator;
+--> ERROR 42P02
+SELECT '=(int,text)'::regoperator;
+--> ERROR 42883
+SELECT 'c'::regcollation;
+--> ERROR 42704
+CREATE TABLE eq_wide (a bigint, b varchar(5), CONSTRAINT eq_wide_key FOREIGN KEY (a, b) REFERENCES eq_parent);
+SELECT conpfeqop::regoperator[], conppeqop::regoperator[], conffeqop::regoperator[] FROM pg_constraint WHERE conname = 'eq_wide_key';
+--> {"=(integer,bigint)","=(text,text)"}|{"=(integer,integer)","=(text,text)"}|{"=(bigint,bigint)","=(text,text)"}
+SELECT pg_describe_object(classid, objid, objsubid), pg_describe_object(refclassid, refobjid, refobjsubid) FROM pg_depend WHERE refobjid = 'eq_wide'::regclass AND classid <> 'pg_class'::regclass;
+--> constraint eq_wide_key on table eq_wide|column a of table eq_wide
+--> constraint eq_wide_key on table eq_wide|column b of table eq_wide
+--> type eq_wide|table eq_wide
+
+-- Missing values, and the stored types of indexes
+CREATE TABLE grown (a int);
+ALTER TABLE grown ADD b int DEFAULT 5, ADD c text DEFAULT 'x y', ADD d int, ADD e int[] DEFAULT '{1,2}';
+SELECT attname, atthasmissing, attmissingval::text FROM pg_attribute WHERE attrelid = 'grown'::regclass AND attnum > 0;
+--> a|false|NULL
+--> b|true|{5}
+--> c|true|{"x y"}
+--> d|false|NULL
+--> e|true|{"{1,2}"}
+ALTER TABLE grown ALTER a TYPE text;
+SELECT bool_or(atthasmissing) FROM pg_attribute WHERE attrelid = 'grown'::regclass;
+--> false
+CREATE INDEX grown_hash ON grown USING hash (c);
+CREATE INDEX grown_gin ON grown USING gin (e);
+SELECT attname, atttypid::regtype, pg_index_has_property(attrelid, 'index_scan') FROM pg_attribute WHERE attrelid IN ('grown_hash'::regclass, 'grown_gin'::regclass);
+--> c|integer|true
+--> e|integer|false
+SELECT amname, amhandler, pg_indexam_has_property(oid, 'can_order'), pg_indexam_has_property(oid, 'can_include') FROM pg_am;
+--> brin|brinhandler|false|false
+--> btree|bthandler|true|true
+--> gin|ginhandler|false|false
+--> gist|gisthandler|false|true
+--> hash|hashhandler|false|false
+--> heap|heap_tableam_handler|NULL|NULL
+--> spgist|spghandler|false|true
+
+-- The catalog describes itself.
+SELECT relname, relisshared, reltype::regtype, typtype, typrelid = c.oid, has_table_privilege('public', c.oid, 'select') FROM pg_class c JOIN pg_type t ON t.oid = reltype WHERE relname IN ('pg_class', 'pg_authid', 'tables');
+--> pg_authid|true|pg_authid|c|true|false
+--> pg_class|false|pg_class|c|true|true
+--> tables|false|information_schema.tables|c|true|true
+SELECT attname FROM pg_attribute WHERE attrelid = 'pg_namespace'::regclass AND attnotnull AND attnum > 0;
+--> nspname
+--> nspowner
+--> oid
+SELECT typname, typcategory, typinput, typmodin, typanalyze, typsubscript FROM pg_type WHERE typname IN ('anyarray', '_varchar', 'jsonb', 'trigger', 'int4range');
+--> _varchar|A|array_in|varchartypmodin|array_typanalyze|array_subscript_handler
+--> anyarray|P|anyarray_in|-|-|-
+--> int4range|R|range_in|-|range_typanalyze|-
+--> jsonb|U|jsonb_in|-|-|jsonb_subscript_handler
+--> trigger|P|trigger_in|-|-|-
+SELECT proname, provolatile, proisstrict FROM pg_proc WHERE proname IN ('now', 'gen_random_uuid', 'initcap');
+--> gen_random_uuid|v|true
+--> initcap|i|true
+--> now|s|true
+SELECT format_type(600, NULL), 1017::regtype, 'array_subscript_handler'::regproc, '(-1,1)'::tid;
+--> point|point[]|array_subscript_handler|(4294967295,1)
+SELECT nspowner::regrole, obj_description(11, 'pg_namespace') FROM pg_namespace WHERE nspname = 'public';
+--> pg_database_owner|system catalog schema
+VACUUM ANALYZE pg_catalog.pg_class;
+CREATE TABLE seen AS SELECT c.xmin::text AS version FROM pg_class c WHERE relname = 'grown';
+--> COUNT 1
+ALTER TABLE grown RENAME TO renamed_grown;
+SELECT c.xmin::text <> version, n.xmin IS NULL FROM seen, pg_class c LEFT JOIN pg_namespace n ON false WHERE relname = 'renamed_grown';
+--> true|true
+CREATE VIEW ruled AS SELECT 1 AS a;
+SELECT replace(pg_get_ruledef(oid), E'\n', '~') FROM pg_rewrite WHERE ev_class = 'ruled'::regclass;
+--> CREATE RULE "_RETURN" AS~    ON SELECT TO public.ruled DO INSTEAD  SELECT 1 AS a;

@@ -138,7 +138,17 @@ CREATE INDEX ON lowered (lower(s) COLLATE "default");
 ALTER TABLE lowered ALTER s TYPE text;
 ALTER TABLE lowered ALTER s TYPE text COLLATE "C";
 --> ERROR 0A000
-SELECT '=(int,int)'::regoperator;
+SHOW shared_buffers;
 --> ERROR 0A000
-SELECT '"C"'::pg_catalog.regcollation;
+SET max_stack_depth = '4MB';
+--> ERROR 0A000
+SELECT current_setting('data_directory');
+--> ERROR 0A000
+SELECT NULL::pg_class;
+--> ERROR 0A000
+SELECT NULL::xid8;
+--> ERROR 0A000
+SELECT lo_creat(-1);
+--> ERROR 0A000
+REINDEX SYSTEM;
 --> ERROR 0A000

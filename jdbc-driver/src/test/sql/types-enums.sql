@@ -156,3 +156,9 @@ DROP TYPE color;
 --> ERROR 42704
 DROP SCHEMA app;
 --> ERROR 2BP01
+CREATE TYPE listed AS ENUM ('new', 'paid', 'shipped', 'done');
+SELECT enumlabel FROM pg_enum WHERE enumtypid = 'listed'::regtype ORDER BY oid;
+--> new
+--> paid
+--> shipped
+--> done

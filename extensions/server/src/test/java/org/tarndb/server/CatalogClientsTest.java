@@ -55,7 +55,7 @@ class CatalogClientsTest {
                 TestServer.run(connection, "CREATE DATABASE tarn OWNER tarn");
             }
             try (Connection connection = DriverManager.getConnection(postgresUrl())) {
-                TestServer.run(connection, schema + "ALTER SCHEMA public OWNER TO tarn");
+                TestServer.run(connection, schema);
             }
         }
     }

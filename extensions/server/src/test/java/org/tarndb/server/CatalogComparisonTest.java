@@ -51,17 +51,17 @@ class CatalogComparisonTest {
             UNION ALL SELECT oid, rolname FROM pg_roles UNION ALL SELECT oid, 'constraint ' || conname FROM pg_constraint
             UNION ALL SELECT oid, tgname FROM pg_trigger UNION ALL SELECT oid, enumlabel FROM pg_enum
             UNION ALL SELECT oid, opcname FROM pg_opclass UNION ALL SELECT oid, lanname FROM pg_language
-            UNION ALL SELECT oid, extname FROM pg_extension
+            UNION ALL SELECT oid, extname FROM pg_extension UNION ALL SELECT oid, oid::regoperator::text FROM pg_operator
             UNION ALL SELECT oid, datname FROM pg_database WHERE datname = current_database()
             UNION ALL SELECT oid, 'rule ' || ev_class::regclass FROM pg_rewrite
             UNION ALL SELECT oid, 'default ' || adrelid::regclass || adnum FROM pg_attrdef""";
 
     /** The columns that describe PostgreSQL's storage, statistics, parse trees or implementation of operators. */
-    private static final Pattern IGNORED = Pattern.compile("rel(filenode|pages|tuples|toastrelid|frozenxid|minmxid)"
-            + "|con(pf|pp|ff)eqop|ev_(qual|action)|typanalyze|(rol)?passw(or)?d");
+    private static final Pattern IGNORED = Pattern.compile(
+            "rel(filenode|pages|tuples|toastrelid|frozenxid|minmxid)" + "|ev_(qual|action)|(rol)?passw(or)?d");
 
-    /** The known differences: the key types of indexes other than B-trees, and redundant dependencies. */
-    private static final Pattern KNOWN = Pattern.compile("pg_catalog.(pg_attribute: (documents|hashed|words)\\|"
+    /** The known differences: the key types of GiST indexes, and redundant dependencies. */
+    private static final Pattern KNOWN = Pattern.compile("pg_catalog.(pg_attribute: words\\|"
             + "|pg_depend: pg_(attrdef.*type small|type.type small.*positive|class.computed.0.pg_class.parent.1))");
 
     /** The relations that PostgreSQL fills with descriptions of its implementation, and that are empty in Tarn. */
@@ -91,8 +91,6 @@ class CatalogComparisonTest {
         tarn = server.connect("preferQueryMode=simple");
         postgres = DriverManager.getConnection(createDatabase("features") + "&preferQueryMode=simple");
         List<String> relations = rows(postgres, RELATIONS, Map.of());
-        // Dumps contain the schema public only where it differs from PostgreSQL's initial one.
-        TestServer.run(postgres, "ALTER SCHEMA public OWNER TO postgres");
         for (Connection connection : List.of(tarn, postgres)) {
             Map<String, List<String>> before = contents(connection, relations);
             for (ScriptStatement statement :
@@ -236,7 +234,7 @@ class CatalogComparisonTest {
                 ",",
                 rows(
                         tarn,
-                        "SELECT oid::int FROM pg_type WHERE oid < 16384 AND typtype <> 'p' AND typname !~ 'vector|record'",
+                        "SELECT oid::int FROM pg_type WHERE oid < 10000 AND typtype <> 'p' AND typname !~ 'vector|record'",
                         Map.of()));
         assertEquals("", compare("pg_type", """
                 SELECT oid, typname, typlen, typbyval, typtype, typcategory, typispreferred, typelem, typarray, typinput,

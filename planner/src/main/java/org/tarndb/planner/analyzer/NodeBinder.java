@@ -493,7 +493,9 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitIsNull(IsNull node) {
-        Expr operand = binder.bind(node.operand());
+        Expr operand = binder.bindOperand(node.operand());
+        context.parameters().requireType(operand);
+        operand = context.coercer().resolve(operand);
         Intrinsic test = node.negated() ? Intrinsic.IS_NOT_NULL : Intrinsic.IS_NULL;
         if (operand.type().kind() != TypeKind.ROW) {
             return Call.of(test, SqlType.BOOLEAN, operand);

@@ -5,6 +5,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -311,10 +312,10 @@ public final class RowScope implements Scope {
     }
 
     private static boolean isTableColumn(QualifiedName name) {
-        return name.last().text().equals("ctid") || name.last().text().equals("tableoid");
+        return Set.of("ctid", "tableoid", "xmin").contains(name.last().text());
     }
 
-    /** Returns {@code ctid} or {@code tableoid}, or null if the item has no such system column. */
+    /** Returns {@code ctid}, {@code tableoid} or {@code xmin}, or null if the item has no such system column. */
     private static @Nullable OutputColumn tableColumn(Relation item, QualifiedName name) {
         ObjectName origin =
                 item.columns.isEmpty() ? null : item.columns.get(0).column().table();
@@ -331,6 +332,11 @@ public final class RowScope implements Scope {
                     ? null
                     : tableColumn(
                             "ctid", new RowAddress(table.layout(), item.hidden.get(0), item.hidden.get(1)), origin);
+        }
+        if (name.last().text().equals("xmin")) {
+            return catalog == null || catalog.oid() >= SystemRelation.FIRST_VIEW_OID
+                    ? null
+                    : tableColumn("xmin", unlessMissing(item, Call.of("_pg_catalog_xmin")), origin);
         }
         if (table == null && catalog == null) {
             return null;
@@ -372,7 +378,10 @@ public final class RowScope implements Scope {
                 .filter(item -> qualifier != null
                         ? item.matches(qualifier)
                         : item.hidden.contains(value)
-                                || OutputColumn.exprs(item.columns).contains(column.expr()))
+                                || OutputColumn.exprs(item.columns).contains(column.expr())
+                                || (isTableColumn(name)
+                                        && !visible.contains(column)
+                                        && tableColumn(item, name) != null))
                 .findFirst()
                 .map(Relation::source)
                 .orElse(null);

@@ -5,6 +5,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.error.Suggestions;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -113,6 +114,11 @@ public final class TypeNames {
                     : BuiltinTypes.find(name.builtinName(), name.modifiers());
         } catch (TarnException e) {
             throw StatementErrors.locate(name, e);
+        }
+        if (type == null
+                && name.builtinName().matches("pg_.*|information_schema\\..*")
+                && SystemRelation.find(name.name().last().text()) != null) {
+            throw StatementErrors.unsupported("the row type of a system view", name);
         }
         if (type == null) {
             throw errorAt(name, ErrorCode.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist")

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -21,7 +22,9 @@ public record FunctionInfo(
         boolean procedure,
         List<Value> parameters,
         List<Value> results,
-        boolean returnsRows) {
+        boolean returnsRows,
+        Volatility volatility,
+        boolean strict) {
 
     /** A parameter or a result. The type is null for a pseudo-type such as {@code anyelement}. */
     public record Value(@Nullable String name, @Nullable SqlType type, String typeName, boolean input, boolean output) {
@@ -53,7 +56,9 @@ public record FunctionInfo(
                 routine.procedure()
                         ? List.of()
                         : results.stream().map(Value::of).toList(),
-                routine.returnsSet());
+                routine.returnsSet(),
+                routine.volatility(),
+                routine.attributes().strict());
     }
 
     /** Returns the name and the input types, which identify the overload. */

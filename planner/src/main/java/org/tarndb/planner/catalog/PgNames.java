@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
@@ -121,7 +122,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
             return printType(type.element(), modifier) + "[]";
         }
         String name = type.name().name();
-        if (type.definition() != null) {
+        if (type.definition() != null || type.isComposite()) {
             return isVisible(type) ? quote(name) : qualified(type.name());
         }
         if (!name.equals(type.type().shortName())) {
@@ -223,6 +224,67 @@ public record PgNames(PgObjects objects, SearchPath path) {
                 new @Nullable Object[] {"default value", null, null, "for " + qualified(object.name()) + "." + name};
             default -> new Object[] {address.kind().label(), schema, name, schema + "." + name};
         };
+    }
+
+    /** Implements {@code pg_describe_object} for objects other than functions and operator classes. Returns null if the object does not exist. */
+    public @Nullable String describe(PgObjects.Location location) {
+        long catalog = location.classOid();
+        long oid = location.oid();
+        if (catalog == PgObjects.PG_CLASS_OID || catalog == PgObjects.PG_REWRITE_OID) {
+            PgRelation relation = objects.relation(catalog == PgObjects.PG_CLASS_OID ? oid : oid - 1);
+            return relation == null
+                    ? null
+                    : catalog == PgObjects.PG_REWRITE_OID
+                            ? "rule _RETURN on " + describe(relation)
+                            : location.column() == 0
+                                    ? describe(relation)
+                                    : IntStream.range(0, relation.columns().size())
+                                            .filter(i -> relation.columnNumber(i) == location.column())
+                                            .mapToObj(i -> "column "
+                                                    + relation.columns().get(i).name() + " of " + describe(relation))
+                                            .findAny()
+                                            .orElse(null);
+        }
+        if (catalog == PgObjects.PG_TYPE_OID) {
+            PgType type = objects.type(oid);
+            return type == null ? null : "type " + printType(type, null);
+        }
+        if (catalog == PgObjects.PG_CONSTRAINT_OID) {
+            PgConstraint constraint = objects.constraint(oid);
+            return constraint == null
+                    ? null
+                    : "constraint " + constraint.name()
+                            + (constraint.onDomain() ? "" : " on " + describe(PgRelation.of(constraint.table())));
+        }
+        if (catalog == PgObjects.PG_TRIGGER_OID) {
+            PgTrigger trigger = objects.trigger(oid);
+            return trigger == null
+                    ? null
+                    : "trigger " + trigger.trigger().name() + " on " + describe(PgRelation.of(trigger.relation()));
+        }
+        @Nullable Object[] identity = identify(location);
+        ObjectAddress address = objects.addressAt(location);
+        if (address == null || address.kind() == ObjectKind.SCHEMA || address.kind() == ObjectKind.EXTENSION) {
+            return identity[0] + " "
+                    + (address == null ? identity[2] : objects.catalog().nameOf(address));
+        }
+        if (address.kind() != ObjectKind.DEFAULT) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "this kind of object cannot be described");
+        }
+        return "default value for column " + objects.catalog().nameOf(address) + " of "
+                + describe(PgRelation.of(objects.catalog().containerOf(address)));
+    }
+
+    private String describe(PgRelation relation) {
+        return switch (relation.kind()) {
+                    case 'i' -> "index ";
+                    case 'S' -> "sequence ";
+                    case 'v' -> "view ";
+                    case 'm' -> "materialized view ";
+                    case 'c' -> "composite type ";
+                    default -> "table ";
+                }
+                + printRelation(relation.name());
     }
 
     /** Joins the parts of a generated name, shortening the longer of the first two until the name fits. */

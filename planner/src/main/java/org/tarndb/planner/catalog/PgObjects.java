@@ -53,8 +53,8 @@ import org.tarndb.storage.type.TypeOids;
  * The objects of one catalog with their OIDs. They are derived on demand, so a schema change costs nothing here.
  * Thread-safe.
  *
- * <p>An OID is derived from the object ID where there is one. The OIDs of schemas, defaults and enum labels are
- * hashes of their names, so they change with a rename.
+ * <p>An OID is derived from the object ID where there is one. The OIDs of schemas and defaults are hashes of their
+ * names, so they change with a rename. Those of enum labels follow their positions.
  */
 public final class PgObjects {
     /** The pseudo-types that only the signatures of input and output functions contain. */
@@ -77,10 +77,14 @@ public final class PgObjects {
     public static final long PG_REWRITE_OID = 2618;
     public static final long PG_TRIGGER_OID = 2620;
     public static final Location PLPGSQL = new Location(2612, 12000, 0);
+    /** Has a built-in OID, so that pg_dump omits it. */
+    public static final Location PLPGSQL_EXTENSION = new Location(PG_EXTENSION_OID, 11999, 0);
+
     private static final long BUILT_IN_USER_OID = 10;
     private static final long FIRST_HASHED_OID = 1 << 30;
 
     private static final long FIRST_OWN_VIEW_OID = 13001;
+    private static final long FIRST_ROW_TYPE_OID = 14000;
 
     /** An object as PostgreSQL identifies it: the OID of the view that lists it, its OID, and a column number or 0. */
     public record Location(long classOid, long oid, long column) {}
@@ -107,8 +111,8 @@ public final class PgObjects {
                     null)));
             for (TypeOids.Entry type : TypeOids.entries()) {
                 ObjectName name = new ObjectName(Catalog.PG_CATALOG, type.name());
-                types.addAll(withArray(
-                        new PgType(type.oid(), name, type.type(), type.length(), type.arrayOid(), null, null)));
+                types.addAll(
+                        withArray(new PgType(type.oid(), name, type.type(), type.length(), type.arrayOid(), null)));
             }
             for (PseudoType type : PseudoType.values()) {
                 if (type != PseudoType.RECORD && type != PseudoType.VOID) {
@@ -117,6 +121,13 @@ public final class PgObjects {
             }
             types.add(pseudoType(CSTRING_OID, "cstring", -2));
             types.add(pseudoType(INTERNAL_OID, "internal", 8));
+            long oid = FIRST_ROW_TYPE_OID;
+            for (PgRelation view : relations) {
+                SqlType row = SqlType.row(view.columns().stream()
+                        .map(column -> new SqlType.Field(column.name(), column.type()))
+                        .toList());
+                types.addAll(withArray(new PgType(oid++, view.name(), row, -1, oid++, null, null, view.oid())));
+            }
             relationsByKey.putAll(relations.stream().collect(groupingBy(PgRelation::oid)));
             relationsByKey.putAll(
                     relations.stream().collect(groupingBy(view -> view.name().name())));
@@ -126,7 +137,7 @@ public final class PgObjects {
         }
 
         private static PgType pseudoType(long oid, String name, int length) {
-            return new PgType(oid, new ObjectName(Catalog.PG_CATALOG, name), SqlType.UNKNOWN, length, 0, null, null);
+            return new PgType(oid, new ObjectName(Catalog.PG_CATALOG, name), SqlType.UNKNOWN, length, 0, null);
         }
     }
 
@@ -207,7 +218,12 @@ public final class PgObjects {
                     descriptions.add(new Description(location, text));
                 }
             };
+            descriptions.add(
+                    new Description(new Location(PG_NAMESPACE_OID, PG_CATALOG_OID, 0), "system catalog schema"));
             catalog.commentsOf(0).forEach(add);
+            if (descriptions.stream().noneMatch(found -> found.location.equals(PLPGSQL_EXTENSION))) {
+                descriptions.add(new Description(PLPGSQL_EXTENSION, "PL/pgSQL procedural language"));
+            }
             objects.forEach(object -> catalog.commentsOf(object.id()).forEach(add));
             return descriptions.stream();
         }
@@ -364,7 +380,14 @@ public final class PgObjects {
         if (object instanceof TypeDef || object.hasRowType()) {
             SqlType type = object instanceof TypeDef definition ? definition.type() : object.rowType();
             return withArray(new PgType(
-                    oid, object.name(), type, TypeOids.length(type), TypeOids.of(SqlType.array(type)), null, object));
+                    oid,
+                    object.name(),
+                    type,
+                    TypeOids.length(type),
+                    TypeOids.of(SqlType.array(type)),
+                    null,
+                    object,
+                    object.hasRowType() ? TypeOids.ofObject(object.id()) : 0));
         }
         if (object instanceof ExtensionDef extension) {
             return extension.types().stream()
@@ -375,7 +398,6 @@ public final class PgObjects {
                                     type,
                                     -1,
                                     TypeOids.of(SqlType.array(type)),
-                                    null,
                                     object))
                             .stream())
                     .toList();
@@ -383,7 +405,7 @@ public final class PgObjects {
         if (object instanceof DomainDef domain) {
             SqlType base = domain.value().type();
             long arrayOid = base.kind() == TypeKind.ARRAY ? 0 : oid + 1;
-            return withArray(new PgType(oid, object.name(), base, TypeOids.length(base), arrayOid, null, object));
+            return withArray(new PgType(oid, object.name(), base, TypeOids.length(base), arrayOid, object));
         }
         return List.of();
     }
@@ -399,10 +421,12 @@ public final class PgObjects {
         return switch (address.kind()) {
             case SCHEMA -> new Location(PG_NAMESPACE_OID, schemas.getOrDefault(address.name(), 0L), 0);
             case EXTENSION ->
-                new Location(
-                        PG_EXTENSION_OID,
-                        address.id() == 0 ? TypeOids.ofObject(ExtensionType.idOf(address.name())) : oid,
-                        0);
+                address.name().equals("plpgsql")
+                        ? PLPGSQL_EXTENSION
+                        : new Location(
+                                PG_EXTENSION_OID,
+                                address.id() == 0 ? TypeOids.ofObject(ExtensionType.idOf(address.name())) : oid,
+                                0);
             case TYPE ->
                 new Location(
                         PG_TYPE_OID,
@@ -511,6 +535,15 @@ public final class PgObjects {
         items.forEach((users, letters) -> texts.add(
                 aclName(users.get(0)) + "=" + String.join("", letters.values()) + "/" + aclName(users.get(1))));
         return acl.explicit() ? texts : null;
+    }
+
+    /** Returns the privileges of a system object, given the letters for the administrator and for all users. */
+    public List<String> systemAclItems(String own, String common) {
+        String owner = aclName(UserDef.BUILT_IN.id());
+        return Stream.of(owner + "=" + own, "=" + common)
+                .filter(item -> !item.equals("="))
+                .map(item -> item + "/" + owner)
+                .toList();
     }
 
     public String aclName(long userId) {

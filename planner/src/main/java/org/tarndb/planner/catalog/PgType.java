@@ -12,6 +12,7 @@ import org.tarndb.storage.type.SqlType;
  * @param arrayOid the OID of the array type, or 0
  * @param element the element type of an array, or null
  * @param definition the object that defines this type or its element, or null
+ * @param relationOid the OID of the relation whose columns are the fields of this type, or 0
  */
 public record PgType(
         long oid,
@@ -20,7 +21,13 @@ public record PgType(
         int length,
         long arrayOid,
         @Nullable PgType element,
-        @Nullable SchemaObject definition) {
+        @Nullable SchemaObject definition,
+        long relationOid) {
+    /** Creates a type that is not an array or a row type. */
+    PgType(long oid, ObjectName name, SqlType type, int length, long arrayOid, @Nullable SchemaObject definition) {
+        this(oid, name, type, length, arrayOid, null, definition, 0);
+    }
+
     PgType array() {
         return new PgType(
                 arrayOid,
@@ -29,12 +36,13 @@ public record PgType(
                 -1,
                 0,
                 this,
-                definition);
+                definition,
+                0);
     }
 
     /** Returns whether this is a composite type or the row type of a relation. */
     public boolean isComposite() {
-        return element == null && definition != null && definition.hasRowType();
+        return relationOid != 0;
     }
 
     /** Returns the definition if this type is a domain, or null. */

@@ -37,7 +37,10 @@ public record SystemRelation(
 
     /** @param constant the value unless it is computed */
     public record Column(
-            String name, SqlType type, @Nullable Object constant) {}
+            String name,
+            SqlType type,
+            boolean nullable,
+            @Nullable Object constant) {}
 
     public static Collection<SystemRelation> all() {
         return ALL.values();
@@ -45,6 +48,13 @@ public record SystemRelation(
 
     public static @Nullable SystemRelation find(String name) {
         return ALL.get(name);
+    }
+
+    /** Returns whether only administrators may read a system view. */
+    public static boolean isRestricted(String name) {
+        return name.equals("pg_authid")
+                || name.equals("pg_shadow")
+                || (name.startsWith("tarn_") && !name.startsWith("tarn_job"));
     }
 
     private static Map<String, SystemRelation> load() {
@@ -87,10 +97,10 @@ public record SystemRelation(
     private static Column column(String declaration, Map<String, SqlType> types) {
         String[] sides = declaration.split("=", 2);
         String[] words = sides[0].split(" ", 2);
-        SqlType type = types.computeIfAbsent(words[1], BuiltinTypes::parse);
+        SqlType type = types.computeIfAbsent(words[1].replace("!", ""), BuiltinTypes::parse);
         Object constant = sides.length == 1
                 ? null
                 : type.kind() == TypeKind.OID_ALIAS ? NamedOid.NONE : type.parse(sides[1], ZoneOffset.UTC);
-        return new Column(words[0], type, constant);
+        return new Column(words[0], type, !words[1].endsWith("!"), constant);
     }
 }

@@ -12,7 +12,6 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.SetConstraints;
 import org.tarndb.parser.ast.statement.ShowVariable;
-import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
@@ -116,16 +115,7 @@ public final class CommandPlanner {
                 }
                 return new ListRows(columns, rows);
             }
-            String value = settings.setting(name);
-            if (value == null) {
-                throw errorAt(node, ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
-                        .withHint(Suggestions.didYouMean(
-                                name,
-                                settings.settings().stream()
-                                        .map(SessionServices.SettingInfo::name)
-                                        .toList()));
-            }
-            rows.add(new @Nullable Object[] {value});
+            rows.add(new Object[] {settings.requireSetting(name)});
             return new ListRows(columns, rows);
         });
     }

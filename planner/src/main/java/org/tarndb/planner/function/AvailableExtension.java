@@ -66,7 +66,7 @@ public final class AvailableExtension {
         Map<String, AvailableExtension> byName = new TreeMap<>();
         Map<String, List<DataType>> types = new TreeMap<>();
         Map<Long, String> ids = new HashMap<>();
-        byName.put(PLPGSQL, new AvailableExtension(new PlPgSql(PLPGSQL, "The PL/pgSQL language", true)));
+        byName.put(PLPGSQL, new AvailableExtension(new PlPgSql(PLPGSQL, "PL/pgSQL procedural language", true)));
         ServiceLoader.load(Extension.class, Extension.class.getClassLoader()).forEach(provider -> {
             if (byName.put(provider.name(), new AvailableExtension(provider)) != null) {
                 throw new IllegalArgumentException("several providers have the name \"" + provider.name() + "\"");

@@ -253,7 +253,9 @@ public final class FunctionRegistry {
                                     false,
                                     FunctionRegistry.describe(signature.parameters()),
                                     FunctionRegistry.describe(signature.results()),
-                                    declaration.kind == FunctionDefinition.Kind.SET_RETURNING)));
+                                    declaration.kind == FunctionDefinition.Kind.SET_RETURNING,
+                                    declaration.volatility,
+                                    declaration.nullPolicy.isStrict())));
         }
 
         List<FunctionDefinition> find(String name) {

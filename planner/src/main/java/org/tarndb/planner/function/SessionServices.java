@@ -66,6 +66,11 @@ public interface SessionServices {
         return statementTime;
     }
 
+    /** Returns the value of a setting, or throws UNDEFINED_OBJECT or FEATURE_NOT_SUPPORTED. */
+    default String requireSetting(String name) {
+        throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "settings are not available in this context");
+    }
+
     /** Returns the value of a setting, or null if there is no such setting. */
     default @Nullable String setting(String name) {
         return null;

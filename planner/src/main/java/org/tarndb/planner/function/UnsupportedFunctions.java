@@ -15,6 +15,8 @@ final class UnsupportedFunctions {
                     + "|erfc?|l?gamma|array_(sample|shuffle)|timeofday|to_ascii",
             "the comparison of rows by their binary images",
             "\\*(=|<>|<=?|>=?)",
+            "large objects",
+            "lo_\\w+|lo(read|write)",
             "XML",
             "xml\\w+|xpath\\w*");
 

@@ -150,6 +150,15 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
+    public String requireSetting(String name) {
+        String value = setting(name);
+        if (value == null) {
+            throw StoredSettings.undefined(name);
+        }
+        return value;
+    }
+
+    @Override
     public void checkSetting(String name, String value) {
         session.settings().with(Map.of(name, value), () -> value);
     }

@@ -36,7 +36,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
-import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Extension;
 import org.tarndb.planner.function.SessionInfo;
@@ -743,8 +742,7 @@ final class SessionSettings {
         }
         Parameter parameter = parameters.get(name);
         if (parameter == null) {
-            throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
-                    .withHint(Suggestions.didYouMean(name, List.copyOf(new TreeSet<>(StoredSettings.names()))));
+            throw StoredSettings.undefined(name);
         }
         return parameter;
     }

@@ -10,14 +10,17 @@ import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.function.Extension;
 import org.tarndb.planner.function.SessionServices;
@@ -155,12 +158,13 @@ final class StoredSettings {
 
     /** Loads the table on first use, which most embedded sessions never reach. */
     private static final class Table {
-        static final Map<String, Definition> BY_NAME = load();
+        static final Set<String> ABSENT = new HashSet<>();
+        static final Map<String, Definition> BY_NAME = load(ABSENT);
     }
 
     private StoredSettings() {}
 
-    private static Map<String, Definition> load() {
+    private static Map<String, Definition> load(Set<String> absent) {
         String text;
         try (InputStream in = Objects.requireNonNull(StoredSettings.class.getResourceAsStream("settings.txt"))) {
             text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
@@ -173,6 +177,8 @@ final class StoredSettings {
         for (String line : text.replace("\r", "").replace("\n    ", " ").split("\n", -1)) {
             if (line.startsWith("[")) {
                 category = line.substring(1, line.length() - 1);
+            } else if (line.startsWith("ABSENT ")) {
+                absent.addAll(List.of(line.split(" ", -1)));
             } else if (!line.isEmpty() && !line.startsWith("#")) {
                 String[] fields = separator.split(line, 3);
                 String[] head = fields[0].split("=", 2);
@@ -198,6 +204,15 @@ final class StoredSettings {
 
     static @Nullable Definition find(String name) {
         return Table.BY_NAME.get(name);
+    }
+
+    /** Creates the error for a name that a session does not have. */
+    static TarnException undefined(String name) {
+        return Table.ABSENT.contains(name)
+                ? new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED, "configuration parameter \"" + name + "\" is not supported")
+                : new TarnException(ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + name + "\"")
+                        .withHint(Suggestions.didYouMean(name, List.copyOf(new TreeSet<>(names()))));
     }
 
     static Set<String> names() {

@@ -5,6 +5,7 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Extension;
 import org.tarndb.storage.catalog.Catalog;
@@ -15,9 +16,6 @@ import org.tarndb.storage.type.TypeOids;
 /** The views of {@code pg_catalog} that describe extensions. */
 final class ExtensionViews {
 
-    /** A built-in OID, so that pg_dump omits the extension. */
-    private static final long PLPGSQL_OID = 11999;
-
     private ExtensionViews() {}
 
     static List<ViewBuilder<?>> all() {
@@ -27,7 +25,7 @@ final class ExtensionViews {
                                 "oid",
                                 extension -> isRelocatable(extension.name().name())
                                         ? TypeOids.ofObject(extension.id())
-                                        : PLPGSQL_OID)
+                                        : PgObjects.PLPGSQL_EXTENSION.oid())
                         .column("extname", extension -> extension.name().name())
                         .column("extowner", (extension, scan) -> scan.ownerOid(extension))
                         .column("extnamespace", (extension, scan) -> scan.schemaOid(extension.name()))

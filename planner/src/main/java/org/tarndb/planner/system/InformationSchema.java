@@ -109,8 +109,7 @@ public final class InformationSchema {
         SystemRelation.all().stream()
                 .filter(relation -> !relation.name().startsWith("pg_"))
                 .forEach(relation -> tables.computeIfAbsent(relation.name(), ViewBuilder::empty));
-        tables.replaceAll((name, view) ->
-                name.startsWith("tarn_") && !name.startsWith("tarn_job") ? view.forAdministrators() : view);
+        tables.replaceAll((name, view) -> SystemRelation.isRestricted(name) ? view.forAdministrators() : view);
     }
 
     /** Looks up a view of either system schema. The views of {@code pg_catalog} are created on first use. */
@@ -137,15 +136,24 @@ public final class InformationSchema {
         if (result == null) {
             Map<ObjectName, List<ColumnDef>> views = new LinkedHashMap<>();
             Stream.concat(PgCatalog.VIEWS.values().stream(), tables.values().stream())
-                    .forEach(view -> views.put(
-                            view.qualifiedName(),
-                            view.columns().stream()
-                                    .map(column -> new ColumnDef(column.name(), column.type(), true, null))
-                                    .toList()));
+                    .forEach(view -> views.put(view.qualifiedName(), columnsOf(view)));
             result = new PgObjects.BuiltIns(views);
             builtIns = result;
         }
         return result;
+    }
+
+    private static List<ColumnDef> columnsOf(VirtualTable view) {
+        SystemRelation declared = SystemRelation.find(view.name());
+        List<ColumnDef> columns = new ArrayList<>();
+        view.columns()
+                .forEach(column -> columns.add(new ColumnDef(
+                        column.name(),
+                        column.type(),
+                        declared == null
+                                || declared.columns().get(columns.size()).nullable(),
+                        null)));
+        return columns;
     }
 
     /** Returns the views of {@code information_schema}. */

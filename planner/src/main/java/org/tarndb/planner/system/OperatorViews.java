@@ -2,20 +2,19 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Coercions;
-import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.function.builtin.OperatorClasses;
-import org.tarndb.planner.function.builtin.PgFunctions;
+import org.tarndb.planner.function.builtin.PgOperators;
+import org.tarndb.planner.function.builtin.PgOperators.Operator;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.PseudoType;
@@ -30,28 +29,14 @@ import org.tarndb.storage.type.TypeOids;
 final class OperatorViews {
     private static final long FIRST_OID = 10000;
 
-    /** The OID of the polymorphic operator {@code =}, which the registry lists first. */
-    static final long EQUALITY_OID = FIRST_OID;
-
-    /** An item with its OID. */
-    private record Numbered<T>(long oid, T item) {}
-
     private record IndexClass(IndexMethod method, OperatorClass definition, String schema) {}
 
-    private record Conversion(SqlType from, SqlType to) {}
+    private record Conversion(long oid, SqlType from, SqlType to) {}
 
     private OperatorViews() {}
 
     static List<ViewBuilder<?>> all() {
         return List.of(classes(), operators(), casts());
-    }
-
-    private static <T> ViewBuilder<Numbered<T>> numbered(String name, Supplier<Stream<T>> source) {
-        return view(name, scan -> {
-                    List<T> items = source.get().toList();
-                    return IntStream.range(0, items.size()).mapToObj(i -> new Numbered<>(FIRST_OID + i, items.get(i)));
-                })
-                .column("oid", Numbered::oid);
     }
 
     private static long oidOf(IndexMethod method, String name) {
@@ -133,44 +118,38 @@ final class OperatorViews {
     }
 
     private static ViewBuilder<?> operators() {
-        return numbered(
-                        "pg_operator",
-                        () -> BuiltinFunctions.REGISTRY.describe(true).stream()
-                                .filter(operator -> !operator.name().startsWith("[")))
-                .column("oprname", o -> o.item.name())
-                .column("oprkind", o -> o.item.parameters().size() == 1 ? 'l' : 'b')
-                .column(
-                        "oprleft",
-                        o -> o.item.parameters().size() == 1
-                                ? 0
-                                : PgFunctions.typeOid(o.item.parameters().get(0)))
-                .column(
-                        "oprright",
-                        o -> PgFunctions.typeOid(
-                                o.item.parameters().get(o.item.parameters().size() - 1)))
-                .column("oprresult", o -> RoutineViews.resultOid(o.item));
+        return view("pg_operator", scan -> PgOperators.ALL.stream())
+                .column("oid", Operator::oid)
+                .column("oprname", Operator::name)
+                .column("oprkind", o -> o.left() == 0 ? 'l' : 'b')
+                .column("oprleft", Operator::left)
+                .column("oprright", Operator::right)
+                .column("oprresult", Operator::result);
     }
 
     /** As in PostgreSQL, the casts through the text form are not listed. */
+    private static Stream<Conversion> conversions() {
+        List<Conversion> all = new ArrayList<>();
+        types().forEach(from -> types().filter(to -> !from.equals(to)
+                        && from.kind().isCharacter() == to.kind().isCharacter()
+                        && Casts.exists(from, to))
+                .forEach(to -> all.add(new Conversion(FIRST_OID + all.size(), from, to))));
+        return all.stream();
+    }
+
     private static ViewBuilder<?> casts() {
-        return numbered(
-                        "pg_cast",
-                        () -> types().flatMap(from -> types().filter(to -> !from.equals(to)
-                                        && from.kind().isCharacter()
-                                                == to.kind().isCharacter()
-                                        && Casts.exists(from, to))
-                                .map(to -> new Conversion(from, to))))
-                .column("castsource", c -> TypeOids.of(c.item.from))
-                .column("casttarget", c -> TypeOids.of(c.item.to))
+        return view("pg_cast", scan -> conversions())
+                .column("oid", Conversion::oid)
+                .column("castsource", c -> TypeOids.of(c.from))
+                .column("casttarget", c -> TypeOids.of(c.to))
                 .column(
                         "castcontext",
-                        c -> Coercions.isAllowed(c.item.from, c.item.to, Coercions.Context.IMPLICIT)
+                        c -> Coercions.isAllowed(c.from, c.to, Coercions.Context.IMPLICIT)
                                 ? 'i'
-                                : Coercions.isAllowed(c.item.from, c.item.to, Coercions.Context.ASSIGNMENT) ? 'a' : 'e')
+                                : Coercions.isAllowed(c.from, c.to, Coercions.Context.ASSIGNMENT) ? 'a' : 'e')
                 .column(
                         "castmethod",
-                        c -> Casts.isIdentity(c.item.from, c.item.to)
-                                        && TypeOids.length(c.item.from) == TypeOids.length(c.item.to)
+                        c -> Casts.isIdentity(c.from, c.to) && TypeOids.length(c.from) == TypeOids.length(c.to)
                                 ? 'b'
                                 : 'f');
     }

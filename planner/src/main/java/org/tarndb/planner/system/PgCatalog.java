@@ -17,12 +17,14 @@ import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
+import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.planner.function.search.Configuration;
 import org.tarndb.planner.function.search.Dictionary;
 import org.tarndb.planner.function.search.TextParser;
 import org.tarndb.planner.function.search.TokenType;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.AccessControl;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -90,7 +92,11 @@ final class PgCatalog {
                         "nspowner",
                         (schema, scan) -> PgObjects.userOid(
                                 scan.objects().catalog().access().acl(schema).owner()))
-                .column("nspacl", (schema, scan) -> scan.objects().aclItems(schema));
+                .column(
+                        "nspacl",
+                        (schema, scan) -> Catalog.isSystemSchema(schema.name())
+                                ? scan.objects().systemAclItems("UC", "U")
+                                : scan.objects().aclItems(schema));
     }
 
     private static ViewBuilder<?> defaultPrivileges() {
@@ -312,7 +318,14 @@ final class PgCatalog {
                                         Stream.of(IndexMethod.values())
                                                 .map(method -> new NamedOid(method.oid(), method.sqlName())))
                                 .toArray(NamedOid[]::new))
-                .column("amtype", method -> method.equals(PgRelationViews.HEAP) ? 't' : 'i');
+                .column("amtype", method -> method.equals(PgRelationViews.HEAP) ? 't' : 'i')
+                .column(
+                        "amhandler",
+                        method -> PgFunctions.support(method.name()
+                                        .replace("heap", "heap_tableam_")
+                                        .replace("btree", "bt")
+                                        .replace("spgist", "spg")
+                                + "handler"));
     }
 
     private static List<ViewBuilder<?>> textSearchViews() {

@@ -3,7 +3,6 @@ package org.tarndb.planner.system;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -18,6 +17,7 @@ import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgTrigger;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.builtin.PgFunctions;
+import org.tarndb.planner.function.builtin.PgOperators;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
@@ -117,8 +117,25 @@ final class PgConstraintViews {
                 .key(Key.NAME, "indexname", "tablename");
     }
 
-    private static @Nullable List<Long> equalityOperators(PgConstraint c) {
-        return c.foreignKey() == null ? null : Collections.nCopies(c.columns().size(), OperatorViews.EQUALITY_OID);
+    /** Returns the operators with which a foreign key compares its columns. True stands for the referenced side. */
+    private static @Nullable List<Long> equalityOperators(PgConstraint c, boolean left, boolean right) {
+        if (c.foreignKey() == null) {
+            return null;
+        }
+        List<Long> oids = new ArrayList<>();
+        for (int ordinal : c.columns()) {
+            SqlType key = Objects.requireNonNull(c.index())
+                    .table()
+                    .columns()
+                    .get(c.indexColumns().get(oids.size()))
+                    .type();
+            SqlType own = c.table().columns().get(ordinal).type();
+            SqlType compared = PgOperators.equality(key, own).isPresent() ? own : key;
+            oids.add(PgOperators.equality(left ? key : compared, right ? key : compared)
+                    .map(PgOperators.Operator::oid)
+                    .orElse(0L));
+        }
+        return oids;
     }
 
     private static ViewBuilder<?> constraints() {
@@ -148,9 +165,9 @@ final class PgConstraintViews {
                         c -> c.foreignKey() == null
                                 ? null
                                 : numbers(Objects.requireNonNull(c.index()).table(), c.indexColumns()))
-                .column("conpfeqop", PgConstraintViews::equalityOperators)
-                .column("conppeqop", PgConstraintViews::equalityOperators)
-                .column("conffeqop", PgConstraintViews::equalityOperators)
+                .column("conpfeqop", c -> equalityOperators(c, true, false))
+                .column("conppeqop", c -> equalityOperators(c, true, true))
+                .column("conffeqop", c -> equalityOperators(c, false, false))
                 .column(
                         "conbin",
                         c -> c.check() == null || c.type() == 'n'

@@ -5,6 +5,7 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgTuning;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.planner.optimizer.statistics.TableStatistics.ColumnSample;
 import org.tarndb.planner.system.ViewBuilder.Key;
@@ -20,6 +22,7 @@ import org.tarndb.planner.system.ViewBuilder.Scan;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -27,6 +30,7 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.SqlType;
@@ -38,6 +42,12 @@ import org.tarndb.txn.view.TableView;
 /** The views of {@code pg_catalog} that describe tables, views, sequences and their columns. */
 final class PgRelationViews {
     static final NamedOid HEAP = new NamedOid(2, "heap");
+
+    private static final long GLOBAL_TABLESPACE_OID = 1664;
+
+    /** The catalogs that all databases share. */
+    private static final Pattern SHARED = Pattern.compile(
+            "pg_(auth.*|database|db_role_setting|parameter_acl|replication_origin|sh(depend|description|seclabel)|subscription|tablespace)");
 
     private static final List<ColumnDef> SYSTEM_COLUMNS = List.of(
             new ColumnDef("ctid", SystemType.TID, false, null),
@@ -56,6 +66,23 @@ final class PgRelationViews {
             return column.type();
         }
 
+        /** Returns the column with the type that PostgreSQL's hash and GIN indexes store. */
+        ColumnDef stored() {
+            IndexShape shape =
+                    relation.index() == null ? null : relation.index().shape();
+            if (shape == null || (shape.method() != IndexMethod.HASH && shape.method() != IndexMethod.GIN)) {
+                return column;
+            }
+            String operatorClass =
+                    Objects.toString(shape.columns().get(number - 1).operatorClass());
+            SqlType key = shape.method() == IndexMethod.HASH || operatorClass.matches("jsonb_path_ops|gin_trgm_ops")
+                    ? SqlType.INTEGER
+                    : type().kind() == TypeKind.ARRAY
+                            ? type().element().unconstrained()
+                            : type().shortName().matches("jsonb|tsvector|hstore") ? SqlType.TEXT : type();
+            return column.withType(key).withDomain(null);
+        }
+
         /** Returns the OID of the collation, which is 0 for a non-key column of an index. */
         long collation() {
             if (relation.index() == null) {
@@ -63,6 +90,14 @@ final class PgRelationViews {
             }
             List<IndexColumn> key = relation.requireIndex().columns();
             return number > key.size() ? 0 : PgConstraintViews.collation(key.get(number - 1), type());
+        }
+
+        /** Returns the column's value in the rows that are older than the column, or null. */
+        @Nullable
+        Object missingValue() {
+            return relation.isStored() && number > 0 && !dropped
+                    ? relation.table().missingValue(relation.table().ordinalOfNumber(number))
+                    : null;
         }
 
         boolean hasDefault() {
@@ -90,13 +125,9 @@ final class PgRelationViews {
                 .column("oid", PgRelation::oid)
                 .column("relname", r -> r.name().name())
                 .column("relnamespace", (r, scan) -> scan.schemaOid(r.name()))
-                .column(
-                        "reltype",
-                        r -> r.object() != null
-                                        && r.index() == null
-                                        && r.object().hasRowType()
-                                ? TypeOids.ofRowType(r.object().id())
-                                : 0)
+                .column("reltype", PgRelationViews::rowType)
+                .column("relisshared", PgRelationViews::isShared)
+                .column("reltablespace", r -> isShared(r) ? GLOBAL_TABLESPACE_OID : 0)
                 .column("relowner", (r, scan) -> scan.ownerOid(r.object()))
                 .column("relam", r -> switch (r.kind()) {
                     case 'r', 'm' -> HEAP.oid();
@@ -124,14 +155,33 @@ final class PgRelationViews {
                 .column("relhastriggers", PgRelationViews::hasTriggers)
                 .column("relispopulated", r -> !r.isStored() || r.table().isPopulated())
                 .column("relreplident", r -> r.isStored() ? 'd' : 'n')
-                .column(
-                        "relacl",
-                        (r, scan) -> r.object() == null || r.index() != null
-                                ? null
-                                : scan.objects().aclItems(ObjectAddress.of(r.object())))
+                .column("relacl", PgRelationViews::acl)
                 .column("reloptions", PgRelationViews::options)
                 .key(Key.OID, "oid")
                 .key(Key.NAME, "relname");
+    }
+
+    private static long rowType(PgRelation relation, Scan scan) {
+        SchemaObject object = relation.object();
+        if (object == null) {
+            return Objects.requireNonNull(scan.objects().type(relation.name())).oid();
+        }
+        return relation.index() == null && object.hasRowType() ? TypeOids.ofRowType(object.id()) : 0;
+    }
+
+    private static boolean isShared(PgRelation relation) {
+        return relation.object() == null
+                && SHARED.matcher(relation.name().name()).matches();
+    }
+
+    private static @Nullable List<String> acl(PgRelation relation, Scan scan) {
+        if (relation.object() == null) {
+            return scan.objects()
+                    .systemAclItems(
+                            "arwdDxtm",
+                            SystemRelation.isRestricted(relation.name().name()) ? "" : "r");
+        }
+        return relation.index() == null ? scan.objects().aclItems(ObjectAddress.of(relation.object())) : null;
     }
 
     private static double rowCount(PgRelation relation, Scan scan) {
@@ -235,10 +285,14 @@ final class PgRelationViews {
         return view("pg_attribute", PgRelationViews::allAttributes)
                 .column("attrelid", Attribute::relationOid)
                 .column("attname", a -> a.column.name())
-                .column("atttypid", a -> a.dropped ? 0 : a.column.typeOid())
-                .column("attlen", a -> TypeOids.length(a.type()))
+                .column("atttypid", a -> a.dropped ? 0 : a.stored().typeOid())
+                .column("attlen", a -> TypeOids.length(a.stored().type()))
                 .column("attnum", Attribute::number)
-                .column("atttypmod", a -> a.column.domain() == null ? TypeOids.modifier(a.type()) : -1)
+                .column(
+                        "atttypmod",
+                        a -> a.column.domain() == null
+                                ? TypeOids.modifier(a.stored().type())
+                                : -1)
                 .column(
                         "attndims",
                         a -> a.relation.object() == null
@@ -246,9 +300,9 @@ final class PgRelationViews {
                                         && a.type().kind() == TypeKind.ARRAY
                                 ? 1
                                 : a.column.dimensions())
-                .column("attbyval", a -> PgTypeViews.isByValue(a.type()))
-                .column("attalign", a -> PgTypeViews.alignment(a.type()))
-                .column("attstorage", a -> PgTuning.storage(a.type(), a.column.tuning()))
+                .column("attbyval", a -> PgTypeViews.isByValue(a.stored().type()))
+                .column("attalign", a -> PgTypeViews.alignment(a.stored().type()))
+                .column("attstorage", a -> PgTuning.storage(a.stored().type(), a.column.tuning()))
                 .column("attcompression", a -> {
                     String method = PgTuning.value(a.column.tuning(), Kind.COMPRESSION);
                     return method == null ? "" : method.substring(0, 1);
@@ -263,6 +317,17 @@ final class PgRelationViews {
                 })
                 .column("attnotnull", a -> !a.column.nullable())
                 .column("atthasdef", Attribute::hasDefault)
+                .column("atthasmissing", a -> a.missingValue() != null)
+                .column("attmissingval", (a, scan) -> {
+                    Object value = a.missingValue();
+                    return value == null
+                            ? null
+                            : List.of(a.type()
+                                    .format(
+                                            value,
+                                            scan.context().session().zone(),
+                                            scan.context().session().style()));
+                })
                 .column("attidentity", a -> switch (a.column.generation()) {
                     case IDENTITY_ALWAYS -> "a";
                     case IDENTITY_BY_DEFAULT -> "d";

@@ -51,25 +51,30 @@ final class PgTypeViews {
                         "typtype",
                         t -> t.domain() != null
                                 ? 'd'
-                                : t.isComposite()
-                                        ? 'c'
-                                        : switch (t.type().kind().category()) {
-                                            case 'E' -> 'e';
-                                            case 'R' -> ((RangeType) t.type()).isMultirange() ? 'm' : 'r';
-                                            case 'P', 'X' -> 'p';
-                                            default -> 'b';
-                                        })
+                                : isPseudo(t)
+                                        ? 'p'
+                                        : t.isComposite()
+                                                ? 'c'
+                                                : switch (t.type().kind().category()) {
+                                                    case 'E' -> 'e';
+                                                    case 'R' -> ((RangeType) t.type()).isMultirange() ? 'm' : 'r';
+                                                    case 'P', 'X' -> 'p';
+                                                    default -> 'b';
+                                                })
                 .column(
                         "typcategory",
-                        t -> t.type().compositeDef() != null
-                                ? 'C'
-                                : t.type().equals(SqlType.BYTE_CHAR) || t.type().equals(SystemType.NODE_TREE)
-                                        ? 'Z'
-                                        : ExtensionType.isString(t.type())
-                                                ? 'S'
-                                                : t.type().kind().category())
+                        t -> isPseudo(t)
+                                ? 'P'
+                                : t.isComposite() || t.type().compositeDef() != null
+                                        ? 'C'
+                                        : t.type().equals(SqlType.BYTE_CHAR)
+                                                        || t.type().equals(SystemType.NODE_TREE)
+                                                ? 'Z'
+                                                : ExtensionType.isString(t.type())
+                                                        ? 'S'
+                                                        : t.type().kind().category())
                 .column("typdelim", t -> ',')
-                .column("typrelid", t -> t.isComposite() ? TypeOids.ofObject(TypeOids.objectIdOf(t.oid())) : 0)
+                .column("typrelid", PgType::relationOid)
                 .column(
                         "typelem",
                         t -> t.element() != null
@@ -84,13 +89,29 @@ final class PgTypeViews {
                                 && PREFERRED.contains(t.name().name()))
                 .column(
                         "typsubscript",
-                        t -> t.element() == null ? NamedOid.NONE : new NamedOid(6179, "array_subscript_handler"))
+                        t -> PgFunctions.support((t.domain() != null
+                                        ? ""
+                                        : t.type().kind() == TypeKind.ARRAY
+                                                ? "array"
+                                                : t.type().equals(SqlType.NAME)
+                                                        ? "raw_array"
+                                                        : t.type().shortName())
+                                + "_subscript_handler"))
+                .column("typmodin", t -> modifierSupport(t, "typmodin"))
+                .column("typmodout", t -> modifierSupport(t, "typmodout"))
+                .column(
+                        "typanalyze",
+                        t -> PgFunctions.support(
+                                (t.type().equals(SqlType.of(TypeKind.TSVECTOR)) ? "ts" : supportKind(t))
+                                        + "_typanalyze"))
                 .column("typinput", t -> support(t, "in"))
                 .column("typoutput", t -> support(t, "out"))
                 .column("typreceive", t -> support(t, "recv"))
                 .column("typsend", t -> support(t, "send"))
-                .column("typalign", t -> alignment(t.type()))
-                .column("typstorage", t -> PgTuning.storage(t.type()))
+                .column(
+                        "typalign",
+                        t -> isPseudo(t) ? (t.length() == 4 ? 'i' : t.length() == -2 ? 'c' : 'd') : alignment(t.type()))
+                .column("typstorage", t -> isPseudo(t) && t.length() == -1 ? 'x' : PgTuning.storage(t.type()))
                 .column("typnotnull", ofDomain(domain -> domain.notNull() != null, false))
                 .column("typbasetype", ofDomain(domain -> domain.value().typeOid(), 0))
                 .column(
@@ -120,20 +141,38 @@ final class PgTypeViews {
     }
 
     private static NamedOid support(PgType type, String action) {
-        String kind = type.domain() != null && action.matches("in|recv")
-                ? "domain"
-                : type.type() instanceof RangeType range
-                        ? (range.isMultirange() ? "multirange" : "range")
-                        : switch (type.type().kind()) {
-                            case ARRAY -> type.type().isVector() ? type.type().shortName() : "array";
-                            case ROW -> "record";
-                            case ENUM -> "enum";
-                            case REFCURSOR -> "text";
-                            default -> type.type().shortName();
-                        };
+        String kind = type.domain() != null && action.matches("in|recv") ? "domain" : supportKind(type);
         return kind.equals("aclitem") && action.matches("recv|send")
                 ? NamedOid.NONE
                 : PgFunctions.support(kind, action);
+    }
+
+    /** Returns the type or the class of types whose support functions a type uses. */
+    private static String supportKind(PgType type) {
+        return type.type() instanceof RangeType range
+                ? (range.isMultirange() ? "multirange" : "range")
+                : switch (type.type().kind()) {
+                    case ARRAY -> type.type().isVector() ? type.type().shortName() : "array";
+                    case ROW -> "record";
+                    case ENUM -> "enum";
+                    case REFCURSOR -> "text";
+                    case UNKNOWN -> type.name().name();
+                    default -> type.type().shortName();
+                };
+    }
+
+    /** Returns whether a type is {@code record[]}, or a pseudo-type that only signatures contain. */
+    private static boolean isPseudo(PgType type) {
+        return type.definition() == null
+                && (type.name().name().equals("_record")
+                        || (type.type().kind() == TypeKind.UNKNOWN
+                                && !type.name().name().equals("unknown")));
+    }
+
+    private static NamedOid modifierSupport(PgType type, String action) {
+        return type.definition() == null
+                ? PgFunctions.support(type.type().baseType().shortName() + action)
+                : NamedOid.NONE;
     }
 
     static boolean isByValue(SqlType type) {
@@ -180,7 +219,7 @@ final class PgTypeViews {
 
     private static ViewBuilder<?> enums() {
         return view("pg_enum", scan -> scan.selected(TypeDef.class).flatMap(PgTypeViews::labels))
-                .column("oid", label -> PgObjects.hashedOid(label.typeOid, label.text))
+                .column("oid", label -> PgObjects.hashedOid(label.typeOid, "") + label.position)
                 .column("enumtypid", Label::typeOid)
                 .column("enumsortorder", label -> (double) label.position)
                 .column("enumlabel", Label::text)

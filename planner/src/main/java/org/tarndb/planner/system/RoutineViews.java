@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -125,7 +126,9 @@ final class RoutineViews {
                                 1.0))
                 .column(
                         "prorows",
-                        stored(routine -> Double.valueOf(routine.attributes().rows()), null))
+                        either(
+                                routine -> Double.valueOf(routine.attributes().rows()),
+                                f -> f.returnsRows() ? 1000.0 : 0.0))
                 .column("provariadic", stored(RoutineViews::variadicOid, 0))
                 .column(
                         "prokind",
@@ -134,21 +137,21 @@ final class RoutineViews {
                                 f -> kind(f.name())))
                 .column("prosecdef", stored(routine -> routine.attributes().securityDefiner(), false))
                 .column("proleakproof", stored(routine -> routine.attributes().leakproof(), false))
-                .column("proisstrict", stored(routine -> routine.attributes().strict(), null))
+                .column("proisstrict", either(routine -> routine.attributes().strict(), FunctionInfo::strict))
                 .column("proretset", either(RoutineDef::returnsSet, FunctionInfo::returnsRows))
-                .column(
-                        "provolatile",
-                        stored(r -> Character.toLowerCase(volatility(r).name().charAt(0)), null))
+                .column("provolatile", either(r -> letter(volatility(r)), f -> letter(f.volatility())))
                 .column(
                         "proparallel",
-                        stored(routine -> routine.attributes().parallel().charAt(0), null))
+                        either(
+                                routine -> routine.attributes().parallel().charAt(0),
+                                f -> f.volatility() == Volatility.VOLATILE ? 'u' : 's'))
                 .column(
                         "pronargs",
                         either(
                                 routine -> routine.inputs().size(),
                                 f -> f.parameters().size()))
                 .column("pronargdefaults", stored(routine -> defaults(routine).size(), 0))
-                .column("prorettype", either(routine -> routine.result().typeOid(), RoutineViews::resultOid))
+                .column("prorettype", either(routine -> routine.result().typeOid(), PgFunctions::resultOid))
                 .column(
                         "proargtypes",
                         either(
@@ -156,17 +159,28 @@ final class RoutineViews {
                                 f -> f.parameters().stream()
                                         .map(PgFunctions::typeOid)
                                         .toList()))
-                .column("proallargtypes", ofParameters(p -> p.mode() != Mode.IN, Parameter::typeOid))
+                .column(
+                        "proallargtypes",
+                        ofParameters(
+                                p -> p.mode() != Mode.IN,
+                                Parameter::typeOid,
+                                (value, input) -> PgFunctions.typeOid(value)))
                 .column(
                         "proargmodes",
                         ofParameters(
                                 p -> p.mode() != Mode.IN,
                                 p -> p.mode() == Mode.INOUT
                                         ? "b"
-                                        : p.mode().name().substring(0, 1).toLowerCase(Locale.ROOT)))
-                .column("proargnames", ofParameters(p -> !p.name().isEmpty(), Parameter::name))
+                                        : p.mode().name().substring(0, 1).toLowerCase(Locale.ROOT),
+                                (value, input) -> input ? "i" : "o"))
+                .column(
+                        "proargnames",
+                        ofParameters(
+                                p -> !p.name().isEmpty(),
+                                Parameter::name,
+                                (value, input) -> Objects.toString(value.name(), "")))
                 .column("proargdefaults", stored(r -> PgExpressions.defaults(null, defaults(r)), null))
-                .column("prosrc", stored(RoutineViews::source, null))
+                .column("prosrc", either(RoutineViews::source, FunctionInfo::name))
                 .column("prosqlbody", stored(PgRoutines::sqlBody, null))
                 .column("proconfig", stored(RoutineViews::settings, null))
                 .column(
@@ -215,13 +229,24 @@ final class RoutineViews {
                 .orElseGet(() -> new NamedOid(PgFunctions.find(name).orElse(0L), name));
     }
 
-    /** Returns an array with an element for each parameter, which is NULL unless some parameter needs it. */
-    private static Property<Proc> ofParameters(Predicate<Parameter> needs, Function<Parameter, Object> element) {
-        return stored(
+    /**
+     * Returns an array with an element for each parameter, which is NULL unless some parameter needs it. A built-in
+     * function needs it for several result columns, and {@code builtIn} learns whether a value is an input.
+     */
+    private static Property<Proc> ofParameters(
+            Predicate<Parameter> needs,
+            Function<Parameter, Object> element,
+            BiFunction<FunctionInfo.Value, Boolean, Object> builtIn) {
+        return either(
                 routine -> routine.parameters().stream().anyMatch(needs)
                         ? routine.parameters().stream().map(element).toList()
                         : null,
-                null);
+                f -> f.results().size() > 1
+                        ? Stream.concat(
+                                        f.parameters().stream().map(value -> builtIn.apply(value, true)),
+                                        f.results().stream().map(value -> builtIn.apply(value, false)))
+                                .toList()
+                        : null);
     }
 
     private static long oid(RoutineDef routine) {
@@ -234,6 +259,10 @@ final class RoutineViews {
 
     private static Volatility volatility(RoutineDef routine) {
         return routine.isAggregate() ? Volatility.IMMUTABLE : routine.volatility();
+    }
+
+    private static char letter(Volatility volatility) {
+        return Character.toLowerCase(volatility.name().charAt(0));
     }
 
     private static String source(RoutineDef routine) {
@@ -275,12 +304,6 @@ final class RoutineViews {
                         || BuiltinFunctions.REGISTRY.hasKind(function, FunctionDefinition.Kind.ORDERED_SET_AGGREGATE)
                 ? 'a'
                 : 'f';
-    }
-
-    static long resultOid(FunctionInfo function) {
-        return function.results().size() == 1
-                ? PgFunctions.typeOid(function.results().get(0))
-                : PseudoType.RECORD.oid();
     }
 
     static ObjectName specificName(RoutineDef routine) {

@@ -3,9 +3,11 @@ package org.tarndb.storage.catalog;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -37,8 +39,9 @@ public final class AccessControl {
     }
 
     private static Acl publicSchemaAcl() {
-        long owner = UserDef.BUILT_IN.id();
-        List<Acl.Entry> entries = new ArrayList<>(Acl.initial(ObjectKind.SCHEMA).entries());
+        long owner = PredefinedRole.DATABASE_OWNER.id();
+        List<Acl.Entry> entries =
+                new ArrayList<>(Acl.initial(ObjectKind.SCHEMA).withOwner(owner).entries());
         entries.add(new Acl.Entry(UserDef.PUBLIC_ID, owner, Privilege.USAGE, false));
         return new Acl(owner, entries, true);
     }
@@ -130,12 +133,12 @@ public final class AccessControl {
 
     /** Returns a copy with another shared catalog, which must contain this database. */
     public AccessControl withShared(SharedCatalog changed) {
-        return with(changed, databaseOid);
+        return new AccessControl(changed, databaseOid, acls);
     }
 
     /** Returns the state for a copy of this database that is another database of the server. */
     public AccessControl asDatabase(DatabaseDef copy) {
-        return with(shared.withDatabase(copy.oid(), copy), copy.oid());
+        return new AccessControl(shared.withDatabase(copy.oid(), copy), copy.oid(), acls);
     }
 
     /** Returns the state for a copy of this database that is the main database of a new server. */
@@ -148,19 +151,17 @@ public final class AccessControl {
                 .withAcl(database().acl())
                 .withSettings(database().settings())
                 .withComment(database().comment());
-        return with(alone.withDatabase(main.oid(), main), main.oid());
+        return new AccessControl(alone.withDatabase(main.oid(), main), main.oid(), acls);
     }
 
-    /** The default schema follows the owner of its database, as if it belonged to {@code pg_database_owner}. */
-    private AccessControl with(SharedCatalog changed, long oid) {
-        ObjectAddress schema = ObjectAddress.schema(Catalog.DEFAULT_SCHEMA);
-        long owner = Objects.requireNonNull(changed.databases().get(oid)).acl().owner();
-        Acl acl = acls.get(schema);
-        boolean follows = acl != null
-                && acl.owner() != owner
-                && acl.owner() == database().acl().owner();
-        return new AccessControl(
-                changed, oid, follows ? acls.with(schema, acl(schema).withOwner(owner)) : acls);
+    /** Like {@link SharedCatalog#rolesOf}, but this database's owner is also a member of {@code pg_database_owner}. */
+    public Set<Long> rolesOf(long userId, Predicate<Membership> followed) {
+        Set<Long> roles = shared.rolesOf(userId, followed);
+        if (roles.contains(database().acl().owner())) {
+            roles = new LinkedHashSet<>(roles);
+            roles.add(PredefinedRole.DATABASE_OWNER.id());
+        }
+        return roles;
     }
 
     /** Returns a copy with another list for an object or for {@link ObjectAddress#DATABASE}. */

@@ -19,7 +19,7 @@ public record Authorizer(Catalog catalog, long userId) {
 
     /** Returns the user and the roles whose privileges it inherits, nearest first. */
     public Set<Long> inheritedRoles() {
-        return catalog.access().shared().rolesOf(userId, Membership::inherit);
+        return catalog.access().rolesOf(userId, Membership::inherit);
     }
 
     /** Returns whether the user has the privileges of a role. */
@@ -30,7 +30,7 @@ public record Authorizer(Catalog catalog, long userId) {
     /** Returns whether the user may become a role with SET ROLE. */
     public boolean canSet(long role) {
         return isAdministrator()
-                || catalog.access().shared().rolesOf(userId, Membership::set).contains(role);
+                || catalog.access().rolesOf(userId, Membership::set).contains(role);
     }
 
     /** Returns whether the user, or a role of which it is a member, has ADMIN OPTION on a role. */

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** PostgreSQL's predefined roles. They are not stored, and each has the negation of its OID as its user ID. */
 public enum PredefinedRole {
-    DATABASE_OWNER(6171, false),
+    DATABASE_OWNER(6171, true),
     READ_ALL_DATA(6181, true),
     WRITE_ALL_DATA(6182, true),
     MONITOR(3373, true),

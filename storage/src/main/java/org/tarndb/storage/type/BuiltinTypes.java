@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -50,8 +51,20 @@ public final class BuiltinTypes {
             SqlType.INTEGER);
 
     private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(\\d{1,9}))?\\)");
-    private static final Pattern UNSUPPORTED =
-            Pattern.compile("point|line|lseg|box|path|polygon|circle|money|(sql)?xml|regoper(ator)?|regcollation");
+    /** The PostgreSQL types that Tarn lacks, each with its OID and that of its array type. */
+    private static final Map<String, List<Integer>> UNSUPPORTED = Map.ofEntries(
+            Map.entry("point", List.of(600, 1017)),
+            Map.entry("lseg", List.of(601, 1018)),
+            Map.entry("path", List.of(602, 1019)),
+            Map.entry("box", List.of(603, 1020)),
+            Map.entry("polygon", List.of(604, 1027)),
+            Map.entry("line", List.of(628, 629)),
+            Map.entry("circle", List.of(718, 719)),
+            Map.entry("money", List.of(790, 791)),
+            Map.entry("xml", List.of(142, 143)),
+            Map.entry("xid8", List.of(5069, 271)),
+            Map.entry("txid_snapshot", List.of(2970, 2949)),
+            Map.entry("pg_snapshot", List.of(5038, 5039)));
 
     static {
         for (TypeKind kind : TypeKind.values()) {
@@ -154,7 +167,7 @@ public final class BuiltinTypes {
                     return other;
                 }
             }
-            if (UNSUPPORTED.matcher(name).matches()) {
+            if (UNSUPPORTED.containsKey(name) || name.equals("sqlxml")) {
                 throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "type " + name + " is not supported");
             }
             return null;
@@ -176,6 +189,14 @@ public final class BuiltinTypes {
             throw new TarnException(ErrorCode.SYNTAX_ERROR, "type modifier is not allowed for type \"" + name + "\"");
         }
         return type;
+    }
+
+    /** Returns the name of a PostgreSQL type or array type that Tarn lacks. */
+    public static Optional<String> unsupportedName(long oid) {
+        return UNSUPPORTED.entrySet().stream()
+                .filter(type -> type.getValue().contains((int) oid))
+                .map(type -> type.getKey() + (type.getValue().get(0) == oid ? "" : "[]"))
+                .findAny();
     }
 
     private static @Nullable SqlType arrayOf(@Nullable SqlType element) {

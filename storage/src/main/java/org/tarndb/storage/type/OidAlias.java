@@ -7,7 +7,10 @@ public enum OidAlias {
     REGNAMESPACE(4089, 4090),
     REGROLE(4096, 4097),
     REGPROC(24, 1008),
-    REGPROCEDURE(2202, 2207);
+    REGPROCEDURE(2202, 2207),
+    REGOPER(2203, 2208),
+    REGOPERATOR(2204, 2209),
+    REGCOLLATION(4191, 4192);
 
     final int oid;
     final int arrayOid;

@@ -25,11 +25,13 @@ final class OidAliasType extends SqlType {
 
     @Override
     boolean canConvert(SqlType from) {
-        return equals(from) || from.kind().isInteger() || (namesRoutine(this) && namesRoutine(from));
+        return from.kind().isInteger()
+                || (from instanceof OidAliasType other && subject().equals(other.subject()));
     }
 
-    private static boolean namesRoutine(SqlType type) {
-        return type.equals(OidAlias.REGPROC.type()) || type.equals(OidAlias.REGPROCEDURE.type());
+    /** Returns a name that is the same for the two aliases of routines, and for those of operators. */
+    private String subject() {
+        return shortName().replaceFirst("edure$|ator$", "");
     }
 
     @Override

@@ -16,7 +16,7 @@ public final class SystemType extends TextType {
     private static final String NUMBER = "0|[1-9]\\d{0,9}";
 
     /** A row address. Tarn's contains the row key, and may therefore exceed PostgreSQL's 48 bits. */
-    public static final SystemType TID = new SystemType(0, "tid", 27, 1010, 6, "\\( *\\d{1,40000}, *\\d{1,5}\\)");
+    public static final SystemType TID = new SystemType(0, "tid", 27, 1010, 6, "\\( *-?\\d{1,40000}, *\\d{1,5}\\)");
 
     public static final SystemType XID = new SystemType(1, "xid", 28, 1011, 4, NUMBER);
     public static final SystemType CID = new SystemType(2, "cid", 29, 1012, 4, NUMBER);
@@ -52,10 +52,18 @@ public final class SystemType extends TextType {
         if (equals(NODE_TREE) || equals(LSN)) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot accept a value of type " + name);
         }
-        if (!Pattern.matches(syntax, text) || (equals(TID) && part(text, 1).bitLength() > OFFSET_BITS)) {
+        if (!Pattern.matches(syntax, text)) {
             throw invalidInput(text);
         }
-        return equals(TID) ? "(" + part(text, 0) + "," + part(text, 1) + ")" : text;
+        if (!equals(TID)) {
+            return text;
+        }
+        BigInteger block = part(text, 0);
+        if (part(text, 1).bitLength() > OFFSET_BITS || (block.signum() < 0 && block.bitLength() >= Integer.SIZE)) {
+            throw invalidInput(text);
+        }
+        return "(" + (block.signum() < 0 ? Integer.toUnsignedString(block.intValue()) : block) + "," + part(text, 1)
+                + ")";
     }
 
     private static BigInteger part(String address, int index) {

@@ -158,13 +158,17 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns,
         return key.size() == columns.size() && new HashSet<>(key).equals(new HashSet<>(columns));
     }
 
-    /** Throws DATATYPE_MISMATCH unless a column can reference another. */
+    /** Throws DATATYPE_MISMATCH or FEATURE_NOT_SUPPORTED unless a column can reference another. */
     public static void requireCompatible(TableDef from, int column, TableDef to, int referenced, String keyName) {
         SqlType type = from.columns().get(column).type();
         SqlType referencedType = to.columns().get(referenced).type();
         if (!isCompatible(type, referencedType)) {
+            // PostgreSQL allows these pairs.
+            boolean comparable = (type.kind().isNumeric()
+                            && referencedType.kind().isApproximate())
+                    || (type.kind().isDateTime() && referencedType.kind().isDateTime());
             throw new TarnException(
-                            ErrorCode.DATATYPE_MISMATCH,
+                            comparable ? ErrorCode.FEATURE_NOT_SUPPORTED : ErrorCode.DATATYPE_MISMATCH,
                             "foreign key constraint \"" + keyName + "\" cannot be implemented")
                     .withDetail("Key columns \"" + from.columns().get(column).name() + "\" and \""
                             + to.columns().get(referenced).name() + "\" are of incompatible types: " + type

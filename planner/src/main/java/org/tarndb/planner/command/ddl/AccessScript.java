@@ -106,7 +106,7 @@ final class AccessScript {
                 + new DdlGenerator(catalog).address(address);
         SchemaObject found = catalog.object(address.id());
         boolean followsTable = found != null && found.owner() != null;
-        if (acl.owner() != UserDef.BUILT_IN.id() && !followsTable) {
+        if (acl.owner() != AccessControl.INITIAL.acl(address).owner() && !followsTable) {
             statements.add("ALTER " + object + " OWNER TO " + name(acl.owner()));
         }
         Acl initial = AccessControl.INITIAL.acl(address).withOwner(acl.owner());

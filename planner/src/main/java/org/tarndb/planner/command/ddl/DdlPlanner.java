@@ -13,12 +13,15 @@ import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobKind;
@@ -33,11 +36,15 @@ public final class DdlPlanner {
         return Command.of(session -> {
             Set<Long> ids = new HashSet<>();
             for (Analyze.Target target : node.targets()) {
+                ObjectName name = DdlContext.names(session).resolve(target.table());
+                if (Catalog.isSystemSchema(name.schema()) && SystemRelation.find(name.name()) != null) {
+                    continue; // A system view stores nothing.
+                }
                 SchemaObject table = DdlContext.names(session).requireRelation(target.table());
                 target.columns().forEach(column -> NameResolver.requireColumn(table, column));
                 ids.add(table.id());
             }
-            if (node.vacuum()) {
+            if (node.vacuum() && (node.targets().isEmpty() || !ids.isEmpty())) {
                 Authorizer user = session.authorizer();
                 session.database().dump();
                 session.database()

@@ -11,6 +11,7 @@ import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Membership;
+import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -67,6 +68,11 @@ public record MembershipExecutor(DdlContext ddl, ChangeMembership node) {
     }
 
     private void apply(List<Membership> grants, long role, long member, long grantor) {
+        if (!node.revoke()
+                && (role == PredefinedRole.DATABASE_OWNER.id() || member == PredefinedRole.DATABASE_OWNER.id())) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "role \"pg_database_owner\" cannot have explicit memberships");
+        }
         Membership old = grants.stream()
                 .filter(grant -> grant.role() == role && grant.member() == member && grant.grantor() == grantor)
                 .findFirst()

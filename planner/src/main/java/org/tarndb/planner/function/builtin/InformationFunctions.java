@@ -9,11 +9,13 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.catalog.PgRelation;
@@ -42,13 +44,35 @@ final class InformationFunctions implements FunctionLibrary {
     private static final Pattern SIZE = Pattern.compile(
             "(?i)\\s*([-+]?(?:\\d{1,99}\\.?\\d{0,99}|\\.\\d{1,99})(?:e[-+]?\\d{1,3})?)\\s*(bytes|[kmgtp]?b)?\\s*");
 
-    /** An unquoted identifier with surrounding space. Any non-ASCII character counts as a letter. */
     /** A quoted or unquoted part of a qualified name, and the period after it if there is one. */
     private static final Pattern NAME_PART =
             Pattern.compile("\\G\\s*+(?:\"((?:[^\"]++|\"\")++)\"|([a-zA-Z_\\P{ASCII}][\\w$\\P{ASCII}]*+))\\s*+(\\.?)");
 
     /** The bits of a {@code txid} that hold the number within the epoch. */
     private static final int NUMBER_BITS = 40;
+
+    /** The methods that have each property in PostgreSQL. */
+    private static final Map<String, String> METHOD_PROPERTIES = Map.of(
+            "can_order",
+            "btree",
+            "can_unique",
+            "btree",
+            "can_multi_col",
+            "btree|gist|gin|brin",
+            "can_exclude",
+            "btree|hash|gist|spgist",
+            "can_include",
+            "btree|gist|spgist");
+
+    private static final Map<String, String> INDEX_PROPERTIES = Map.of(
+            "clusterable",
+            "btree|gist",
+            "index_scan",
+            "btree|hash|gist|spgist",
+            "bitmap_scan",
+            ".*",
+            "backward_scan",
+            "btree|hash");
 
     @Override
     public void declare(Declarations d) {
@@ -223,6 +247,24 @@ final class InformationFunctions implements FunctionLibrary {
                                 && a.integer(1) <= index.columns().size())
                         .map(index -> hasProperty(
                                 index.requireIndex().shape(), (int) a.integer(1) - 1, Collation.lower(a.text(2)))));
+        lookup(
+                d,
+                "pg_index_has_property(regclass, property text) -> boolean",
+                "Whether an index has a property, such as `backward_scan`.",
+                a -> index(a).flatMap(index ->
+                        hasProperty(index.requireIndex().shape().method(), a.text(1), INDEX_PROPERTIES)));
+        lookup(
+                d,
+                "pg_indexam_has_property(oid, property text) -> boolean",
+                "Whether an index method has a property, such as `can_order`.",
+                a -> Stream.of(IndexMethod.values())
+                        .filter(method -> method.oid() == a.integer(0))
+                        .findAny()
+                        .flatMap(method -> hasProperty(method, a.text(1), METHOD_PROPERTIES)));
+    }
+
+    private static Optional<Boolean> hasProperty(IndexMethod method, String name, Map<String, String> properties) {
+        return Optional.ofNullable(properties.get(Collation.lower(name))).map(method.sqlName()::matches);
     }
 
     private static Optional<PgRelation> index(Arguments a) {

@@ -23,6 +23,7 @@ import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.catalog.PgType;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Declarations;
@@ -46,6 +47,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.ArrayShape;
+import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
@@ -59,6 +61,7 @@ import org.tarndb.txn.view.TableView;
 /** Functions that describe the objects of {@code pg_catalog}. They return NULL for an unknown OID. */
 final class ObjectFunctions implements FunctionLibrary {
     private static final int UTF8_ENCODING = 6;
+    private static final long FIRST_NORMAL_XID = 3;
     private static final int SIZE_SAMPLE_ROWS = 100;
 
     /** The implementation of a function that has no result for an unknown object. */
@@ -104,6 +107,11 @@ final class ObjectFunctions implements FunctionLibrary {
                                                 new PgObjects.Location(a.integer(0), a.integer(1), a.integer(2))))
                                 .iterator())
                 .stable();
+        lookup(
+                d,
+                "pg_describe_object(classid oid, objid oid, objsubid integer) -> text",
+                "Description of such an object, as in messages.",
+                ObjectFunctions::describe);
         d.setReturning(
                 "pg_options_to_table(text[]) -> table(option_name text, option_value text)",
                 "Splits options of the form `name=value`.",
@@ -111,6 +119,12 @@ final class ObjectFunctions implements FunctionLibrary {
                         .<@Nullable Object[]>map(
                                 option -> Arrays.copyOf(String.valueOf(option).split("=", 2), 2, Object[].class))
                         .iterator());
+        d.scalar(
+                        "_pg_catalog_xmin() -> xid",
+                        "Implements `xmin` of the catalogs, as if each schema change wrote all their rows.",
+                        a -> Long.toString(FIRST_NORMAL_XID
+                                + System.identityHashCode(objects(a).catalog())))
+                .stable();
         d.scalar("_pg_name_bytes(name) -> \"char\"[]", "Implements subscripts of a `name`.", a -> {
             List<Object> bytes = new ArrayList<>();
             for (byte code : Arrays.copyOf(SqlType.TEXT.encode(a.text(0)), TypeOids.length(SqlType.NAME))) {
@@ -122,6 +136,38 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_get_keywords() -> table(word text, catcode text, catdesc text)",
                 "The SQL keywords.",
                 a -> keywords());
+    }
+
+    private static Optional<String> describe(Arguments a) {
+        if (a.integer(0) == PgObjects.PG_PROC_OID) {
+            return new OidCasts(OidAlias.REGPROCEDURE, names(a))
+                    .nameOf(a.integer(1))
+                    .map(name -> "function " + name);
+        }
+        for (String kind : List.of("class", "family")) {
+            if (a.integer(0)
+                    == Objects.requireNonNull(SystemRelation.find("pg_op" + kind))
+                            .oid()) {
+                return query(
+                                a,
+                                "SELECT 'operator " + kind
+                                        + " ' || c.name || ' for access method ' || amname FROM pg_catalog.pg_op" + kind
+                                        + " c (oid, method, name) JOIN pg_catalog.pg_am m ON m.oid = method WHERE c.oid = $1",
+                                a.integer(1))
+                        .map(String.class::cast);
+            }
+        }
+        return Optional.ofNullable(names(a).describe(new PgObjects.Location(a.integer(0), a.integer(1), a.integer(2))));
+    }
+
+    /** Returns the first value of a query whose parameter is an OID. */
+    private static Optional<Object> query(Arguments a, String sql, long oid) {
+        Parameters values = new Parameters(1);
+        values.set(0, SqlType.OID, oid);
+        try (Rows rows = Objects.requireNonNull(
+                a.context().statements().executeReadOnly(sql, values).rows())) {
+            return Optional.ofNullable(rows.next() ? rows.getObject(0) : null);
+        }
     }
 
     static void lookup(Declarations d, String signature, String description, Lookup lookup) {
@@ -201,14 +247,9 @@ final class ObjectFunctions implements FunctionLibrary {
 
     /** Tests an object of a kind that users cannot create, so that no other object can hide it. */
     private static Optional<Boolean> isInSearchedSchema(Arguments a, String catalog, String schemaColumn) {
-        Parameters oid = new Parameters(1);
-        oid.set(0, SqlType.OID, a.value(0));
-        String sql = "SELECT " + schemaColumn + " FROM pg_catalog." + catalog + " WHERE oid = $1";
-        try (Rows rows = Objects.requireNonNull(
-                a.context().statements().executeReadOnly(sql, oid).rows())) {
-            return Optional.ofNullable(rows.next() ? objects(a).schema((Long) rows.getObject(0)) : null)
-                    .map(schema -> names(a).prefix(schema).isEmpty());
-        }
+        return query(a, "SELECT " + schemaColumn + " FROM pg_catalog." + catalog + " WHERE oid = $1", a.integer(0))
+                .map(oid -> objects(a).schema((Long) oid))
+                .map(schema -> names(a).prefix(schema).isEmpty());
     }
 
     private static void definitions(Declarations d) {
@@ -218,6 +259,7 @@ final class ObjectFunctions implements FunctionLibrary {
                         a -> a.isNull(0)
                                 ? null
                                 : type(a).map(type -> names(a).printType(type, (Long) a.get(1)))
+                                        .or(() -> BuiltinTypes.unsupportedName(a.integer(0)))
                                         .orElse(a.integer(0) == 0 ? "-" : "???"))
                 .acceptsNulls()
                 .stable();
@@ -256,6 +298,17 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_get_viewdef(regclass, wrap integer) -> text",
                 "The same in pretty form, with lists wrapped at a width.",
                 a -> relation(a, 0).map(view -> view.query(definitions(a), true, (int) a.integer(1))));
+        lookup(
+                d,
+                "pg_get_ruledef(oid, pretty boolean = false) -> text",
+                "Definition of the rule of a view.",
+                a -> Optional.ofNullable(objects(a).relation(a.integer(0) - 1))
+                        .flatMap(view -> Optional.ofNullable(view.query(definitions(a), a.bool(1), 0))
+                                .map(query -> "CREATE RULE \"_RETURN\" AS\n    ON SELECT TO "
+                                        + (a.bool(1)
+                                                ? names(a).printRelation(view.name())
+                                                : PgNames.qualified(view.name()))
+                                        + " DO INSTEAD " + query)));
         lookup(
                 d,
                 "pg_get_serial_sequence(regclass, column_name text) -> text",
@@ -441,7 +494,7 @@ final class ObjectFunctions implements FunctionLibrary {
     private static void absentFeatures(Declarations d) {
         lookup(
                 d,
-                "pg_get_ruledef(oid [, pretty boolean]) -> text; pg_get_statisticsobjdef pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_partition_constraintdef(oid) -> text"
+                "pg_get_statisticsobjdef pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_partition_constraintdef(oid) -> text"
                         + "; pg_statistics_obj_is_visible(oid) -> boolean; pg_get_statisticsobjdef_expressions(oid) -> text[]"
                         + "; pg_partition_root(regclass) -> regclass; pg_column_compression(any) -> text; pg_current_logfile([text]) -> text; pg_collation_actual_version pg_database_collation_actual_version(oid) -> text",
                 "Always null.",

@@ -1,6 +1,5 @@
 package org.tarndb.planner.function.builtin;
 
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +14,15 @@ import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgType;
+import org.tarndb.planner.function.builtin.PgOperators.Operator;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.TypeOids;
@@ -40,6 +42,11 @@ record OidCasts(OidAlias alias, PgNames names) {
             case REGTYPE -> undefined(ErrorCode.UNDEFINED_OBJECT, "type", value);
             case REGNAMESPACE -> undefined(ErrorCode.UNDEFINED_SCHEMA, "schema", value);
             case REGROLE -> undefined(ErrorCode.UNDEFINED_OBJECT, "role", value);
+            case REGCOLLATION -> undefined(ErrorCode.UNDEFINED_OBJECT, "collation", value);
+            case REGOPER, REGOPERATOR ->
+                alias == OidAlias.REGOPER && operators((String) value).size() > 1
+                        ? new TarnException(ErrorCode.AMBIGUOUS_FUNCTION, "more than one operator named " + value)
+                        : new TarnException(ErrorCode.UNDEFINED_FUNCTION, "operator does not exist: " + value);
             case REGPROC, REGPROCEDURE ->
                 alias == OidAlias.REGPROC && candidates((String) value).size() > 1
                         ? new TarnException(
@@ -54,11 +61,15 @@ record OidCasts(OidAlias alias, PgNames names) {
 
     Optional<NamedOid> find(Object value) {
         return (value instanceof Long number ? Optional.of(number) : oidOf((String) value))
-                .map(oid -> new NamedOid(oid, nameOf(oid).orElse(oid == 0 ? "-" : oid.toString())));
+                .map(oid -> new NamedOid(oid, nameOf(oid).orElse(oid == 0 && !namesOperator() ? "-" : oid.toString())));
+    }
+
+    private boolean namesOperator() {
+        return alias == OidAlias.REGOPER || alias == OidAlias.REGOPERATOR;
     }
 
     private Optional<Long> oidOf(String text) {
-        if (text.matches("-|\\d{1,10}")) {
+        if (text.matches("\\d{1,10}") || (text.equals("-") && !namesOperator())) {
             return Optional.of(text.equals("-") ? 0 : Long.parseLong(text));
         }
         return switch (alias) {
@@ -75,7 +86,55 @@ record OidCasts(OidAlias alias, PgNames names) {
                         : found.isEmpty() ? builtIn(text).map(Candidate::oid).findFirst() : Optional.empty();
             }
             case REGPROCEDURE -> routineOf(text);
+            case REGOPER ->
+                Optional.of(operators(text))
+                        .filter(found -> found.size() == 1)
+                        .map(found -> found.get(0).oid());
+            case REGOPERATOR -> operatorOf(text);
+            case REGCOLLATION ->
+                builtInName(text)
+                        .flatMap(name -> collations()
+                                .filter(known -> known.sqlName().equals(name))
+                                .findFirst())
+                        .map(Collation::oid);
         };
+    }
+
+    private static Stream<Collation> collations() {
+        return Stream.of(Collation.values());
+    }
+
+    /** Returns the last part of a name that can denote an object of {@code pg_catalog}. */
+    private static Optional<String> builtInName(String text) {
+        List<String> parts = PgNames.split(text, 3);
+        return Optional.of(parts.get(parts.size() - 1))
+                .filter(name -> parts.size() == 1 || parts.get(parts.size() - 2).equals(Catalog.PG_CATALOG));
+    }
+
+    private static List<Operator> operators(String name) {
+        return builtInName(name).stream().flatMap(PgOperators::named).toList();
+    }
+
+    private Optional<Long> operatorOf(String text) {
+        Matcher signature = parseSignature(text);
+        List<Long> types = parseTypes(signature.group(2));
+        if (types.size() != 2) {
+            throw types.size() == 1
+                    ? new TarnException(ErrorCode.UNDEFINED_PARAMETER, "missing argument")
+                            .withHint("Use NONE to denote the missing argument of a unary operator.")
+                    : new TarnException(ErrorCode.TOO_MANY_ARGUMENTS, "too many arguments");
+        }
+        return operators(signature.group(1)).stream()
+                .filter(operator -> List.of(operator.left(), operator.right()).equals(types))
+                .map(Operator::oid)
+                .findFirst();
+    }
+
+    private String print(Operator operator) {
+        return alias == OidAlias.REGOPERATOR
+                ? operator.name()
+                        + printTypes(List.of(operator.left(), operator.right())).replace("(-,", "(NONE,")
+                : (operators(operator.name()).size() > 1 ? Catalog.PG_CATALOG + "." : "") + operator.name();
     }
 
     /** Returns the visible routines and functions of extensions that have a name. */
@@ -137,10 +196,7 @@ record OidCasts(OidAlias alias, PgNames names) {
     }
 
     private static Stream<Candidate> builtIn(String name) {
-        List<String> parts = PgNames.split(name, 3);
-        return parts.size() == 1 || parts.get(parts.size() - 2).equals(Catalog.PG_CATALOG)
-                ? PgFunctions.overloads(parts.get(parts.size() - 1)).map(OidCasts::candidate)
-                : Stream.empty();
+        return builtInName(name).stream().flatMap(PgFunctions::overloads).map(OidCasts::candidate);
     }
 
     static boolean isBuiltInSignature(String text, PgNames names) {
@@ -152,19 +208,27 @@ record OidCasts(OidAlias alias, PgNames names) {
                 && builtIn(signature.group(1)).findAny().isPresent();
     }
 
-    private Optional<Long> routineOf(String text) {
+    private static Matcher parseSignature(String text) {
         Matcher signature = SIGNATURE.matcher(text.strip());
         if (!signature.matches()) {
             throw new TarnException(
                     ErrorCode.INVALID_TEXT_REPRESENTATION, "expected a name and a list of types: \"" + text + "\"");
         }
-        List<Long> types = new ArrayList<>();
-        for (String type : signature.group(2).isBlank()
-                ? new String[0]
-                : signature.group(2).split(",(?![^(]*\\))", -1)) {
-            types.add(
-                    new OidCasts(OidAlias.REGTYPE, names).require(type.strip()).oid());
-        }
+        return signature;
+    }
+
+    private List<Long> parseTypes(String list) {
+        return Stream.of(list.isBlank() ? new String[0] : list.split(",(?![^(]*\\))", -1))
+                .map(String::strip)
+                .map(type -> namesOperator() && type.equalsIgnoreCase("none")
+                        ? 0
+                        : new OidCasts(OidAlias.REGTYPE, names).require(type).oid())
+                .toList();
+    }
+
+    private Optional<Long> routineOf(String text) {
+        Matcher signature = parseSignature(text);
+        List<Long> types = parseTypes(signature.group(2));
         Optional<Long> found = Stream.concat(builtIn(signature.group(1)), candidates(signature.group(1)).stream())
                 .filter(function -> function.inputs.equals(types))
                 .map(Candidate::oid)
@@ -196,7 +260,16 @@ record OidCasts(OidAlias alias, PgNames names) {
         return switch (alias) {
             case REGCLASS ->
                 Optional.ofNullable(objects.relation(oid)).map(PgRelation::name).map(names::printRelation);
-            case REGTYPE -> Optional.ofNullable(objects.type(oid)).map(type -> names.printType(type, null));
+            case REGTYPE ->
+                Optional.ofNullable(objects.type(oid))
+                        .map(type -> names.printType(type, null))
+                        .or(() -> BuiltinTypes.unsupportedName(oid));
+            case REGOPER, REGOPERATOR -> PgOperators.withOid(oid).map(this::print);
+            case REGCOLLATION ->
+                collations()
+                        .filter(known -> known.oid() == oid)
+                        .map(known -> Identifiers.quote(known.sqlName()))
+                        .findFirst();
             case REGNAMESPACE -> Optional.ofNullable(objects.schema(oid)).map(Identifiers::quote);
             case REGROLE ->
                 Optional.ofNullable(objects.user(oid)).map(UserDef::name).map(Identifiers::quote);

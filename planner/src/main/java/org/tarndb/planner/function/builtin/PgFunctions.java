@@ -16,6 +16,7 @@ import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
@@ -29,7 +30,7 @@ public final class PgFunctions {
     /** The types whose input function is {@code xin} rather than {@code x_in}. */
     private static final Pattern JOINED = Pattern.compile(
             "bool|bytea|char|name|int[248](vector)?|reg.*|text|oid(vector)?|[txc]id|float[48]|unknown|aclitem|bpchar|varchar|ts(vector|query)");
-    /** The functions that {@code pg_type} names for input and output. They cannot be called. */
+    /** The functions that {@code pg_type} and {@code pg_am} name. They cannot be called. */
     private static final Map<String, Long> SUPPORT = new LinkedHashMap<>();
 
     private static final Map<Long, FunctionInfo> SUPPORT_BY_OID = new LinkedHashMap<>();
@@ -42,6 +43,20 @@ public final class PgFunctions {
             addSupport(kind, pseudoValue("any" + kind.replace("domain", "")));
         }
         TypeOids.entries().forEach(type -> addSupport(type.name(), value(type.type())));
+        Stream.concat(Stream.of(PseudoType.values()).map(PseudoType::sqlName), Stream.of("cstring", "internal"))
+                .forEach(type -> addSupport(type, pseudoValue(type)));
+        FunctionInfo.Value internal = pseudoValue("internal");
+        Stream.of("array", "raw_array", "jsonb")
+                .forEach(type -> addSupport(type + "_subscript_handler", internal, List.of(), internal));
+        Stream.of("array", "range", "multirange", "ts")
+                .forEach(type -> addSupport(type + "_typanalyze", internal, List.of(), value(SqlType.BOOLEAN)));
+        for (String type :
+                "bpchar varchar time timetz timestamp timestamptz interval bit varbit numeric".split(" ", -1)) {
+            addSupport(type + "typmodin", pseudoValue("cstring"), List.of(), value(SqlType.INTEGER));
+            addSupport(type + "typmodout", value(SqlType.INTEGER), List.of(), pseudoValue("cstring"));
+        }
+        Stream.of("heap_tableam_", "bt", "hash", "gist", "gin", "spg", "brin")
+                .forEach(method -> addSupport(method + "handler", internal, List.of(), internal));
     }
 
     private static final long FIRST_OID = 6000;
@@ -65,7 +80,17 @@ public final class PgFunctions {
             List<FunctionInfo.Value> parameters =
                     Stream.concat(Stream.of(first), rest.stream()).toList();
             SUPPORT_BY_OID.put(
-                    oid, new FunctionInfo(Catalog.PG_CATALOG, name, "I/O", false, parameters, List.of(result), false));
+                    oid,
+                    new FunctionInfo(
+                            Catalog.PG_CATALOG,
+                            name,
+                            "I/O",
+                            false,
+                            parameters,
+                            List.of(result),
+                            false,
+                            Volatility.IMMUTABLE,
+                            true));
         }
     }
 
@@ -88,6 +113,10 @@ public final class PgFunctions {
                 Objects.requireNonNullElse(PseudoType.find(value.typeName()), PseudoType.ANYELEMENT)
                         .oid();
         };
+    }
+
+    public static long resultOid(FunctionInfo function) {
+        return function.results().size() == 1 ? typeOid(function.results().get(0)) : PseudoType.RECORD.oid();
     }
 
     /** Holds the overloads, so that all libraries are loaded only when a query lists functions. */
@@ -118,7 +147,11 @@ public final class PgFunctions {
 
     /** Returns the function with which a type or a class of types performs an action such as {@code in}. */
     public static NamedOid support(String type, String action) {
-        String name = supportName(type, action);
+        return support(supportName(type, action));
+    }
+
+    /** Returns the support function with a name, or {@link NamedOid#NONE}. */
+    public static NamedOid support(String name) {
         return SUPPORT.containsKey(name) ? new NamedOid(SUPPORT.get(name), name) : NamedOid.NONE;
     }
 

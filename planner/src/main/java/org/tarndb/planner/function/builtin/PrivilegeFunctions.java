@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,6 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgRelation;
+import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
@@ -23,6 +26,7 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -99,6 +103,16 @@ final class PrivilegeFunctions implements FunctionLibrary {
                 signatures("has_type_privilege has_language_privilege", "text, oid"),
                 "True: every user may use types and languages.",
                 a -> true);
+        lookup(
+                d,
+                signatures("has_server_privilege has_foreign_data_wrapper_privilege", "text, oid"),
+                "Null for an OID, because there are no such objects.",
+                a -> {
+                    if (object(a) instanceof String) {
+                        throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "foreign server or wrapper", object(a));
+                    }
+                    return Optional.empty();
+                });
         d.scalar(
                         signatures("has_tablespace_privilege", "text, oid"),
                         "True for an administrator.",
@@ -191,7 +205,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
                         a,
                         a.count() == 3 ? SystemFunctions.services(a).authorizer() : user(a),
                         ObjectKind.TABLE,
-                        relation.object() == null ? null : ObjectAddress.of(relation.object())));
+                        relation));
     }
 
     private static String signatures(String names, String objectTypes) {
@@ -239,7 +253,6 @@ final class PrivilegeFunctions implements FunctionLibrary {
                     user.isAdministrator()
                             || user.catalog()
                                     .access()
-                                    .shared()
                                     .rolesOf(user.userId(), grant -> true)
                                     .contains(role);
                 case "usage" -> user.inherits(role);
@@ -277,25 +290,37 @@ final class PrivilegeFunctions implements FunctionLibrary {
     }
 
     private static Optional<Boolean> onRelation(Arguments a, ObjectKind kind) {
-        return ObjectFunctions.relation(a, a.count() - 2)
-                .map(relation -> has(a, kind, relation.object() == null ? null : ObjectAddress.of(relation.object())));
+        return ObjectFunctions.relation(a, a.count() - 2).map(relation -> has(a, user(a), kind, relation));
     }
 
-    /** Tests the listed privileges on an object, which is null for a system view. */
-    private static boolean has(Arguments a, ObjectKind kind, @Nullable ObjectAddress object) {
-        return has(a, user(a), kind, object);
+    private static boolean has(Arguments a, Authorizer user, ObjectKind kind, PgRelation relation) {
+        SchemaObject object = relation.object();
+        return hasAny(
+                a,
+                kind,
+                (privilege, grantOption) -> object != null
+                        ? has(user, ObjectAddress.of(object), privilege, grantOption)
+                        : user.isAdministrator()
+                                || (privilege == Privilege.SELECT
+                                        && !grantOption
+                                        && !SystemRelation.isRestricted(
+                                                relation.name().name())));
     }
 
-    private static boolean has(Arguments a, Authorizer user, ObjectKind kind, @Nullable ObjectAddress object) {
+    private static boolean has(Arguments a, ObjectKind kind, ObjectAddress object) {
+        Authorizer user = user(a);
+        return hasAny(a, kind, (privilege, grantOption) -> has(user, object, privilege, grantOption));
+    }
+
+    /** Tests each listed privilege, and whether it is requested with the grant option. */
+    private static boolean hasAny(Arguments a, ObjectKind kind, BiPredicate<Privilege, Boolean> test) {
         boolean result = false;
         for (String item : Collation.lower(a.text(a.count() - 1)).split(",", -1)) {
             Privilege privilege = Privilege.find(item.replace(GRANT_OPTION, "").strip());
             if (privilege == null || !kind.privileges().contains(privilege)) {
                 throw unrecognized(item);
             }
-            result |= object == null
-                    ? privilege == Privilege.SELECT
-                    : has(user, object, privilege, item.contains(GRANT_OPTION));
+            result |= test.test(privilege, item.contains(GRANT_OPTION));
         }
         return result;
     }

@@ -272,12 +272,8 @@ final class SystemFunctions implements FunctionLibrary {
     }
 
     private static @Nullable String setting(Arguments a, boolean optional) {
-        String value = services(a).setting(Collation.lower(a.text(0)));
-        if (value == null && !optional) {
-            throw new TarnException(
-                    ErrorCode.UNDEFINED_OBJECT, "unrecognized configuration parameter \"" + a.text(0) + "\"");
-        }
-        return value;
+        String name = Collation.lower(a.text(0));
+        return optional ? services(a).setting(name) : services(a).requireSetting(name);
     }
 
     private static @Nullable Object[] settingRow(SessionServices.SettingInfo s) {
