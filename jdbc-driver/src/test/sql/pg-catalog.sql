@@ -339,3 +339,23 @@ SELECT c.xmin::text <> version, n.xmin IS NULL FROM seen, pg_class c LEFT JOIN p
 CREATE VIEW ruled AS SELECT 1 AS a;
 SELECT replace(pg_get_ruledef(oid), E'\n', '~') FROM pg_rewrite WHERE ev_class = 'ruled'::regclass;
 --> CREATE RULE "_RETURN" AS~    ON SELECT TO public.ruled DO INSTEAD  SELECT 1 AS a;
+SELECT to_regoperator('+(nosuch,int)'), to_regprocedure('abs(nosuch)');
+--> NULL|NULL
+SELECT oprleft::regtype::text, oprright::regtype::text, oprresult::regtype::text FROM pg_operator WHERE oprname = '*' AND oprleft IN (20, 21, 23) AND oprright IN (20, 21, 23) ORDER BY 1, 2;
+--> bigint|bigint|bigint
+--> bigint|integer|bigint
+--> bigint|smallint|bigint
+--> integer|bigint|bigint
+--> integer|integer|integer
+--> integer|smallint|integer
+--> smallint|bigint|bigint
+--> smallint|integer|integer
+--> smallint|smallint|smallint
+SELECT pg_describe_object('pg_rewrite'::regclass, ('seen'::regclass::oid::bigint + 1)::oid, 0) IS DISTINCT FROM 'rule _RETURN on table seen';
+--> true
+ANALYZE pg_class (nosuch);
+--> ERROR 42703
+SELECT has_table_privilege('pg_signal_backend', name, 'SELECT') FROM unnest('{pg_statistic,pg_user_mapping,pg_user_mappings}'::text[]) name;
+--> false
+--> false
+--> true

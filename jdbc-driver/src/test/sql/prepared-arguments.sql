@@ -76,3 +76,5 @@ PREPARE untyped AS SELECT count($1);
 PREPARE untyped AS SELECT 1 = $1 OR $1 IS NULL, format($2, 1), $3;
 EXECUTE untyped (1, '%s', 'a');
 --> true|1|a
+PREPARE typeless AS SELECT json_object_agg('a', $1);
+--> ERROR 42P18

@@ -70,3 +70,39 @@ SELECT * FROM periods;
 SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid = 'periods'::regclass AND contype = 'c';
 --> CHECK ((starts < ends)) NOT VALID
 --> CHECK ((starts <= ends))
+-- A new type can select another overload of a function.
+CREATE FUNCTION weight(int) RETURNS int IMMUTABLE LANGUAGE sql RETURN 1;
+CREATE FUNCTION weight(bigint) RETURNS int IMMUTABLE LANGUAGE sql RETURN 2;
+CREATE FUNCTION weight(varchar) RETURNS int IMMUTABLE LANGUAGE sql RETURN 1;
+CREATE FUNCTION weight(text) RETURNS int IMMUTABLE LANGUAGE sql RETURN 2;
+CREATE TABLE weighed (a int CHECK (weight(a) = 1 OR a > 10), s varchar(10) CHECK (weight(s) = 1 OR s > 'm'));
+CREATE UNIQUE INDEX weighed_a ON weighed ((weight(a) * a));
+CREATE UNIQUE INDEX weighed_s ON weighed (s) WHERE weight(s) = 2;
+INSERT INTO weighed VALUES (1, 'a'), (12, 'z'), (13, 'z');
+--> COUNT 3
+ALTER TABLE weighed ALTER a TYPE bigint;
+--> ERROR 23514
+ALTER TABLE weighed ALTER s TYPE varchar(20);
+UPDATE weighed SET a = 11, s = 'y' WHERE a = 1;
+--> COUNT 1
+ALTER TABLE weighed ALTER s TYPE text;
+--> ERROR 23505
+DELETE FROM weighed WHERE a = 13;
+--> COUNT 1
+ALTER TABLE weighed ALTER a TYPE bigint, ALTER s TYPE text;
+-- @reopen
+INSERT INTO weighed VALUES (1, 'x');
+--> ERROR 23514
+INSERT INTO weighed VALUES (14, 'a');
+--> ERROR 23514
+INSERT INTO weighed VALUES (14, 'z');
+--> ERROR 23505
+SELECT a FROM weighed WHERE weight(a) * a = 22;
+--> 11
+DROP FUNCTION weight(int), weight(varchar);
+DROP FUNCTION weight(bigint);
+--> ERROR 2BP01
+DROP FUNCTION weight(text);
+--> ERROR 2BP01
+ALTER TABLE weighed ALTER a TYPE numeric;
+--> ERROR 42883

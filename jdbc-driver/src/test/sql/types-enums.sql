@@ -162,3 +162,15 @@ SELECT enumlabel FROM pg_enum WHERE enumtypid = 'listed'::regtype ORDER BY oid;
 --> paid
 --> shipped
 --> done
+CREATE TABLE label_oids AS SELECT oid::bigint AS old_oid, enumlabel::text AS old_label FROM pg_enum WHERE enumtypid = 'listed'::regtype;
+--> COUNT 4
+ALTER TYPE listed ADD VALUE 'draft' BEFORE 'new';
+ALTER TYPE listed ADD VALUE 'packed' AFTER 'paid';
+ALTER TYPE listed RENAME VALUE 'done' TO 'closed';
+SELECT enumlabel, old_label FROM pg_enum LEFT JOIN label_oids ON oid::bigint = old_oid WHERE enumtypid = 'listed'::regtype ORDER BY enumsortorder;
+--> draft|NULL
+--> new|new
+--> paid|paid
+--> packed|NULL
+--> shipped|shipped
+--> closed|done

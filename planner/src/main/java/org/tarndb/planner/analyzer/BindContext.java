@@ -60,7 +60,7 @@ import org.tarndb.storage.type.TypeKind;
 
 /** The state that all binders of one statement or stored expression share. Not thread-safe. */
 public final class BindContext {
-    /** The functions that give their arguments no type in PostgreSQL. */
+    /** The functions from whose arguments of type {@code "any"} PostgreSQL infers no parameter types. */
     private static final Set<String> UNTYPED_ARGUMENTS = Set.of(
             "concat",
             "concat_ws",
@@ -71,7 +71,10 @@ public final class BindContext {
             "json_build_array",
             "json_build_object",
             "jsonb_build_array",
-            "jsonb_build_object");
+            "jsonb_build_object",
+            "json_object_agg",
+            "jsonb_object_agg",
+            "pg_column_size");
 
     /** The maximum nesting of expressions, queries and joins. Every later phase recurses this deep. */
     public static final int MAX_DEPTH = 400;

@@ -88,6 +88,8 @@ public final class RowScope implements Scope {
         }
     }
 
+    private static final Set<String> TABLE_COLUMNS = Set.of("ctid", "tableoid", "xmin");
+
     private final List<Relation> relations = new ArrayList<>();
     /** The columns that need no qualifier, in the order of {@code *}. */
     private final List<OutputColumn> visible = new ArrayList<>();
@@ -312,7 +314,7 @@ public final class RowScope implements Scope {
     }
 
     private static boolean isTableColumn(QualifiedName name) {
-        return Set.of("ctid", "tableoid", "xmin").contains(name.last().text());
+        return TABLE_COLUMNS.contains(name.last().text());
     }
 
     /** Returns {@code ctid}, {@code tableoid} or {@code xmin}, or null if the item has no such system column. */

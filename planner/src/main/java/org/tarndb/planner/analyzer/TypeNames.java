@@ -116,7 +116,7 @@ public final class TypeNames {
             throw StatementErrors.locate(name, e);
         }
         if (type == null
-                && name.builtinName().matches("pg_.*|information_schema\\..*")
+                && name.builtinName().matches("(pg_catalog\\.)?pg_\\w*|information_schema\\.(?!pg_).*")
                 && SystemRelation.find(name.name().last().text()) != null) {
             throw StatementErrors.unsupported("the row type of a system view", name);
         }

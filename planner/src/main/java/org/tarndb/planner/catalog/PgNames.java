@@ -226,24 +226,24 @@ public record PgNames(PgObjects objects, SearchPath path) {
         };
     }
 
-    /** Implements {@code pg_describe_object} for objects other than functions and operator classes. Returns null if the object does not exist. */
+    /**
+     * Implements {@code pg_describe_object} for objects other than functions and operator classes. Returns null if the
+     * object does not exist.
+     */
     public @Nullable String describe(PgObjects.Location location) {
         long catalog = location.classOid();
         long oid = location.oid();
-        if (catalog == PgObjects.PG_CLASS_OID || catalog == PgObjects.PG_REWRITE_OID) {
-            PgRelation relation = objects.relation(catalog == PgObjects.PG_CLASS_OID ? oid : oid - 1);
+        if (catalog == PgObjects.PG_REWRITE_OID) {
+            PgRelation view = objects.relation(oid - 1);
+            return view == null || view.object() == null || view.object().query() == null
+                    ? null
+                    : "rule _RETURN on " + describe(view);
+        }
+        if (catalog == PgObjects.PG_CLASS_OID) {
+            PgRelation relation = objects.relation(oid);
             return relation == null
                     ? null
-                    : catalog == PgObjects.PG_REWRITE_OID
-                            ? "rule _RETURN on " + describe(relation)
-                            : location.column() == 0
-                                    ? describe(relation)
-                                    : IntStream.range(0, relation.columns().size())
-                                            .filter(i -> relation.columnNumber(i) == location.column())
-                                            .mapToObj(i -> "column "
-                                                    + relation.columns().get(i).name() + " of " + describe(relation))
-                                            .findAny()
-                                            .orElse(null);
+                    : location.column() == 0 ? describe(relation) : describeColumn(relation, location.column());
         }
         if (catalog == PgObjects.PG_TYPE_OID) {
             PgType type = objects.type(oid);
@@ -262,17 +262,29 @@ public record PgNames(PgObjects objects, SearchPath path) {
                     ? null
                     : "trigger " + trigger.trigger().name() + " on " + describe(PgRelation.of(trigger.relation()));
         }
-        @Nullable Object[] identity = identify(location);
-        ObjectAddress address = objects.addressAt(location);
-        if (address == null || address.kind() == ObjectKind.SCHEMA || address.kind() == ObjectKind.EXTENSION) {
-            return identity[0] + " "
-                    + (address == null ? identity[2] : objects.catalog().nameOf(address));
+        if (location.equals(PgObjects.PLPGSQL)) {
+            return "language plpgsql";
         }
-        if (address.kind() != ObjectKind.DEFAULT) {
-            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "this kind of object cannot be described");
+        ObjectAddress address = objects.addressAt(location);
+        if (address != null && (address.kind() == ObjectKind.SCHEMA || address.kind() == ObjectKind.EXTENSION)) {
+            return address.kind().label() + " " + objects.catalog().nameOf(address);
+        }
+        if (address == null || address.kind() != ObjectKind.DEFAULT) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "describing this object is not supported");
         }
         return "default value for column " + objects.catalog().nameOf(address) + " of "
                 + describe(PgRelation.of(objects.catalog().containerOf(address)));
+    }
+
+    private @Nullable String describeColumn(PgRelation relation, long number) {
+        if (number < 0) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "describing a system column is not supported");
+        }
+        return IntStream.range(0, relation.columns().size())
+                .filter(i -> relation.columnNumber(i) == number)
+                .mapToObj(i -> "column " + relation.columns().get(i).name() + " of " + describe(relation))
+                .findAny()
+                .orElse(null);
     }
 
     private String describe(PgRelation relation) {

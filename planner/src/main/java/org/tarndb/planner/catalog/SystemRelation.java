@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.BuiltinTypes;
@@ -35,6 +36,18 @@ public record SystemRelation(
 
     private static final Map<String, SystemRelation> ALL = load();
 
+    private static final Set<String> RESTRICTED = Set.of(
+            "pg_authid",
+            "pg_config",
+            "pg_file_settings",
+            "pg_hba_file_rules",
+            "pg_ident_file_mappings",
+            "pg_replication_origin_status",
+            "pg_shadow",
+            "pg_statistic",
+            "pg_statistic_ext_data",
+            "pg_user_mapping");
+
     /** @param constant the value unless it is computed */
     public record Column(
             String name,
@@ -52,9 +65,7 @@ public record SystemRelation(
 
     /** Returns whether only administrators may read a system view. */
     public static boolean isRestricted(String name) {
-        return name.equals("pg_authid")
-                || name.equals("pg_shadow")
-                || (name.startsWith("tarn_") && !name.startsWith("tarn_job"));
+        return RESTRICTED.contains(name) || (name.startsWith("tarn_") && !name.startsWith("tarn_job"));
     }
 
     private static Map<String, SystemRelation> load() {

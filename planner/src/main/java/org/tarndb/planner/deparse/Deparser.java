@@ -54,7 +54,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         implements Definitions {
     private static final Pattern SMALL_NUMBER = Pattern.compile("\\d{1,9}");
 
-    /** Returns a stored expression of a table in a form that can be stored again, with its implicit casts written out. */
+    /** Writes out the implicit casts in a stored expression of a table. The result can be stored again. */
     public static String withImplicitCasts(String sql, TableDef table, PgObjects objects) {
         Deparser deparser =
                 new Deparser(new PgNames(objects, SearchPath.of()), ZoneOffset.UTC, TextStyle.DEFAULT, () -> {

@@ -526,7 +526,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         return converted;
     }
 
-    /** Returns PostgreSQL's type for a parameter that takes the name or OID of an object, or null for another parameter. */
+    /** Returns PostgreSQL's type for a parameter that takes the name or OID of an object, and otherwise null. */
     private static @Nullable SqlType nameType(String function, int position, int count) {
         if (function.matches("has_\\w+_privilege")) {
             int object = count - (function.equals("has_column_privilege") ? 3 : 2);

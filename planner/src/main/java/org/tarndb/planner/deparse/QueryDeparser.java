@@ -83,7 +83,8 @@ final class QueryDeparser {
      *
      * @param item the FROM item, or null for one that only PostgreSQL's form of the query has
      * @param stored the name in the stored text, or an empty string if that cannot refer to the item
-     * @param labels the columns in the stored text
+     * @param labels the columns in the stored text. A label is empty if the query cannot refer to the column, and has a
+     *     unique suffix if it repeats an earlier one.
      * @param columns the names to print for those columns
      */
     private record Alias(
@@ -312,7 +313,7 @@ final class QueryDeparser {
     private List<Expression> expand(SelectItem.AllColumns star) {
         Alias source = star.qualifier() == null ? null : named(star.qualifier());
         if (source == null) {
-            throw StatementErrors.unsupported("printing this *", star);
+            throw StatementErrors.unsupported("printing a definition that contains an unexpanded *", star);
         }
         Iterator<OutputColumn> column = columnsOf(star).iterator();
         List<Expression> values = new ArrayList<>();
@@ -499,7 +500,7 @@ final class QueryDeparser {
         }
     }
 
-    /** Returns the names that the columns of a FROM item have without column aliases, if those can be told apart. */
+    /** Returns the columns of a table, view or join without their aliases. Other FROM items keep their aliases. */
     private List<String> ownColumns(TableReference item) {
         Join join = joinOf(item);
         if (join != null) {
@@ -628,7 +629,7 @@ final class QueryDeparser {
         return names.stream().map(name -> quote(name.text())).collect(Collectors.joining(", ", "(", ")"));
     }
 
-    /** Adds the FROM item as which PostgreSQL stores a VALUES list, and returns its columns. */
+    /** Declares a VALUES list as a FROM item, which is how PostgreSQL stores it, and returns its columns. */
     private List<Target> declareValues(QueryExpression clauses, List<OutputColumn> columns) {
         List<String> labels = columns.stream().map(OutputColumn::label).toList();
         DerivedTable item = new DerivedTable(false, clauses.body(), null, null, clauses.position());

@@ -195,6 +195,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     private DefaultNamedStatement prepare(String sql, List<@Nullable SqlType> types, int[] oids) {
         Cancellation cancellation = start(sql, session.newCancellation());
+        // Only a statement without parameters can share a generic plan, which infers types by looser rules.
         if (types.isEmpty() && sql.indexOf('$') < 0 && !transaction.hasFailed()) {
             DefaultPreparedSql prepared = session.engine().prepare(session, sql, cancellation);
             return new DefaultNamedStatement(prepared.fixTypes(cancellation), types, oids);

@@ -178,7 +178,7 @@ final class StoredSettings {
             if (line.startsWith("[")) {
                 category = line.substring(1, line.length() - 1);
             } else if (line.startsWith("ABSENT ")) {
-                absent.addAll(List.of(line.split(" ", -1)));
+                absent.addAll(List.of(line.substring("ABSENT ".length()).split(" ", -1)));
             } else if (!line.isEmpty() && !line.startsWith("#")) {
                 String[] fields = separator.split(line, 3);
                 String[] head = fields[0].split("=", 2);

@@ -74,10 +74,10 @@ final class PgCatalog {
                 .flatMap(List::stream)
                 .map(ViewBuilder::build)
                 .forEach(view -> VIEWS.put(view.name(), view));
-        VIEWS.computeIfPresent("pg_authid", (name, view) -> view.forAdministrators());
         SystemRelation.all().stream()
                 .filter(relation -> relation.name().matches("pg_(?!stat_activity|stat_progress_create_index).*"))
                 .forEach(relation -> VIEWS.computeIfAbsent(relation.name(), ViewBuilder::empty));
+        VIEWS.replaceAll((name, view) -> SystemRelation.isRestricted(name) ? view.forAdministrators() : view);
     }
 
     private PgCatalog() {}

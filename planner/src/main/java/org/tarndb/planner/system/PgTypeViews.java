@@ -17,6 +17,7 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.EnumDef;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.RangeType;
@@ -31,7 +32,7 @@ final class PgTypeViews {
     private static final Set<String> PREFERRED =
             Set.of("bool", "text", "oid", "float8", "inet", "timestamptz", "interval", "varbit");
 
-    private record Label(long typeOid, int position, String text) {}
+    private record Label(long typeOid, int position, String text, long key) {}
 
     private PgTypeViews() {}
 
@@ -219,7 +220,7 @@ final class PgTypeViews {
 
     private static ViewBuilder<?> enums() {
         return view("pg_enum", scan -> scan.selected(TypeDef.class).flatMap(PgTypeViews::labels))
-                .column("oid", label -> PgObjects.hashedOid(label.typeOid, "") + label.position)
+                .column("oid", PgTypeViews::oid)
                 .column("enumtypid", Label::typeOid)
                 .column("enumsortorder", label -> (double) label.position)
                 .column("enumlabel", Label::text)
@@ -228,8 +229,19 @@ final class PgTypeViews {
     }
 
     private static Stream<Label> labels(TypeDef type) {
-        List<String> labels = type.definition().labels();
-        return IntStream.range(0, labels.size())
-                .mapToObj(i -> new Label(TypeOids.of(type.type()), i + 1, labels.get(i)));
+        EnumDef definition = type.definition();
+        return IntStream.range(0, definition.labels().size())
+                .mapToObj(i -> new Label(
+                        TypeOids.of(type.type()),
+                        i + 1,
+                        definition.labels().get(i),
+                        definition.keys().get(i)));
+    }
+
+    /** Returns an OID that never changes. As in PostgreSQL, those of appended labels ascend. */
+    private static long oid(Label label) {
+        return label.key % EnumDef.KEY_SPACING == 0
+                ? PgObjects.hashedOid(label.typeOid, "") + label.key / EnumDef.KEY_SPACING
+                : PgObjects.hashedOid(label.typeOid, Long.toString(label.key));
     }
 }

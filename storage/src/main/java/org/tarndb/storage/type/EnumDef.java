@@ -22,7 +22,7 @@ public record EnumDef(
         @Stored(4) List<String> labels,
         @Stored(5) List<Long> keys) {
     /** The initial distance between keys. It allows 32,767 labels and 48 insertions at the same position. */
-    private static final long KEY_SPACING = 1L << 48;
+    public static final long KEY_SPACING = 1L << 48;
 
     private static final int MAX_LABEL_BYTES = 63;
 

@@ -29,9 +29,13 @@ final class OidAliasType extends SqlType {
                 || (from instanceof OidAliasType other && subject().equals(other.subject()));
     }
 
-    /** Returns a name that is the same for the two aliases of routines, and for those of operators. */
+    /** Returns one name for the two aliases of routines, and one for those of operators. */
     private String subject() {
-        return shortName().replaceFirst("edure$|ator$", "");
+        return switch (shortName()) {
+            case "regprocedure" -> "regproc";
+            case "regoperator" -> "regoper";
+            default -> shortName();
+        };
     }
 
     @Override

@@ -16,7 +16,7 @@ public record DerivedTable(
         @Nullable Join join,
         @Nullable TableAlias alias,
         Position position) implements TableReference {
-    public static final String MARK = "/* aliased join */ ";
+    public static final String MARK = "/* tarn:aliased-join */ ";
 
     @Override
     public <R extends @Nullable Object> R accept(TableReferenceVisitor<R> visitor) {

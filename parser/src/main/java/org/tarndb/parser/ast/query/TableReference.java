@@ -19,7 +19,7 @@ public sealed interface TableReference extends Node permits DerivedTable, Join, 
      *     definition.
      */
     record TableAlias(Identifier name, List<Identifier> columns, int written, Position position) implements Node {
-        public static final String MARK = "/* former names */ ";
+        public static final String MARK = "/* tarn:former-names */ ";
 
         public TableAlias {
             columns = List.copyOf(columns);

@@ -29,7 +29,6 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.planner.constraint.ColumnConversion;
 import org.tarndb.planner.constraint.RowExpressionService;
@@ -119,7 +118,9 @@ final class AlterTableExecutor {
         for (AlterTableAction action; (action = pending.poll()) != null; ) {
             if (action instanceof AlterTableAction.SetDataType && restore == null) {
                 lateDrops.forEach(drop -> dropDependents(ddl, target.id(), (AlterTableAction.DropColumn) drop));
-                restore = prepareTypeChanges(ddl, target, node);
+                restore = ddl.current(target) instanceof TableDef table && table.query() == null
+                        ? ColumnTypeDependents.prepare(ddl, table, node.actions())
+                        : () -> {};
             }
             SchemaObject current = Objects.requireNonNull(ddl.catalog().object(target.id()));
             if (action instanceof AlterTableAction.RenameColumn rename) {
@@ -143,27 +144,6 @@ final class AlterTableExecutor {
                 Objects.requireNonNull(restore).run();
             }
         }
-    }
-
-    /** Prepares the checks and indexes for a statement's type changes. Returns the action that follows the last one. */
-    private static Runnable prepareTypeChanges(DdlContext ddl, SchemaObject target, AlterTable node) {
-        if (!(ddl.current(target) instanceof TableDef table) || table.query() != null) {
-            return () -> {};
-        }
-        Set<String> changed = new HashSet<>();
-        boolean compatible = true;
-        for (AlterTableAction action : node.actions()) {
-            if (action instanceof AlterTableAction.SetDataType set) {
-                ColumnDef column = table.columns().get(NameResolver.requireColumn(table, set.column()));
-                changed.add(column.name());
-                compatible &= set.using() == null
-                        && ExplicitCasts.haveSameOperators(
-                                column.type(),
-                                TypeNames.declare(set.type(), ddl.names()).type());
-            }
-        }
-        ExplicitCasts.add(ddl, table, changed);
-        return compatible ? () -> {} : ExplicitCasts.suspend(ddl, ddl.current(table), changed);
     }
 
     /** Returns the order in which PostgreSQL runs an action, regardless of its position in the statement. */
@@ -381,7 +361,7 @@ final class AlterTableExecutor {
                 column.type(),
                 context.session().zone(),
                 using,
-                sql -> ExplicitCasts.keepsResult(sql, before, column.type())));
+                sql -> ColumnTypeDependents.keepsResult(sql, before, column.type())));
     }
 
     /**
@@ -622,7 +602,7 @@ final class AlterTableExecutor {
         }
         if (isUntyped(before, column)) { // The default or generation expression keeps the old type.
             Expression typed =
-                    ExplicitCasts.cast(defaultOf(before), before.type().unconstrained());
+                    ColumnTypeDependents.cast(defaultOf(before), before.type().unconstrained());
             change(
                     before.isGenerated()
                             ? columns.withExpression(before, typed, table)

@@ -101,10 +101,15 @@ public final class CreateIndexPlan extends DdlCommand {
         IndexSpec spec = spec(table, name, ddl.session());
         ddl.schema().requireNoPendingEvents(table);
         if (ddl.reserve(name, node.ifNotExists())) {
-            spec.shape().routines().forEach(routine -> ddl.lockUsed(routine, name));
-            ddl.lockExtensions(spec.shape().uses());
-            ddl.schema().indexes().createIndex(table, spec);
+            create(ddl, table, spec);
         }
+    }
+
+    /** Locks the routines and extensions that an index uses, and builds it within the transaction. */
+    static IndexDef create(DdlContext ddl, TableDef table, IndexSpec spec) {
+        spec.shape().routines().forEach(routine -> ddl.lockUsed(routine, table.name()));
+        ddl.lockExtensions(spec.shape().uses());
+        return ddl.schema().indexes().createIndex(table, spec);
     }
 
     /** Returns the qualified index name. An index always belongs to the schema of its table. */

@@ -4,6 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.Drop;
@@ -12,6 +13,7 @@ import org.tarndb.parser.ast.statement.SetDatabase;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.exec.statement.Command;
@@ -23,6 +25,7 @@ import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobKind;
 import org.tarndb.txn.job.JobSettings;
@@ -37,8 +40,10 @@ public final class DdlPlanner {
             Set<Long> ids = new HashSet<>();
             for (Analyze.Target target : node.targets()) {
                 ObjectName name = DdlContext.names(session).resolve(target.table());
-                if (Catalog.isSystemSchema(name.schema()) && SystemRelation.find(name.name()) != null) {
-                    continue; // A system view stores nothing.
+                SystemRelation system = Catalog.isSystemSchema(name.schema()) ? SystemRelation.find(name.name()) : null;
+                if (system != null) { // A system view stores nothing.
+                    target.columns().forEach(column -> requireColumn(system, column));
+                    continue;
                 }
                 SchemaObject table = DdlContext.names(session).requireRelation(target.table());
                 target.columns().forEach(column -> NameResolver.requireColumn(table, column));
@@ -54,6 +59,15 @@ public final class DdlPlanner {
                                 session.cancellation());
             }
         });
+    }
+
+    private static void requireColumn(SystemRelation relation, Identifier column) {
+        if (relation.columns().stream().noneMatch(known -> known.name().equals(column.text()))) {
+            throw StatementErrors.errorAt(
+                    column,
+                    ErrorCode.UNDEFINED_COLUMN,
+                    "column \"" + column + "\" of relation \"" + relation.name() + "\" does not exist");
+        }
     }
 
     /** Sets a persistent database property as part of the transaction. */

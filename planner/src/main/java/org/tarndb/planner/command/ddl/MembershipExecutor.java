@@ -71,7 +71,11 @@ public record MembershipExecutor(DdlContext ddl, ChangeMembership node) {
         if (!node.revoke()
                 && (role == PredefinedRole.DATABASE_OWNER.id() || member == PredefinedRole.DATABASE_OWNER.id())) {
             throw new TarnException(
-                    ErrorCode.FEATURE_NOT_SUPPORTED, "role \"pg_database_owner\" cannot have explicit memberships");
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "role \"pg_database_owner\" cannot "
+                            + (role == PredefinedRole.DATABASE_OWNER.id()
+                                    ? "have explicit members"
+                                    : "be a member of any role"));
         }
         Membership old = grants.stream()
                 .filter(grant -> grant.role() == role && grant.member() == member && grant.grantor() == grantor)

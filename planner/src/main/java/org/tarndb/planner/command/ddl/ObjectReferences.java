@@ -195,7 +195,7 @@ class ObjectReferences implements SqlRewriter {
         // With its casts written out, a call in a dump keeps its meaning even if more overloads exist by then.
         SqlType converted = coercer == null ? null : coercer.argumentType(expression);
         if (converted != null && withCast.add(expression)) {
-            expression = ExplicitCasts.cast(expression, converted);
+            expression = ColumnTypeDependents.cast(expression, converted);
         }
         // A field of a table's whole row is stored as a column, so that it follows a rename and prevents a drop.
         if (coercer != null

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
@@ -87,14 +88,9 @@ final class StoredExpressions {
         }
     }
 
-    /** A source of rewriters that depend on the types of an expression's literals. */
-    @FunctionalInterface
-    interface BoundRewriters {
-        SqlRewriter of(Coercer coercer, Expression expression, int column);
-    }
-
     /** Rewrites all expressions of a locked table, after binding them in a catalog that contains {@code table}. */
-    static void rewriteBound(DdlContext ddl, TableDef table, Catalog catalog, BoundRewriters rewriters) {
+    static void rewriteBound(
+            DdlContext ddl, TableDef table, Catalog catalog, Function<Coercer, SqlRewriter> rewriters) {
         BindContext context = BindContext.of(
                 catalog,
                 new SearchPath(
@@ -109,7 +105,7 @@ final class StoredExpressions {
                         ? binder.bind(expression)
                         : binder.bindAssigned(expression, table.columns().get(column)));
             }
-            return rewriters.of(context.coercer(), expression, column);
+            return rewriters.apply(context.coercer());
         });
     }
 
@@ -169,16 +165,11 @@ final class StoredExpressions {
                 TableDef.builder(table.id(), table.name()).columns(columns).build();
         for (IndexEntries index : table.entries()) {
             if (index.usesColumn(ordinal)) {
-                validateIndex(table, changed, index);
+                validateExpressions(changed, index.index());
+                if (!index.isTask()) {
+                    validateKeys(table, changed, index);
+                }
             }
-        }
-    }
-
-    /** Checks that an index of a table remains valid with the column types of {@code changed}. */
-    static void validateIndex(TableDef table, TableDef changed, IndexEntries index) {
-        validateExpressions(changed, index.index());
-        if (!index.isTask()) {
-            validateKeys(table, changed, index);
         }
     }
 

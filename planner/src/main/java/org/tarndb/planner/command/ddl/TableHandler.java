@@ -44,11 +44,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
 
     @Override
     void rewriteBound(DdlContext ddl, TableDef table, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
-        StoredExpressions.rewriteBound(
-                ddl,
-                table,
-                planner.context().names().catalog(),
-                (coercer, expression, column) -> rewriters.apply(coercer));
+        StoredExpressions.rewriteBound(ddl, table, planner.context().names().catalog(), rewriters);
         StoredSql query = table.query();
         if (query != null) {
             ddl.schema().setQuery(table, query.rewrite(sql -> ViewHandler.rewriteBound(sql, planner, rewriters)));

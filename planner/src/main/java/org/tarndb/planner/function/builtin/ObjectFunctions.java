@@ -110,7 +110,7 @@ final class ObjectFunctions implements FunctionLibrary {
         lookup(
                 d,
                 "pg_describe_object(classid oid, objid oid, objsubid integer) -> text",
-                "Description of such an object, as in messages.",
+                "Description of an object, as in error messages.",
                 ObjectFunctions::describe);
         d.setReturning(
                 "pg_options_to_table(text[]) -> table(option_name text, option_value text)",
@@ -121,7 +121,7 @@ final class ObjectFunctions implements FunctionLibrary {
                         .iterator());
         d.scalar(
                         "_pg_catalog_xmin() -> xid",
-                        "Implements `xmin` of the catalogs, as if each schema change wrote all their rows.",
+                        "Implements the column `xmin` of the catalogs.",
                         a -> Long.toString(FIRST_NORMAL_XID
                                 + System.identityHashCode(objects(a).catalog())))
                 .stable();
@@ -196,7 +196,7 @@ final class ObjectFunctions implements FunctionLibrary {
                     d,
                     "to_" + type + "(text) -> " + type,
                     "Like the cast, but null for an unknown name.",
-                    a -> new OidCasts(alias, names(a)).find(a.value(0)));
+                    a -> new OidCasts(alias, names(a)).tryFind(a.value(0)));
         }
     }
 

@@ -64,6 +64,18 @@ record OidCasts(OidAlias alias, PgNames names) {
                 .map(oid -> new NamedOid(oid, nameOf(oid).orElse(oid == 0 && !namesOperator() ? "-" : oid.toString())));
     }
 
+    /** Like {@link #find}, but also returns nothing if a signature names an unknown type. */
+    Optional<NamedOid> tryFind(Object value) {
+        try {
+            return find(value);
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.UNDEFINED_OBJECT) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
     private boolean namesOperator() {
         return alias == OidAlias.REGOPER || alias == OidAlias.REGOPERATOR;
     }
@@ -93,15 +105,11 @@ record OidCasts(OidAlias alias, PgNames names) {
             case REGOPERATOR -> operatorOf(text);
             case REGCOLLATION ->
                 builtInName(text)
-                        .flatMap(name -> collations()
+                        .flatMap(name -> Stream.of(Collation.values())
                                 .filter(known -> known.sqlName().equals(name))
                                 .findFirst())
                         .map(Collation::oid);
         };
-    }
-
-    private static Stream<Collation> collations() {
-        return Stream.of(Collation.values());
     }
 
     /** Returns the last part of a name that can denote an object of {@code pg_catalog}. */
@@ -266,7 +274,7 @@ record OidCasts(OidAlias alias, PgNames names) {
                         .or(() -> BuiltinTypes.unsupportedName(oid));
             case REGOPER, REGOPERATOR -> PgOperators.withOid(oid).map(this::print);
             case REGCOLLATION ->
-                collations()
+                Stream.of(Collation.values())
                         .filter(known -> known.oid() == oid)
                         .map(known -> Identifiers.quote(known.sqlName()))
                         .findFirst();

@@ -17,6 +17,7 @@ import org.tarndb.storage.type.TypeOids;
  */
 public final class PgOperators {
     private static final long FIRST_OID = 10000;
+    private static final long BIGINT = TypeOids.of(SqlType.BIGINT);
 
     /** The OIDs of the types that comparisons take. Any two types of a group can be compared without a cast. */
     private static final List<List<Integer>> FAMILIES = Stream.concat(
@@ -44,6 +45,17 @@ public final class PgOperators {
             if (left == PseudoType.ANYCOMPATIBLE.oid() && function.name().matches("=|<>|[<>]=?")) {
                 FAMILIES.forEach(family -> family.forEach(a -> family.forEach(
                         b -> all.add(new Operator(FIRST_OID + all.size(), function.name(), a, b, result)))));
+            } else if (types.equals(List.of(BIGINT, BIGINT)) && function.name().matches("[-+*/]")) {
+                // Tarn widens the smaller integer, whereas PostgreSQL has an operator for each pair.
+                List<Integer> integers = FAMILIES.get(0);
+                integers.forEach(a -> integers.stream()
+                        .filter(b -> !a.equals(b) || a == BIGINT)
+                        .forEach(b -> all.add(new Operator(
+                                FIRST_OID + all.size(),
+                                function.name(),
+                                a,
+                                b,
+                                integers.indexOf(a) > integers.indexOf(b) ? a : b))));
             } else if (!function.name().startsWith("[")) {
                 all.add(new Operator(
                         FIRST_OID + all.size(), function.name(), left, types.get(types.size() - 1), result));

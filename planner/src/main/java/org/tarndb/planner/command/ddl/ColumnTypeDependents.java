@@ -2,12 +2,14 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.tarndb.parser.Identifiers;
@@ -27,9 +29,13 @@ import org.tarndb.parser.ast.expression.IsNull;
 import org.tarndb.parser.ast.expression.LogicalExpression;
 import org.tarndb.parser.ast.expression.Not;
 import org.tarndb.parser.ast.expression.UnaryExpression;
+import org.tarndb.parser.ast.statement.AlterTableAction;
+import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.deparse.Deparser;
@@ -41,6 +47,8 @@ import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -52,14 +60,46 @@ import org.tarndb.txn.ddl.TableAlteration;
  * casts that the old types implied. Thus {@code a / 2} remains a {@code numeric} division if {@code a} changes from
  * {@code numeric} to {@code integer}.
  */
-final class ExplicitCasts {
+final class ColumnTypeDependents {
     private static final Set<String> ARITHMETIC = Set.of("+", "-", "*", "/", "%");
     private static final Set<String> NUMBERS = Set.of("integer", "bigint", "numeric", "real", "double precision");
 
-    private ExplicitCasts() {}
+    private ColumnTypeDependents() {}
 
-    /** Writes out the implicit casts in the checks and indexes that depend on some columns of a locked table. */
-    static void add(DdlContext ddl, TableDef table, Set<String> columns) {
+    /**
+     * Prepares the checks and indexes of a locked table for a statement's type changes.
+     *
+     * @return the step that must follow the last change
+     */
+    static Runnable prepare(DdlContext ddl, TableDef table, List<AlterTableAction> actions) {
+        Set<String> changed = new HashSet<>();
+        Set<String> retyped = new HashSet<>();
+        boolean sameOperators = true;
+        for (AlterTableAction action : actions) {
+            if (action instanceof AlterTableAction.SetDataType set) {
+                ColumnDef before = table.columns().get(NameResolver.requireColumn(table, set.column()));
+                var after = TypeNames.declare(set.type(), ddl.names());
+                changed.add(before.name());
+                sameOperators &= set.using() == null && haveSameOperators(before.type(), after.type());
+                if (!before.type().unconstrained().equals(after.type().unconstrained())
+                        || !Objects.equals(before.domain(), after.domain())) {
+                    retyped.add(before.name());
+                }
+            }
+        }
+        addCasts(ddl, table, changed);
+        Set<String> converted = sameOperators ? Set.of() : changed;
+        // An expression may be invalid while only one of its columns is converted, or may call another overload.
+        return suspend(
+                ddl,
+                ddl.current(table),
+                (sql, uses) -> countColumns(sql, converted) > 1
+                        || (countColumns(sql, retyped) > 0
+                                && uses.stream().anyMatch(used -> used.kind() == ObjectKind.FUNCTION)));
+    }
+
+    /** Writes out the implicit casts in the checks and indexes that depend on some columns. */
+    private static void addCasts(DdlContext ddl, TableDef table, Set<String> columns) {
         PgObjects objects =
                 ddl.session().context().session().services().catalog().describe(ddl.catalog());
         UnaryOperator<String> print = sql -> Deparser.withImplicitCasts(sql, table, objects);
@@ -82,11 +122,8 @@ final class ExplicitCasts {
         }
     }
 
-    /**
-     * Drops the checks and indexes that combine several of some columns in one expression, because such an expression
-     * may be invalid while only one of the columns is converted. Returns the action that creates them again.
-     */
-    static Runnable suspend(DdlContext ddl, TableDef table, Set<String> columns) {
+    /** Drops the checks and indexes that have a matching expression, and returns the step that creates them again. */
+    private static Runnable suspend(DdlContext ddl, TableDef table, BiPredicate<String, List<ObjectAddress>> matches) {
         List<Runnable> restore = new ArrayList<>();
         BiConsumer<ObjectAddress, Supplier<ObjectAddress>> replace = (address, create) -> {
             String comment = ddl.catalog().comment(address);
@@ -94,17 +131,27 @@ final class ExplicitCasts {
             restore.add(() -> ddl.schema().setComment(create.get(), comment));
         };
         for (IndexDef index : table.indexes()) {
-            if (index.isActive()
-                    && index.shape().expressions().stream().anyMatch(sql -> countColumns(sql, columns) > 1)) {
-                IndexSpec spec = new IndexSpec(index.name(), index.shape(), false, Collections.emptySortedMap());
+            IndexShape shape = index.shape();
+            if (shape.expressions().stream().anyMatch(sql -> matches.test(sql, shape.uses()))) {
+                if (!index.isActive()) {
+                    throw new TarnException(
+                            ErrorCode.OBJECT_IN_USE,
+                            "cannot convert index \"" + index.name() + "\" while it is being built");
+                }
+                CreateIndex node = (CreateIndex) new SqlParser().parse(DdlGenerator.createIndex(table, index));
                 replace.accept(ObjectAddress.index(index), () -> {
-                    StoredExpressions.validateIndex(table, ddl.current(table), table.entries(index));
-                    return ObjectAddress.index(ddl.schema().indexes().createIndex(ddl.current(table), spec));
+                    TableDef current = ddl.current(table);
+                    IndexSpec spec = new IndexSpec(
+                            index.name(),
+                            new IndexShapeBuilder(current, ddl.session().context()).shape(node),
+                            false,
+                            Collections.emptySortedMap());
+                    return ObjectAddress.index(CreateIndexPlan.create(ddl, current, spec));
                 });
             }
         }
         for (CheckDef check : table.checks()) {
-            if (!check.notNull() && countColumns(check.sql(), columns) > 1) {
+            if (!check.notNull() && matches.test(check.sql(), check.condition().uses())) {
                 replace.accept(ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), check.id()), () -> {
                     TableDef current = ddl.current(table);
                     TableConstraint.Check node = new TableConstraint.Check(
@@ -129,9 +176,9 @@ final class ExplicitCasts {
     }
 
     /**
-     * Returns whether a stored expression certainly keeps its results if a column is widened. Comparisons and arithmetic
-     * do not depend on the size of an integer unless they overflow, which stored rows do not. Shifts, functions and
-     * casts to other types than numbers may.
+     * Returns whether a stored expression certainly keeps its results if a column is widened. Comparisons and
+     * arithmetic do not depend on the size of an integer unless they overflow, which stored rows do not. Shifts,
+     * functions and casts to other types than numbers may.
      */
     static boolean keepsResult(String sql, ColumnDef column, SqlType newType) {
         Expression root = new SqlParser().parseExpression(sql);
@@ -159,7 +206,7 @@ final class ExplicitCasts {
     }
 
     /** Returns whether the operators that accept the values of one type accept those of another in the same way. */
-    static boolean haveSameOperators(SqlType a, SqlType b) {
+    private static boolean haveSameOperators(SqlType a, SqlType b) {
         return (a.kind().isInteger() && b.kind().isInteger()) || operandType(a).equals(operandType(b));
     }
 
