@@ -244,6 +244,35 @@ class JavaClientsTest {
     }
 
     @Test
+    void checksParameterThatIsDeclaredAsDomain() throws SQLException {
+        server.run("CREATE DOMAIN positive AS int NOT NULL CHECK (VALUE > 0); CREATE TABLE amounts (n int)");
+        try (Connection connection = server.connect("prepareThreshold=1");
+                PreparedStatement insert = connection.prepareStatement("INSERT INTO amounts VALUES (? + ?)")) {
+            for (String rejected : new String[] {"-1", null}) {
+                for (String text : new String[] {"1", rejected}) {
+                    PGobject value = new PGobject();
+                    value.setType("positive");
+                    value.setValue(text);
+                    insert.setInt(1, 5);
+                    insert.setObject(2, value);
+                    insert.addBatch();
+                }
+                SQLException error = assertThrows(SQLException.class, insert::executeBatch);
+                assertEquals(rejected == null ? "23502" : "23514", error.getSQLState());
+            }
+            assertEquals("0", server.run("SELECT count(*) FROM amounts"));
+            PGobject value = new PGobject();
+            value.setType("positive");
+            value.setValue("2");
+            insert.setObject(2, value);
+            insert.addBatch();
+            insert.addBatch();
+            insert.executeBatch();
+        }
+        assertEquals("7,7", server.run("SELECT n FROM amounts"));
+    }
+
+    @Test
     void transfersCompositeValues() throws SQLException, IOException {
         server.run("CREATE TYPE pair AS (n int, s varchar(3)); CREATE TABLE p (one pair, many pair[])");
         try (Connection connection = server.connect("prepareThreshold=1&stringtype=unspecified");

@@ -21,11 +21,14 @@ import org.tarndb.planner.api.NamedStatement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.RemoteSession;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
+import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
@@ -209,8 +212,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     /** Returns null for a type to infer, and the base type for a domain. */
     private @Nullable SqlType declaredType(int oid) {
         if (oid >= TypeOids.FIRST_USER_OID) {
-            PgType found =
-                    session.engine().systemViews().describe(session.catalog()).type(oid);
+            PgType found = userType(oid);
             return found == null ? null : found.type().unconstrained();
         }
         SqlType type = TypeOids.builtin(oid);
@@ -245,10 +247,41 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     @Override
     public Portal bind(String name, NamedStatement statement, Parameters parameters, IntPredicate binaryColumns) {
+        for (int i = 0; i < parameters.count(); i++) {
+            checkDomain(statement.parameterOid(i), parameters, i);
+        }
         DefaultPortal portal = new DefaultPortal(
                 (DefaultNamedStatement) statement, parameters, binaryColumns, session.newCancellation());
         objects.add(name, portal, statement.sql(), false);
         return portal;
+    }
+
+    /** Checks an argument that is declared as a domain, or an array of one. The plan sees only the base type. */
+    private void checkDomain(int oid, Parameters parameters, int index) {
+        PgType type = userType(oid);
+        if (type != null && type.definition() instanceof DomainDef domain) {
+            String sql =
+                    "SELECT CAST($1 AS " + PgNames.qualified(domain.name()) + (type.element() == null ? ")" : "[])");
+            Cancellation cancellation = session.newCancellation();
+            DefaultNamedStatement cast = new DefaultNamedStatement(
+                    DefaultPreparedSql.withFixedTypes(
+                            session,
+                            session.engine().parse(sql, session.searchPath(), cancellation),
+                            List.of(type.type().unconstrained()),
+                            cancellation),
+                    List.of(),
+                    new int[0]);
+            try (Rows rows = Objects.requireNonNull(cast.execute(parameters.slice(index, 1), cancellation, false)
+                    .rows())) {
+                rows.next();
+            }
+        }
+    }
+
+    private @Nullable PgType userType(int oid) {
+        return oid < TypeOids.FIRST_USER_OID
+                ? null
+                : session.engine().systemViews().describe(session.catalog()).type(oid);
     }
 
     @Override
