@@ -70,9 +70,9 @@ async function serve(action) {
   }
 }
 
-/** Prints a log without its times, and without the warnings that announce a shutdown. */
+/** Prints a log without its times, and without the messages of a shutdown, which may interrupt an indexer. */
 function printLog(text) {
-  console.log(text.replace(/^\d{4}\S+ \S+ /gm, '').replace(/^.*(\/graceful\/|PID:? \d+).*\n/gm, ''))
+  console.log(text.replace(/^\d{4}\S+ \S+ /gm, '').replace(/^.*(\/graceful\/|PID:? \d+|\.tmp-index\.lock).*\n+/gm, ''))
 }
 
 const repo = 'repos/ann/notes'
