@@ -359,3 +359,12 @@ SELECT has_table_privilege('pg_signal_backend', name, 'SELECT') FROM unnest('{pg
 --> false
 --> false
 --> true
+SELECT to_regtype('int[3][]')::text, to_regtype('int array')::text, to_regtype('numeric(3,-1)')::text, to_regclass('a b');
+--> integer[]|integer[]|numeric|NULL
+SELECT oprcom::regoperator::text, oprnegate::regoperator::text FROM pg_operator WHERE oid = '<(int,bigint)'::regoperator;
+--> >(bigint,integer)|>=(integer,bigint)
+SELECT has_sequence_privilege('seen', 'USAGE');
+--> ERROR 42809
+CREATE VIEW one_field AS SELECT to_jsonb(r) FROM jsonb_to_record('{"z":1}') r (z int);
+SELECT pg_get_viewdef('one_field') LIKE '%to_jsonb(r.*)%';
+--> true

@@ -113,6 +113,9 @@ SELECT * FROM members ORDER BY 1, 2, 3;
 --> m_staff|m_ann|-|true|true|true
 --> m_staff|m_bob|-|false|true|false
 --> m_staff|m_boss|m_ann|false|true|true
+GRANT m_staff TO m_boss WITH ADMIN OPTION GRANTED BY m_ann;
+GRANT m_staff TO m_ann WITH ADMIN OPTION GRANTED BY m_boss;
+--> ERROR 0LP01
 REVOKE ADMIN OPTION FOR m_staff FROM m_ann CASCADE;
 SELECT * FROM members ORDER BY 1, 2, 3;
 --> m_readers|m_staff|-|false|true|true

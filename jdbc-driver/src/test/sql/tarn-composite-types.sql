@@ -60,3 +60,10 @@ CREATE VIEW nested_rows AS SELECT ROW(ROW(1)) IN (SELECT ROW(1)) a, ROW(ROW(1, 2
 DO $$ BEGIN EXECUTE 'CREATE OR REPLACE VIEW nested_rows AS ' || pg_get_viewdef('nested_rows'::regclass); END $$;
 SELECT * FROM nested_rows;
 --> true|true|true|true
+-- A new column must not capture a name in a query that selects from a function of the row type.
+CREATE TABLE captured (id int);
+CREATE VIEW capturing AS SELECT to_jsonb(p) FROM jsonb_populate_record(NULL::captured, '{"id":4}') p;
+ALTER TABLE captured ADD p int;
+--> ERROR 0A000
+ALTER TABLE captured ADD q int;
+DROP TABLE captured CASCADE;

@@ -69,6 +69,9 @@ public final class Upsert {
     }
 
     private void requireActiveArbiter() {
+        if (arbiters != null && !arbiters.primaryKey && arbiters.indexIds.isEmpty()) {
+            throw noArbiter();
+        }
         if (!hasActiveArbiter(table)) {
             throw hasActiveArbiter(snapshot.table())
                     ? statement.concurrentAlteration(table)

@@ -273,6 +273,21 @@ class JavaClientsTest {
     }
 
     @Test
+    void checksFieldsOfParameterThatIsDeclaredAsComposite() throws SQLException {
+        server.run("CREATE DOMAIN size AS int CHECK (VALUE > 0); CREATE TYPE crate AS (n size)");
+        try (Connection connection = server.connect("prepareThreshold=1");
+                PreparedStatement select = connection.prepareStatement("SELECT ?")) {
+            PGobject value = new PGobject();
+            value.setType("crate");
+            value.setValue("(0)");
+            select.setObject(1, value);
+            assertEquals(
+                    "23514",
+                    assertThrows(SQLException.class, select::executeQuery).getSQLState());
+        }
+    }
+
+    @Test
     void transfersCompositeValues() throws SQLException, IOException {
         server.run("CREATE TYPE pair AS (n int, s varchar(3)); CREATE TABLE p (one pair, many pair[])");
         try (Connection connection = server.connect("prepareThreshold=1&stringtype=unspecified");

@@ -369,6 +369,10 @@ public final class BindContext {
         return variables;
     }
 
+    public boolean isInRoutine() {
+        return variables != null;
+    }
+
     /** Returns the transition table that a name denotes, or null. */
     public Variables.@Nullable Table transitionTable(QualifiedName name) {
         return variables == null || !name.isSimple()
@@ -469,7 +473,8 @@ public final class BindContext {
         if (!allowsParameters) {
             throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "parameters are not allowed in this expression");
         }
-        return parameters.use(node.index());
+        // The input of a declared row type has not checked the domains of its fields.
+        return DomainBinder.checkFields(parameters.use(node.index()), this);
     }
 
     /** Analyzes the body of an aggregate, in which the names of polymorphic types stand for actual types. */

@@ -1,8 +1,10 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
@@ -18,19 +20,22 @@ import org.tarndb.storage.catalog.ColumnDef;
  * @param sources the FROM item of each column name, or null for a column that a full join merges
  * @param parameters the parameter that receives each argument of a routine, with its polymorphic type resolved
  * @param commonTables the definition that each reference to a WITH query denotes
+ * @param scalarFunctions the FROM items whose name denotes their only column instead of a row
  */
 public record Bindings(
         Map<Expression, Expr> expressions,
         Map<Node, List<OutputColumn>> columns,
         Map<QualifiedName, @Nullable TableReference> sources,
         Map<Expression, ColumnDef> parameters,
-        Map<TableReference, Node> commonTables) {
+        Map<TableReference, Node> commonTables,
+        Set<TableReference> scalarFunctions) {
     public Bindings() {
         this(
                 new IdentityHashMap<>(),
                 new IdentityHashMap<>(),
                 new IdentityHashMap<>(),
                 new IdentityHashMap<>(),
-                new IdentityHashMap<>());
+                new IdentityHashMap<>(),
+                Collections.newSetFromMap(new IdentityHashMap<>()));
     }
 }

@@ -60,6 +60,8 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.expr.PartAssignment;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Coercions;
@@ -209,11 +211,25 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             return binder.bindOperand(node.operand()); // Printed definitions contain NULL::unknown.
         }
         ColumnDef declared = context.declare(node.type());
-        Expr value = cast(node, declared.type());
         DomainDef.Use domain = declared.domain();
+        Expr value = domain == null ? cast(node, declared.type()) : castToDomain(node, declared.type());
         boolean checked = Objects.equals(domain, domains.of(node.operand()));
         return domains.set(
                 node, domain, domain == null || checked ? value : DomainBinder.check(value, domain, context));
+    }
+
+    /** As in PostgreSQL, an untyped parameter or array literal is input for the domain, and is never truncated. */
+    private Expr castToDomain(Cast node, SqlType type) {
+        TypeKind kind = type.baseType().kind();
+        if (type.equals(type.unconstrained())
+                || !(kind.isCharacter() || kind == TypeKind.BIT || kind == TypeKind.VARBIT)
+                || node.operand() instanceof ArrayConstructor) {
+            return cast(node, type);
+        }
+        Expr operand = binder.bindOperand(node.operand());
+        return Coercer.isUnknown(operand) && (operand instanceof ParameterRef || type.kind() == TypeKind.ARRAY)
+                ? PartAssignment.convert(coercer.coerce(operand, type.unconstrained()), type, "value")
+                : cast(operand, type);
     }
 
     private Expr castToRecord(Expr operand) {

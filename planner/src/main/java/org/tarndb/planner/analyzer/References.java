@@ -134,6 +134,7 @@ public final class References {
     /** Records a function in FROM that returns a row. Any later column with the name of a field counts as its use. */
     public void addExpansion(SqlType row) {
         expandedTypes.add(row);
+        TypeDef.addressesOf(row).forEach(address -> rowTypeUses.add(address.inFunctionResult()));
     }
 
     /** Records a literal or a record that is converted to a named row type. */

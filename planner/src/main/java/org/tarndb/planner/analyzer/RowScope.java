@@ -75,6 +75,15 @@ public final class RowScope implements Scope {
             return table == null ? columns.size() : table.columns().size();
         }
 
+        /** Returns whether the item is a function whose result is not a row. */
+        public boolean isScalar() {
+            return source instanceof TableFunction function
+                    && function.rowsFrom().isEmpty()
+                    && function.columnTypes().isEmpty()
+                    && columns.size() == 1
+                    && rowType.get() == null;
+        }
+
         private boolean matches(QualifiedName qualifier) {
             QualifiedName prefix = qualifier.qualifier();
             return qualifier.last().text().equals(name)
@@ -447,14 +456,10 @@ public final class RowScope implements Scope {
         if (relation == null) {
             return null;
         }
-        SqlType type = relation.rowType.get();
-        if (type == null
-                && relation.source instanceof TableFunction function
-                && function.rowsFrom().isEmpty()
-                && function.columnTypes().isEmpty()
-                && relation.columns.size() == 1) {
+        if (relation.isScalar()) {
             return relation.columns.get(0).expr();
         }
+        SqlType type = relation.rowType.get();
         Expr row = type == null ? rowOf(relation.columns) : new RowValue(OutputColumn.exprs(relation.columns), type);
         return unlessMissing(relation, row);
     }

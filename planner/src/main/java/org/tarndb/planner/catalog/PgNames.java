@@ -7,6 +7,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,8 @@ import org.tarndb.storage.type.TypeOids;
 
 /** Conversions between objects and the names that denote them under a search path. */
 public record PgNames(PgObjects objects, SearchPath path) {
+    private static final Pattern ARRAY_BOUNDS = Pattern.compile("(?i)(?:\\sarray|\\[\\d*+])(?:\\s*+\\[\\d*+])*+\\s*+$");
+
     /** Returns the schemas to search, including the implicit ones. */
     public static List<String> lookupOrder(SearchPath path, Catalog catalog) {
         List<String> schemas = new ArrayList<>(path.lookupOrder(catalog));
@@ -78,8 +82,9 @@ public record PgNames(PgObjects objects, SearchPath path) {
     }
 
     public @Nullable PgType findType(String text) {
-        if (text.endsWith("[]")) {
-            PgType element = findType(text.substring(0, text.indexOf("[]")));
+        Matcher bounds = ARRAY_BOUNDS.matcher(text);
+        if (bounds.find()) {
+            PgType element = findType(text.substring(0, bounds.start()));
             return element == null ? null : objects.type(element.arrayOid());
         }
         // Without quotes, "char" is the SQL type and not PostgreSQL's one-byte type.

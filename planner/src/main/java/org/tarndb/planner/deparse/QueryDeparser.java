@@ -342,7 +342,7 @@ final class QueryDeparser {
         if (source == null) {
             return quote(table.last().text()) + (depth == 0 ? ".*" : "");
         }
-        boolean isScalar = source.item instanceof TableFunction && source.columns.size() == 1;
+        boolean isScalar = bindings.scalarFunctions().contains(source.item);
         return quote(source.printed) + "." + (isScalar ? quote(source.columns.get(0)) : "*");
     }
 

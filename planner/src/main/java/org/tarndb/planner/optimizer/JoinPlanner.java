@@ -90,8 +90,13 @@ final class JoinPlanner {
         if (request.condition.keys().isEmpty()) {
             candidates.add(nestedLoop(request));
         } else {
-            candidates.add(hash(request, false, kind));
-            if (swapped != null) {
+            // PostgreSQL searches an index of the catalog, and some tools rely on the order that this preserves.
+            boolean buildsRight = kind == JoinKind.INNER && Rels.isSmallCatalog(join.getRight());
+            boolean buildsLeft = kind == JoinKind.INNER && !buildsRight && Rels.isSmallCatalog(join.getLeft());
+            if (!buildsLeft) {
+                candidates.add(hash(request, false, kind));
+            }
+            if (swapped != null && !buildsRight) {
                 candidates.add(hash(request, true, swapped));
             }
         }

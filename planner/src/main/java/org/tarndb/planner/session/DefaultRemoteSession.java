@@ -248,7 +248,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
     @Override
     public Portal bind(String name, NamedStatement statement, Parameters parameters, IntPredicate binaryColumns) {
         for (int i = 0; i < parameters.count(); i++) {
-            checkDomain(statement.parameterOid(i), parameters, i);
+            convertToDomain(statement.parameterOid(i), parameters, i);
         }
         DefaultPortal portal = new DefaultPortal(
                 (DefaultNamedStatement) statement, parameters, binaryColumns, session.newCancellation());
@@ -256,24 +256,19 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         return portal;
     }
 
-    /** Checks an argument that is declared as a domain, or an array of one. The plan sees only the base type. */
-    private void checkDomain(int oid, Parameters parameters, int index) {
+    /** Converts an argument that is declared as a domain, or an array of one. The plan sees only the base type. */
+    private void convertToDomain(int oid, Parameters parameters, int index) {
         PgType type = userType(oid);
         if (type != null && type.definition() instanceof DomainDef domain) {
-            String sql =
-                    "SELECT CAST($1 AS " + PgNames.qualified(domain.name()) + (type.element() == null ? ")" : "[])");
+            String sql = "SELECT $1::" + PgNames.qualified(domain.name()) + (type.element() == null ? "" : "[]");
             Cancellation cancellation = session.newCancellation();
+            ParsedStatement parsed = session.engine().parse(sql, session.searchPath(), cancellation);
             DefaultNamedStatement cast = new DefaultNamedStatement(
-                    DefaultPreparedSql.withFixedTypes(
-                            session,
-                            session.engine().parse(sql, session.searchPath(), cancellation),
-                            List.of(type.type().unconstrained()),
-                            cancellation),
-                    List.of(),
-                    new int[0]);
+                    DefaultPreparedSql.withFixedTypes(session, parsed, List.of(), cancellation), List.of(), new int[0]);
             try (Rows rows = Objects.requireNonNull(cast.execute(parameters.slice(index, 1), cancellation, false)
                     .rows())) {
                 rows.next();
+                parameters.set(index, type.type().unconstrained(), rows.get(0));
             }
         }
     }

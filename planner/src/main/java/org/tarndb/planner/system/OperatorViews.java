@@ -124,7 +124,9 @@ final class OperatorViews {
                 .column("oprkind", o -> o.left() == 0 ? 'l' : 'b')
                 .column("oprleft", Operator::left)
                 .column("oprright", Operator::right)
-                .column("oprresult", Operator::result);
+                .column("oprresult", Operator::result)
+                .column("oprcom", PgOperators::commutator)
+                .column("oprnegate", PgOperators::negator);
     }
 
     /** As in PostgreSQL, the casts through the text form are not listed. */

@@ -10,7 +10,8 @@ import org.tarndb.storage.format.Stored;
  * @param id the ID of a schema object or of the object that contains a part; otherwise 0
  * @param part the number of a column, the ID of an index or constraint, the ID of a published table, or the OID of a
  *     database; otherwise 0, except for {@link DefaultPrivileges}
- * @param name the name of a schema, publication or database; otherwise empty, except for {@link #inRowValue}
+ * @param name the name of a schema, publication or database; otherwise empty, except for {@link #inRowValue} and
+ *     {@link #inFunctionResult}
  */
 public record ObjectAddress(
         @Stored(1) ObjectKind kind,
@@ -59,6 +60,14 @@ public record ObjectAddress(
      */
     public ObjectAddress inRowValue() {
         return new ObjectAddress(kind, id, part, "row");
+    }
+
+    /**
+     * Returns the address on which stored SQL additionally depends if a function in FROM returns this object's row type.
+     * A new field then becomes a column of that query.
+     */
+    public ObjectAddress inFunctionResult() {
+        return new ObjectAddress(kind, id, part, "result");
     }
 
     /** Returns whether this address contains the name of a schema, and exists only as long as that schema. */

@@ -50,7 +50,7 @@ public final class BuiltinTypes {
             "cardinal_number",
             SqlType.INTEGER);
 
-    private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(\\d{1,9}))?\\)");
+    private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(-?\\d{1,9}))?\\)");
     /** The PostgreSQL types that Tarn lacks, each with its OID and that of its array type. */
     private static final Map<String, List<Integer>> UNSUPPORTED = Map.ofEntries(
             Map.entry("point", List.of(600, 1017)),

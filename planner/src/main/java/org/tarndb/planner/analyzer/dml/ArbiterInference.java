@@ -63,7 +63,8 @@ final class ArbiterInference {
         Upsert.Arbiters arbiters = arbiters(
                 keys.equals(normalize(table.primaryKey().stream().map(this::column))),
                 index -> matches(index, keys, conditions));
-        if (isEmpty(arbiters)) {
+        // A dump creates routines before keys, so only the execution of a routine requires an arbiter.
+        if (isEmpty(arbiters) && !context.isInRoutine()) {
             throw StatementErrors.locate(clause, Upsert.noArbiter());
         }
         return arbiters;

@@ -31,6 +31,7 @@ import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.ExpressionDomains;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.OutputColumn;
@@ -86,6 +87,12 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             environment
                     .context()
                     .recordColumns(item, Objects.requireNonNull(analyzed.row().columns(null)));
+            Bindings bindings = environment.context().bindings();
+            if (bindings != null
+                    && item instanceof TableFunction
+                    && analyzed.row().relations().get(0).isScalar()) {
+                bindings.scalarFunctions().add(item);
+            }
             return analyzed;
         } finally {
             environment.context().exit();

@@ -77,6 +77,14 @@ public record MembershipExecutor(DdlContext ddl, ChangeMembership node) {
                                     ? "have explicit members"
                                     : "be a member of any role"));
         }
+        if (!node.revoke() && node.options().getOrDefault("admin", false) && grantor != UserDef.BUILT_IN.id()) {
+            List<Membership> others =
+                    grants.stream().filter(grant -> grant.member() != member).toList();
+            if (!hasAdmin(withoutAbandoned(others), grantor, role)) {
+                throw new TarnException(
+                        ErrorCode.INVALID_GRANT_OPERATION, "ADMIN option cannot be granted back to your own grantor");
+            }
+        }
         Membership old = grants.stream()
                 .filter(grant -> grant.role() == role && grant.member() == member && grant.grantor() == grantor)
                 .findFirst()

@@ -145,6 +145,20 @@ record RelationChange(SchemaObject before, SchemaObject after, String viewSql) i
                 .find();
     }
 
+    /** Returns whether stored statements contain a natural join, or a column name without a qualifier. */
+    static boolean mayCapture(String sql, String column) {
+        boolean[] found = {sql.contains(" NATURAL ")};
+        SqlRewriter finder = new SqlRewriter() {
+            @Override
+            public QualifiedName column(QualifiedName name) {
+                found[0] |= name.texts().equals(List.of(column));
+                return name;
+            }
+        };
+        ScriptSplitter.split(sql).forEach(part -> SqlPrinter.rewrite(new SqlParser().parse(part.text()), finder));
+        return found[0];
+    }
+
     /** Rejects renaming a column that a view may select from a row value, because no alias preserves a field name. */
     static void rejectFieldSelection(SchemaObject view, String column) {
         SqlPrinter.rewrite(

@@ -10,13 +10,17 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /** The renaming of objects and columns. Stored SQL refers to them by name, so their users are rewritten. */
 record Renames(DdlContext ddl) {
@@ -74,6 +78,7 @@ record Renames(DdlContext ddl) {
      * columns have changed.
      */
     void updateViews(SchemaObject before) {
+        rejectCapturedNames(before);
         for (SchemaObject view : viewsUsing(ObjectAddress.of(before))) {
             ddl.schema().lock(view);
             ViewHandler.rewriteQuery(
@@ -98,6 +103,34 @@ record Renames(DdlContext ddl) {
                                 || name.equals(change.after().name().name()));
                 new RoutineHandler(ObjectType.ROUTINE)
                         .rewrite(ddl, routine, isQualifier ? change : change.withoutAlias());
+            }
+        }
+    }
+
+    /**
+     * Rejects a new column name that would change the meaning of a query that selects from a function of the row type.
+     * Unlike a table, such a function gets no aliases.
+     */
+    void rejectCapturedNames(SchemaObject before) {
+        SchemaObject after = ddl.catalog().object(before.id());
+        List<String> added = after == null
+                ? List.of()
+                : after.columns().stream()
+                        .map(ColumnDef::name)
+                        .filter(name -> before.ordinalOf(name) < 0)
+                        .toList();
+        for (Dependency edge :
+                ddl.catalog().dependentsOf(ObjectAddress.of(before).inFunctionResult())) {
+            SchemaObject user = ddl.catalog().containerOf(edge.dependent());
+            StoredSql sql = user instanceof RoutineDef routine ? routine.body() : user.query();
+            for (String name : added) {
+                if (sql != null && RelationChange.mayCapture(sql.text(), name)) {
+                    throw new TarnException(
+                                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                                    "cannot give " + before.describe() + " a column \"" + name
+                                            + "\" because it would change the meaning of " + user.describe())
+                            .withHint("Qualify the name in the query, or recreate the query afterward.");
+                }
             }
         }
     }

@@ -64,12 +64,12 @@ record OidCasts(OidAlias alias, PgNames names) {
                 .map(oid -> new NamedOid(oid, nameOf(oid).orElse(oid == 0 && !namesOperator() ? "-" : oid.toString())));
     }
 
-    /** Like {@link #find}, but also returns nothing if a signature names an unknown type. */
+    /** Like {@link #find}, but also returns nothing for a malformed name, or a signature with an unknown type. */
     Optional<NamedOid> tryFind(Object value) {
         try {
             return find(value);
         } catch (TarnException e) {
-            if (e.code() != ErrorCode.UNDEFINED_OBJECT) {
+            if (e.code() != ErrorCode.UNDEFINED_OBJECT && e.code() != ErrorCode.INVALID_NAME) {
                 throw e;
             }
             return Optional.empty();

@@ -2,8 +2,10 @@ package org.tarndb.planner.function.builtin;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.type.RangeType;
@@ -27,6 +29,11 @@ public final class PgOperators {
                                     2249, 2277, 2950, 3500, 3614, 3615, 3802, 3831, 4537)
                             .map(List::of))
             .toList();
+
+    private static final Map<String, String> COMMUTATORS =
+            Map.of("=", "=", "<>", "<>", "<", ">", ">", "<", "<=", ">=", ">=", "<=", "+", "+", "*", "*");
+    private static final Map<String, String> NEGATORS =
+            Map.of("=", "<>", "<>", "=", "<", ">=", ">=", "<", ">", "<=", "<=", ">");
 
     /** @param left the OID of the left operand's type, or 0 for a prefix operator */
     public record Operator(long oid, String name, long left, long right, long result) {}
@@ -72,6 +79,24 @@ public final class PgOperators {
 
     static Stream<Operator> named(String name) {
         return ALL.stream().filter(operator -> operator.name.equals(name));
+    }
+
+    /** Returns the OID of the comparison, sum or product that gives the same result for swapped operands, or 0. */
+    public static long commutator(Operator operator) {
+        return oidOf(COMMUTATORS.get(operator.name), operator.right, operator.left);
+    }
+
+    /** Returns the OID of the comparison with the opposite result, or 0. */
+    public static long negator(Operator operator) {
+        return oidOf(NEGATORS.get(operator.name), operator.left, operator.right);
+    }
+
+    private static long oidOf(@Nullable String name, long left, long right) {
+        return ALL.stream()
+                .filter(operator -> operator.left == left && operator.right == right && operator.name.equals(name))
+                .mapToLong(Operator::oid)
+                .findFirst()
+                .orElse(0);
     }
 
     /** Returns the equality operator that takes two types without a conversion. */

@@ -223,10 +223,10 @@ final class PrivilegeFunctions implements FunctionLibrary {
             return SystemFunctions.services(a).authorizer();
         }
         Long id = userId(a, a.value(0));
-        if (id == null) {
+        if (id == null && a.value(0) instanceof String) {
             throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "role", a.value(0));
         }
-        return new Authorizer(objects(a).catalog(), id);
+        return new Authorizer(objects(a).catalog(), id == null ? UserDef.PUBLIC_ID : id);
     }
 
     private static @Nullable Long userId(Arguments a, Object nameOrOid) {
@@ -240,11 +240,14 @@ final class PrivilegeFunctions implements FunctionLibrary {
     }
 
     private static boolean hasRole(Arguments a) {
+        for (int i = 0; i < a.count() - 1; i++) {
+            if (a.value(i) instanceof String name
+                    && objects(a).catalog().access().user(name) == null) {
+                throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "role", name);
+            }
+        }
         Authorizer user = user(a);
         Long found = userId(a, object(a));
-        if (found == null && object(a) instanceof String) {
-            throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "role", object(a));
-        }
         long role = found == null ? UserDef.PUBLIC_ID : found;
         boolean result = false;
         for (String item : Collation.lower(a.text(a.count() - 1)).split(",", -1)) {
@@ -290,7 +293,13 @@ final class PrivilegeFunctions implements FunctionLibrary {
     }
 
     private static Optional<Boolean> onRelation(Arguments a, ObjectKind kind) {
-        return ObjectFunctions.relation(a, a.count() - 2).map(relation -> has(a, user(a), kind, relation));
+        return ObjectFunctions.relation(a, a.count() - 2).map(relation -> {
+            if (kind == ObjectKind.SEQUENCE && relation.kind() != 'S') {
+                throw new TarnException(
+                        ErrorCode.WRONG_OBJECT_TYPE, "\"" + relation.name().name() + "\" is not a sequence");
+            }
+            return has(a, user(a), kind, relation);
+        });
     }
 
     private static boolean has(Arguments a, Authorizer user, ObjectKind kind, PgRelation relation) {

@@ -274,17 +274,31 @@ public final class Rels {
      * expressions.
      */
     public static boolean isSingleTable(RelNode rel) {
-        RelNode node = rel;
-        while ((node instanceof LogicalFilter || node instanceof LogicalProject) && !isVolatile(node)) {
-            node = node.getInput(0);
-        }
-        if (!(node instanceof TableScan scan)) {
+        if (!(withoutCalculations(rel) instanceof TableScan scan)) {
             return false;
         }
         VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
         return view == null
                 ? scan.getTable().unwrap(CatalogTable.class) != null
                 : !view.keys().isEmpty();
+    }
+
+    /** Returns whether a relation only filters and projects a small catalog with OIDs, such as {@code pg_am}. */
+    public static boolean isSmallCatalog(RelNode rel) {
+        VirtualTable view = withoutCalculations(rel) instanceof TableScan scan
+                ? scan.getTable().unwrap(VirtualTable.class)
+                : null;
+        return view != null
+                && view.keys().isEmpty()
+                && view.columns().get(0).name().equals("oid");
+    }
+
+    private static RelNode withoutCalculations(RelNode rel) {
+        RelNode node = rel;
+        while ((node instanceof LogicalFilter || node instanceof LogicalProject) && !isVolatile(node)) {
+            node = node.getInput(0);
+        }
+        return node;
     }
 
     /** Returns whether two plans for a relation might return different rows, as for a limit without a unique order. */
