@@ -270,7 +270,10 @@ public final class Catalog {
         List<Dependency> found = new ArrayList<>();
         graph.dependents().get(address).forEach(found::addAll);
         for (PublicationDef publication : publications.values()) {
-            if (address.kind() == ObjectKind.TABLE && publication.tableIds().contains(address.id())) {
+            // A publication depends on the table itself, and not on the uses of its row type.
+            if (address.kind() == ObjectKind.TABLE
+                    && address.name().isEmpty()
+                    && publication.tableIds().contains(address.id())) {
                 found.add(new Dependency(
                         new ObjectAddress(ObjectKind.PUBLISHED_TABLE, 0, address.id(), publication.name()),
                         address,
