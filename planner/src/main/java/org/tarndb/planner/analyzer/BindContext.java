@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.ArrayList;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.EnumSet;
@@ -75,6 +76,9 @@ public final class BindContext {
             "json_object_agg",
             "jsonb_object_agg",
             "pg_column_size");
+
+    /** The functions whose first argument names a sequence. */
+    public static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
 
     /** The maximum nesting of expressions, queries and joins. Every later phase recurses this deep. */
     public static final int MAX_DEPTH = 400;
@@ -634,7 +638,11 @@ public final class BindContext {
             }
             return Call.of(operator, SqlType.BOOLEAN, left, right);
         }
-        return Call.of(call, coercer.coerce(arguments, types));
+        if (SEQUENCE_FUNCTIONS.contains(call.function().sqlName()) && types.get(0).kind().isCharacter()) {
+arguments = new ArrayList<>(arguments);
+arguments.set(0, coercer.sequenceName(arguments.get(0)));
+}
+return Call.of(call, coercer.coerce(arguments, types));
     }
 
     private Expr comparand(Expr operand, SqlType type) {

@@ -1,5 +1,8 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.regex.Pattern;
+import org.tarndb.storage.type.OidAlias;
+import org.tarndb.parser.Identifiers;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -46,6 +49,8 @@ import org.tarndb.storage.type.TypeKind;
 /** The conversion of bound expressions to required types. It also gives untyped literals and parameters their types. */
 public final class Coercer {
     private static final List<String> RELATIVE_DAYS = List.of("yesterday", "today", "tomorrow");
+    /** Captures a name without the parameter list or array bounds that follow it. */
+    private static final Pattern LEADING_NAME = Pattern.compile("(?s)((?:[^(\\[\"]++|\"[^\"]*+\")*+).*");
 
     private final BindContext context;
     private final ParameterTypes parameters;
@@ -90,8 +95,9 @@ public final class Coercer {
         if (type.baseType().kind() == TypeKind.OID_ALIAS) {
             TypeKind from = expr.type().baseType().kind();
             SqlType source = from.isInteger() || from == TypeKind.OID_ALIAS ? SqlType.OID : SqlType.TEXT;
-            return Call.of(
-                    type.shortName(), coerce(expr, type.kind() == TypeKind.ARRAY ? SqlType.array(source) : source));
+            Expr name = coerce(expr, type.kind() == TypeKind.ARRAY ? SqlType.array(source) : source);
+boolean checked = isUnknown(expr) && checkNames(name) && context.isStoredSql();
+return Call.of((checked ? "$" : "") + type.shortName(), name);
         }
         if (isUnknown(expr) && expr instanceof ParameterRef parameter) {
             return coerce(parameters.infer(parameter.index(), type), type);
@@ -111,6 +117,29 @@ public final class Coercer {
                 ? relativeTime(text, type)
                 : null;
         return relative != null ? relative : NormalForm.foldCast(new CastExpr(expr, type));
+    }
+
+    /**
+     * Requires USAGE on the schemas in a literal that names objects. Stored SQL passed this check when it was defined,
+     * and works for every user. Returns false if the expression is not a literal.
+     */
+    private boolean checkNames(Expr expr) {
+        if (!(expr instanceof Literal literal)) {
+            return false;
+        }
+        for (Object name : literal.value() instanceof List<?> array ? array : Collections.singleton(literal.value())) {
+            if (name instanceof String text && !context.isStoredSql()) {
+                List<String> parts = Identifiers.split(LEADING_NAME.matcher(text).replaceFirst("$1"), '.');
+                context.names().path().requireUsage(parts == null ? List.of() : parts, context.names().catalog());
+            }
+        }
+        return true;
+    }
+
+    /** Converts the name of a sequence to text, and checks the privilege on its schema as {@code regclass} does. */
+    Expr sequenceName(Expr name) {
+        Expr text = coerce(name, SqlType.TEXT);
+        return isUnknown(name) && checkNames(text) ? text : coerce(coerce(text, OidAlias.REGCLASS.type()), SqlType.TEXT);
     }
 
     /**

@@ -55,6 +55,11 @@ public record PgNames(PgObjects objects, SearchPath path) {
         return parts;
     }
 
+    /** Returns names that search the same schemas, but need no privilege if they are qualified. */
+    public PgNames unchecked() {
+        return new PgNames(objects, new SearchPath(path.lookupOrder(objects.catalog()), path.temporarySchema()));
+    }
+
     private List<String> localName(String text) {
         List<String> parts = split(text, 3);
         if (parts.size() == 3
@@ -62,6 +67,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "cross-database references are not implemented: " + text);
         }
+path.requireUsage(parts, objects.catalog());
         return parts;
     }
 
@@ -89,7 +95,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
         }
         // Without quotes, "char" is the SQL type and not PostgreSQL's one-byte type.
         List<String> parts = text.equalsIgnoreCase("char") ? null : Identifiers.split(text, '.');
-        PgType named = parts == null || parts.isEmpty() ? null : find(parts, objects::type);
+        PgType named = parts == null || parts.isEmpty() ? null : find(localName(text), objects::type);
         SqlType builtin = named == null ? BuiltinTypes.parse(text.strip()) : null;
         return builtin == null ? named : objects.type(TypeOids.of(builtin));
     }

@@ -225,7 +225,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
     @Override
     public SequencePosition position(String name) {
         SequenceDef sequence = sequence(name);
-        authorize(sequence, Privilege.SELECT);
+        session.identity().authorizer().require(sequence, Privilege.SELECT);
         return counters().position(sequence);
     }
 
@@ -255,8 +255,12 @@ final class DefaultSessionCatalog implements SessionCatalog {
         }
     }
 
-    private void authorize(SchemaObject sequence, Privilege... alternatives) {
-        session.identity().authorizer().requireAny(sequence, List.of(alternatives));
+    /** Ignores the schema, which is checked where the name is bound or cast. */
+private void authorize(SchemaObject sequence, Privilege... alternatives) {
+Authorizer user = session.identity().authorizer();
+if (Stream.of(alternatives).noneMatch(privilege -> user.has(sequence, privilege))) {
+throw Authorizer.denied(sequence);
+}
     }
 
     private SequenceDef writable(String name, String function, Cancellation cancellation) {

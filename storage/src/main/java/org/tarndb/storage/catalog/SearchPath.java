@@ -1,5 +1,7 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -85,6 +87,14 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
     public boolean hasUsage(String schema, Catalog catalog) {
         UserDef current = catalog.access().user(user);
         return current == null || new Authorizer(catalog, current.id()).hasOnSchema(schema, Privilege.USAGE);
+    }
+
+    /** Throws INSUFFICIENT_PRIVILEGE if a name is qualified with an existing schema that the user may not use. */
+    public void requireUsage(List<String> name, Catalog catalog) {
+        String schema = name.size() < 2 ? null : name.get(name.size() - 2);
+        if (schema != null && catalog.schemas().contains(schema) && !hasUsage(schema, catalog)) {
+            throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for schema " + schema);
+        }
     }
 
     /** Returns the first listed schema that exists, in which new objects are created, or null. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.planner.analyzer.BindContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -46,7 +47,7 @@ import org.tarndb.storage.type.SqlType;
  * SQL thus means the same under every search path.
  */
 class ObjectReferences implements SqlRewriter {
-    private static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
+    
 
     private final NameResolver names;
     private final @Nullable Coercer coercer;
@@ -248,7 +249,7 @@ class ObjectReferences implements SqlRewriter {
     }
 
     private FunctionCall call(FunctionCall call) {
-        if (!SEQUENCE_FUNCTIONS.contains(call.name().toString().replace(Catalog.PG_CATALOG + ".", ""))
+        if (!BindContext.SEQUENCE_FUNCTIONS.contains(call.name().toString().replace(Catalog.PG_CATALOG + ".", ""))
                 || (coercer != null && coercer.routineOf(call.name()) != null)
                 || call.arguments().isEmpty()
                 || !(withoutCast(call.arguments().get(0)) instanceof Literal.StringLiteral literal)) {

@@ -182,16 +182,9 @@ final class ObjectFunctions implements FunctionLibrary {
             d.scalar(
                             type + "(T) -> " + type + " for text, oid",
                             "Implements `::" + type + "`.",
-                            a -> new OidCasts(alias, names(a)).require(a.value(0)))
-                    .stable();
-            d.scalar("_" + type + "(T) -> " + type + "[] for text[], oid[]", "Implements `::" + type + "[]`.", a -> {
-                        OidCasts casts = new OidCasts(alias, names(a));
-                        return ArrayShape.of(a.value(0))
-                                .apply(SqlType.elements(a.value(0)).stream()
-                                        .map(element -> element == null ? null : casts.require(element))
-                                        .toList());
-                    })
-                    .stable();
+                            a -> cast(a, alias, names(a))).stable();
+d.scalar("_" + type + "(T) -> " + type + "[] for text[], oid[]", "Implements `::" + type + "[]`.", a -> cast(a, alias, names(a))).stable();
+d.scalar("$" + type + "(text) -> " + type + "; $_" + type + "(text[]) -> " + type + "[]", "Implements a literal in stored SQL.", a -> cast(a, alias, names(a).unchecked())).stable();
             lookup(
                     d,
                     "to_" + type + "(text) -> " + type,
@@ -200,7 +193,14 @@ final class ObjectFunctions implements FunctionLibrary {
         }
     }
 
-    private static void visibility(Declarations d) {
+    private static Object cast(Arguments a, OidAlias alias, PgNames names) {
+OidCasts casts = new OidCasts(alias, names);
+return a.value(0) instanceof List<?> array
+ ? ArrayShape.of(array).apply(array.stream().map(element -> element == null ? null : casts.require(element)).toList())
+ : casts.require(a.value(0));
+}
+
+private static void visibility(Declarations d) {
         lookup(
                 d,
                 "pg_table_is_visible(oid) -> boolean",
