@@ -286,7 +286,7 @@ public final class ExpressionBinder {
             requireExpandable(variable.expr(), node);
         }
         List<OutputColumn> columns = columnsOf(relation, node);
-        columns.forEach(column -> context.references().add(column.column()));
+        columns.forEach(column -> context.references().add(column.column(), node));
         return columns;
     }
 
@@ -330,7 +330,7 @@ public final class ExpressionBinder {
             return computed;
         }
         if (column != null) {
-            context.references().add(column.column());
+            context.references().add(column.column(), node);
             return column;
         }
         if (scope.columns(name) != null) {

@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.parser.ast.Node;
+import org.tarndb.planner.expr.RowField;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -40,28 +42,45 @@ public final class References {
     private final List<OutputColumn> wholeRowColumns = new ArrayList<>(0);
     private final List<ObjectAddress> rowTypeUses = new ArrayList<>(0);
 
-    /** The named row types whose fields are columns of a FROM item. */
-    private final Set<SqlType> expandedTypes = new LinkedHashSet<>(0);
+    /** The fields that are columns of functions in FROM, by the string instance that names the column. */
+private final IdentityHashMap<String, List<RowField>> functionColumns = new IdentityHashMap<>(0);
+/** The nodes that list the columns of aliased joins. */
+private final Set<Node> joinLists = Collections.newSetFromMap(new IdentityHashMap<>(0));
+
+private final List<ResultColumn> listedColumns = new ArrayList<>(0);
 
     private final Set<String> extensions = new LinkedHashSet<>(0);
     private final IdentityHashMap<QualifiedName, ExtensionDef> extensionCalls = new IdentityHashMap<>(0);
-    private boolean selectsFields;
+    /** The names of the fields that are selected from records. */
+private final Set<String> recordFields = new LinkedHashSet<>(0);
 
     /**
      * Returns the names of the used columns of each table or view. As in PostgreSQL, a whole row uses none, unless a
-     * field is selected from a row value whose origin is unknown.
+     * field of the same name is selected from a row value whose origin is unknown.
      */
     public Map<ObjectName, Set<String>> relations() {
-        if (selectsFields) {
-            wholeRowColumns.forEach(column -> add(column.column()));
-        }
-        return relations;
-    }
+        addRecordFields();
+return relations;
+}
+
+private void addRecordFields() {
+wholeRowColumns.stream().filter(column -> recordFields.contains(column.label())).forEach(column -> add(column.column()));
+}
+
+/** Returns the columns of tables and views that aliased joins contain, whether or not they are used. */
+public List<ResultColumn> listedColumns() {
+return listedColumns;
+}
+
+/** Records the select list that stands for an aliased join, before it is bound. */
+public void addJoinList(List<SelectItem> items) {
+items.forEach(item -> joinLists.add(item instanceof SelectItem.SelectExpression selected ? selected.expression() : item));
+}
 
     /** Returns whether the statement reads any column of a table or view, even as part of a whole row. */
     public boolean readsColumnsOf(ObjectName relation) {
         return !relations.getOrDefault(relation, Set.of()).isEmpty()
-                || wholeRowColumns.stream()
+                || listedColumns.stream().anyMatch(column -> relation.equals(column.table())) || wholeRowColumns.stream()
                         .anyMatch(column -> relation.equals(column.column().table()));
     }
 
@@ -106,7 +125,6 @@ public final class References {
 
     /** Records the fields that {@code (row).field} or {@code (row).*} stands for. */
     void addFields(FieldSelection node, SqlType row, List<OutputColumn> fields) {
-        selectsFields |= row.isPseudoType();
         fields.forEach(field -> addField(row, field.label()));
         if (node.field() != null) {
             return;
@@ -119,23 +137,40 @@ public final class References {
                         .toList());
     }
 
-    /** Records the use of a field, if the type is a named row type that has it. */
-    public void addField(SqlType row, String name) {
-        CompositeDef type = row.compositeDef();
-        for (int i = 0; type != null && i < type.fields().size(); i++) {
-            if (type.fields().get(i).name().equals(name)) {
-                ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, type.id(), type.numberOf(i));
-                rowTypeUses.addAll(TypeDef.addressesOf(row));
-                rowTypeUses.addAll(List.of(column, column.inRowValue()));
-            }
-        }
-    }
+    /** Records the use of a field. */
+public void addField(SqlType row, String name) {
+if (row.isPseudoType()) {
+recordFields.add(name);
+}
+for (int i = 0; i < row.fields().size(); i++) {
+if (row.fields().get(i).name().equals(name)) {
+addField(row, i, true);
+}
+}
+}
 
-    /** Records a function in FROM that returns a row. Any later column with the name of a field counts as its use. */
-    public void addExpansion(SqlType row) {
-        expandedTypes.add(row);
-        TypeDef.addressesOf(row).forEach(address -> rowTypeUses.add(address.inFunctionResult()));
-    }
+private void addField(SqlType row, int index, boolean used) {
+CompositeDef type = row.compositeDef();
+if (type != null) {
+ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, type.id(), type.numberOf(index));
+rowTypeUses.addAll(TypeDef.addressesOf(row));
+rowTypeUses.addAll(List.of(used ? column : column.inColumnList(), column.inRowValue()));
+}
+}
+
+/**
+     * Records a column of a function in FROM that is a field of its result.
+     *
+     * @param name the string instance that names the column, which distinguishes it from others with the same name
+     */
+public void addFunctionColumn(String name, RowField field, boolean aliased) {
+SqlType row = field.row().type();
+functionColumns.computeIfAbsent(name, unused -> new ArrayList<>(1)).add(field);
+TypeDef.addressesOf(row).forEach(address -> rowTypeUses.add(address.inFunctionResult()));
+if (aliased) {
+addField(row, field.index(), false);
+}
+}
 
     /** Records a literal or a record that is converted to a named row type. */
     public void addConstructor(SqlType type) {
@@ -146,7 +181,8 @@ public final class References {
 
     /** Returns the named row types and their fields that the statement relies on. */
     public List<ObjectAddress> rowTypeUses() {
-        return rowTypeUses;
+        addRecordFields();
+return rowTypeUses;
     }
 
     void addExtension(String name) {
@@ -227,14 +263,20 @@ public final class References {
         relations.putIfAbsent(relation, new LinkedHashSet<>());
     }
 
-    /** Records the use of a column if it comes from a table or view. */
-    public void add(ResultColumn column) {
-        if (column.table() != null) {
-            relations
-                    .computeIfAbsent(column.table(), unused -> new LinkedHashSet<>())
-                    .add(column.name());
-        } else {
-            expandedTypes.forEach(row -> addField(row, column.name()));
-        }
-    }
+    /** Records the use of a column if it comes from a table, a view or a row type. */
+public void add(ResultColumn column) {
+add(column, null);
+}
+
+/** Records a column that a node names. The list of an aliased join does not count as a use. */
+void add(ResultColumn column, @Nullable Node node) {
+boolean used = !joinLists.contains(node);
+if (column.table() == null) {
+functionColumns.getOrDefault(column.name(), List.of()).forEach(field -> addField(field.row().type(), field.index(), used));
+} else if (used) {
+relations.computeIfAbsent(column.table(), unused -> new LinkedHashSet<>()).add(column.name());
+} else {
+listedColumns.add(column);
+}
+}
 }

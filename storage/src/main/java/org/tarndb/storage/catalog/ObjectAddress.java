@@ -10,8 +10,8 @@ import org.tarndb.storage.format.Stored;
  * @param id the ID of a schema object or of the object that contains a part; otherwise 0
  * @param part the number of a column, the ID of an index or constraint, the ID of a published table, or the OID of a
  *     database; otherwise 0, except for {@link DefaultPrivileges}
- * @param name the name of a schema, publication or database; otherwise empty, except for {@link #inRowValue} and
- *     {@link #inFunctionResult}
+ * @param name the name of a schema, publication or database; otherwise empty, except for {@link #inRowValue},
+ *     {@link #inFunctionResult} and {@link #inColumnList}
  */
 public record ObjectAddress(
         @Stored(1) ObjectKind kind,
@@ -68,6 +68,14 @@ public record ObjectAddress(
      */
     public ObjectAddress inFunctionResult() {
         return new ObjectAddress(kind, id, part, "result");
+    }
+
+    /**
+     * Returns the address on which stored SQL depends if it lists this column without using it: in the expansion of an
+     * aliased join, or by position in the alias of a function.
+     */
+    public ObjectAddress inColumnList() {
+        return new ObjectAddress(kind, id, part, "list");
     }
 
     /** Returns whether this address contains the name of a schema, and exists only as long as that schema. */

@@ -8,7 +8,7 @@ import org.tarndb.parser.ast.query.TableReference.TableAlias;
  * A subquery in FROM, or a join with an alias.
  *
  * @param join the aliased join whose columns the query selects, or null. Stored SQL lists those columns in a subquery,
- *     and precedes it with {@link #MARK}. This affects only the printed definition.
+ *     and precedes it with {@link #MARK}. This affects only the printed definition and the dependencies.
  */
 public record DerivedTable(
         boolean lateral,

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer.query;
 
+import org.tarndb.parser.ast.query.Select;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -266,6 +267,9 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
 
     @Override
     public FromItem visitDerivedTable(DerivedTable node) {
+if (node.join() != null) {
+environment.context().references().addJoinList(((Select) node.query()).items());
+}
         return FromItem.of(
                 new QueryAnalyzer(node.lateral() ? lateral : environment).analyzeTyped(node.query()),
                 node.alias(),
@@ -283,10 +287,8 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
         for (int i = 0; i < query.columns().size(); i++) {
             if (query.columns().get(i).expr() instanceof RowField field) {
                 SqlType row = field.row().type();
-                references.addExpansion(row);
-                if (i < alias.columns().size()) {
-                    references.addField(row, query.columns().get(i).label());
-                }
+                boolean aliased = i < alias.columns().size();
+references.addFunctionColumn(aliased ? alias.columns().get(i).text() : query.columns().get(i).column().name(), field, aliased);
                 if (field.index() == row.fields().size() - 1
                         && i + 1 < alias.columns().size()) {
                     references.addConstructor(row); // Another field would shift the later aliases.

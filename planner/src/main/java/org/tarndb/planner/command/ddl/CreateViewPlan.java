@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import java.util.Objects;
+import org.tarndb.planner.api.ResultColumn;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
@@ -155,7 +157,13 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
                         .forEach(column -> addresses.add(ObjectAddress.column(relation, column)));
             }
         });
-        references
+        for (ResultColumn column : references.listedColumns()) {
+SchemaObject relation = catalog.object(Objects.requireNonNull(column.table()));
+if (relation != null && relation.ordinalOf(column.name()) >= 0) {
+addresses.add(ObjectAddress.column(relation, column.name()).inColumnList());
+}
+}
+references
                 .groupedByKey()
                 .forEach(table -> addresses.add(
                         ObjectAddress.index(table.primaryKeyIndex()).as(ObjectKind.CONSTRAINT)));
