@@ -27,7 +27,10 @@ public interface SessionCatalog {
     /** Returns the newest confirmed data. Reading it does not affect the session's transaction. */
     ReadView confirmed();
 
-    /** Applies a function to the newest confirmed data of any database. Returns 0 if that database is not open. */
+    /** Returns the newest confirmed catalog of any database, or null if that database is not open. */
+@Nullable Catalog catalogOf(DatabaseDef database);
+
+/** Applies a function to the newest confirmed data of any database. Returns 0 if that database is not open. */
     long measure(DatabaseDef database, ToLongFunction<ReadView> function);
     /** Returns the reason why text is not valid input for a type, or null if it is. Throws for an invalid type name. */
     @Nullable

@@ -145,7 +145,13 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     @Override
-    public long measure(DatabaseDef definition, ToLongFunction<ReadView> function) {
+    public @Nullable Catalog catalogOf(DatabaseDef definition) {
+Database database = session.engine().server().databases.find(definition.oid());
+return database == null ? null : database.confirmedVersion().catalog();
+}
+
+@Override
+public long measure(DatabaseDef definition, ToLongFunction<ReadView> function) {
         Database database = session.engine().server().databases.find(definition.oid());
         if (database == null) {
             return 0;

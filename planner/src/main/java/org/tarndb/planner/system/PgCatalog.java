@@ -213,36 +213,40 @@ final class PgCatalog {
                 .column("oid", user -> PgObjects.userOid(user.id()));
     }
 
-    /** Lists the owners and grantees of the databases and of this database's objects, except for built-in roles. */
-    private static ViewBuilder<?> sharedDependencies() {
-        record Use(ObjectAddress object, PgObjects.Location location, long user) {}
-        return view("pg_shdepend", scan -> {
-                    AccessControl access = scan.catalog().access();
-                    return access.users().stream()
-                            .filter(user -> !user.isBuiltIn())
-                            .flatMap(user -> access.dependentsOf(user.id()).stream()
-                                    .flatMap(object -> Stream.ofNullable(
-                                                    object.kind() == ObjectKind.DATABASE
-                                                            ? new PgObjects.Location(
-                                                                    PG_DATABASE_OID,
-                                                                    Objects.requireNonNull(access.database(object))
-                                                                            .oid(),
-                                                                    0)
-                                                            : scan.objects().locate(object))
-                                            .map(location -> new Use(object, location, user.id()))));
-                })
-                .column(
-                        "dbid",
-                        (use, scan) -> use.object.kind() == ObjectKind.DATABASE
-                                ? 0
-                                : scan.catalog().access().database().oid())
-                .column("classid", use -> use.location.classOid())
-                .column("objid", use -> use.location.oid())
-                .column("refobjid", use -> PgObjects.userOid(use.user))
-                .column(
-                        "deptype",
-                        (use, scan) -> scan.catalog().access().acl(use.object).owner() == use.user ? 'o' : 'a');
-    }
+    /** Lists the owners and grantees of the databases and of their objects, except for built-in roles. */
+private static ViewBuilder<?> sharedDependencies() {
+return view("pg_shdepend", scan -> scan.catalog().access().shared().databases().values().stream().flatMap(database -> roleUses(database, scan)))
+.column("dbid", RoleUse::database)
+.column("classid", use -> use.location.classOid())
+.column("objid", use -> use.location.oid())
+.column("refobjid", use -> PgObjects.userOid(use.user))
+.column("deptype", use -> use.owns ? 'o' : 'a');
+}
+
+private record RoleUse(long database, PgObjects.Location location, long user, boolean owns) {}
+
+/** Returns the uses of roles in one database. The current database also supplies those of the shared objects. */
+private static Stream<RoleUse> roleUses(DatabaseDef database, ViewBuilder.Scan scan) {
+boolean current = database.oid() == scan.catalog().access().database().oid();
+Catalog catalog = current ? scan.catalog() : scan.services().catalog().catalogOf(database);
+if (catalog == null) {
+return Stream.empty();
+}
+AccessControl access = catalog.access();
+PgObjects objects = scan.services().catalog().describe(catalog);
+Stream.Builder<RoleUse> uses = Stream.builder();
+for (UserDef user : scan.catalog().access().users()) {
+for (ObjectAddress object : user.isBuiltIn() ? List.<ObjectAddress>of() : access.dependentsOf(user.id())) {
+boolean shared = object.kind() == ObjectKind.DATABASE;
+PgObjects.Location location = shared && current
+ ? new PgObjects.Location(PG_DATABASE_OID, Objects.requireNonNull(access.database(object)).oid(), 0) : objects.locate(object);
+if (location != null) {
+uses.add(new RoleUse(shared ? 0 : database.oid(), location, user.id(), access.acl(object).owner() == user.id()));
+}
+}
+}
+return uses.build();
+}
 
     private static ViewBuilder<?> timeZoneAbbreviations() {
         return view("pg_timezone_abbrevs", scan -> TimeZones.abbreviations().entrySet().stream())
