@@ -45,12 +45,15 @@ public final class Coercions {
 
     /** Returns whether a conversion is allowed. It can still fail for individual values. */
     public static boolean isAllowed(SqlType from, SqlType to, Context context) {
-        if (context == Context.EXPLICIT) {
-            return Casts.exists(from, to);
-        }
-        if (to.kind() == TypeKind.OID_ALIAS) {
-            return Casts.exists(from, to);
-        }
+        if (context == Context.EXPLICIT || to.kind() == TypeKind.OID_ALIAS) {
+return Casts.exists(from, to);
+}
+if (Casts.isExcluded(from, to)) {
+return false;
+}
+if (Casts.isOid(from) && to.kind().isInteger()) {
+return context == Context.ASSIGNMENT || to.equals(SqlType.OID);
+}
         if (from.kind() == TypeKind.EXTENSION || to.kind() == TypeKind.EXTENSION) {
             DataType.CastContext declared = ExtensionType.castContext(from, to);
             if (declared != null || from.kind() == to.kind()) {
@@ -58,12 +61,11 @@ public final class Coercions {
                         || (declared != null && Context.valueOf(declared.name()).compareTo(context) <= 0);
             }
         }
-        // An OID converts to an integer, and a string to one byte, only on assignment.
+        // A string converts to one byte only on assignment.
         if (context == Context.IMPLICIT
                 && !from.equals(to)
                 && from.kind() != TypeKind.UNKNOWN
-                && (to.equals(SqlType.BYTE_CHAR)
-                        || (from.equals(SqlType.OID) && to.kind().isNumeric()))) {
+                && to.equals(SqlType.BYTE_CHAR)) {
             return false;
         }
         if (from.equals(SystemType.NODE_TREE) && to.equals(SqlType.TEXT)) {
@@ -100,7 +102,7 @@ public final class Coercions {
                 || (from.isCharacter() && to.isCharacter())
                 || (from.isBitString() && to.isBitString())
                 || (from.isMacAddress() && to.isMacAddress())
-                || (from.isNamedOid() && to == TypeKind.BIGINT)
+                
                 || (from.isInteger() && (to == TypeKind.REGCONFIG || to == TypeKind.REGDICTIONARY))) {
             return Context.IMPLICIT;
         }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.type.SystemType;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -273,7 +274,8 @@ final class OverloadResolver {
                         "cannot compare dissimilar row types " + types.get(0) + " and " + types.get(1));
             }
         }
-        if (common == null || !common.isComparable()) {
+        boolean unordered = types.contains(SystemType.XID) || types.contains(SystemType.CID);
+if (common == null || !common.isComparable() || (unordered && name.matches("[<>]=?"))) {
             throw undefined();
         }
         if (count(i -> types.get(i).kind().isNamedOid()) > 0

@@ -1,5 +1,6 @@
 package org.tarndb.storage.type;
 
+import java.util.regex.Pattern;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
@@ -9,6 +10,8 @@ import org.tarndb.storage.error.TarnException;
 
 /** The SMALLINT, INTEGER and BIGINT types, and OID, which is the only one with a precision. */
 final class IntegerType extends LongType {
+private static final Pattern UNSIGNED = Pattern.compile("\\s*+[-+]?(0[xX]\\p{XDigit}++|0[0-7]*+|[1-9]\\d*+)\\s*+");
+
     IntegerType(TypeKind kind, int precision) {
         super(
                 kind,
@@ -22,7 +25,10 @@ final class IntegerType extends LongType {
 
     @Override
     Object input(String text, ZoneId zone) {
-        BigDecimal number = Numbers.parse(text, this);
+        if (precision() != UNSPECIFIED) {
+return parseUnsigned(text, this);
+}
+BigDecimal number = Numbers.parse(text, this);
         try {
             return round(number);
         } catch (TarnException e) {
@@ -30,7 +36,19 @@ final class IntegerType extends LongType {
         }
     }
 
-    @Override
+    /** Parses a 32-bit identifier in decimal, octal or hexadecimal. A negative number wraps around. */
+static long parseUnsigned(String text, SqlType type) {
+if (!UNSIGNED.matcher(text).matches()) {
+throw type.invalidInput(text);
+}
+try {
+return (Long) OID.constrain(Long.decode(text.strip()), false);
+} catch (NumberFormatException e) {
+throw Numbers.inputOutOfRange(text, type);
+}
+}
+
+@Override
     boolean canConvert(SqlType from) {
         return from.kind().isNumeric()
                 || from.kind().isNamedOid()
@@ -43,6 +61,12 @@ final class IntegerType extends LongType {
     @Override
     Object convert(Object value, SqlType from, ZoneId zone) {
         if (value instanceof Long number) {
+if (kind() == TypeKind.INTEGER && from.equals(OID)) {
+return (long) number.intValue();
+}
+if (number < 0 && equals(OID) && from.equals(BIGINT)) {
+throw Numbers.outOfRange(value, this);
+}
             Numbers.checkRange(number, this);
             return value;
         }
@@ -56,7 +80,7 @@ final class IntegerType extends LongType {
             throw special.cannotConvert(this);
         }
         if (value instanceof NamedOid object) {
-            return Numbers.checkRange(object.oid(), this);
+            return convert(object.oid(), OID, zone);
         }
         if (from.equals(BYTE_CHAR)) {
             return (long) TextType.firstByte((String) value);

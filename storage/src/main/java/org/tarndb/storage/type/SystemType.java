@@ -13,13 +13,13 @@ import org.tarndb.storage.error.TarnException;
 /** A type of PostgreSQL's system columns and catalogs. Each value is its text form. */
 public final class SystemType extends TextType {
     private static final int OFFSET_BITS = 16;
-    private static final String NUMBER = "0|[1-9]\\d{0,9}";
+    
 
     /** A row address. Tarn's contains the row key, and may therefore exceed PostgreSQL's 48 bits. */
     public static final SystemType TID = new SystemType(0, "tid", 27, 1010, 6, "\\( *-?\\d{1,40000}, *\\d{1,5}\\)");
 
-    public static final SystemType XID = new SystemType(1, "xid", 28, 1011, 4, NUMBER);
-    public static final SystemType CID = new SystemType(2, "cid", 29, 1012, 4, NUMBER);
+    public static final SystemType XID = new SystemType(1, "xid", 28, 1011, 4, "");
+    public static final SystemType CID = new SystemType(2, "cid", 29, 1012, 4, "");
     public static final SystemType ACLITEM = new SystemType(3, "aclitem", 1033, 1034, 16, ".*=[a-zA-Z*]*/.+");
     public static final SystemType NODE_TREE = new SystemType(4, "pg_node_tree", 194, 0, -1, "(?!)");
     public static final SystemType LSN = new SystemType(5, "pg_lsn", 3220, 3221, 8, "(?!)");
@@ -52,7 +52,10 @@ public final class SystemType extends TextType {
         if (equals(NODE_TREE) || equals(LSN)) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot accept a value of type " + name);
         }
-        if (!Pattern.matches(syntax, text)) {
+        if (equals(XID) || equals(CID)) {
+return Long.toString(IntegerType.parseUnsigned(text, this));
+}
+if (!Pattern.matches(syntax, text)) {
             throw invalidInput(text);
         }
         if (!equals(TID)) {

@@ -1,5 +1,7 @@
 package org.tarndb.planner.function.builtin;
 
+import java.time.ZoneOffset;
+import org.tarndb.storage.type.SqlType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -81,8 +83,8 @@ record OidCasts(OidAlias alias, PgNames names) {
     }
 
     private Optional<Long> oidOf(String text) {
-        if (text.matches("\\d{1,10}") || (text.equals("-") && !namesOperator())) {
-            return Optional.of(text.equals("-") ? 0 : Long.parseLong(text));
+        if (text.matches("\\d+") || (text.equals("-") && !namesOperator())) {
+            return Optional.of(text.equals("-") ? 0 : (Long) SqlType.OID.parse(text, ZoneOffset.UTC));
         }
         return switch (alias) {
             case REGCLASS -> Optional.ofNullable(names.findRelation(text)).map(PgRelation::oid);
