@@ -130,6 +130,9 @@ final class SessionSettings {
     private SessionInfo info;
     /** The name of a time zone that was set as an offset. */
     private @Nullable String offsetName;
+/** The search path as it was written. */
+private String searchPathText = "\"$user\", public";
+
 
     private long timeoutNanos;
     private long slowStatementNanos = -1;
@@ -143,7 +146,7 @@ final class SessionSettings {
         this.session = session;
         this.info = info;
         // The default is a constant because quoting names would load the parser before the first statement.
-        define("search_path", "\"$user\", public", () -> print(info().searchPath()), this::setSearchPath);
+        define("search_path", searchPathText, () -> searchPathText, this::setSearchPath);
         define("timezone", "LOCAL", this::timeZone, this::setTimeZone);
         resets.put("timezone", new Reset(timeZone(), "default"));
         define(
@@ -808,6 +811,7 @@ final class SessionSettings {
             throw invalidValue("search_path", text);
         }
         info = info.withSearchPath(info.searchPath().withSchemas(schemas));
+searchPathText = text;
     }
 
     /** Returns the name of the session's temporary schema, adding it to the search path on first use. */
@@ -846,9 +850,10 @@ final class SessionSettings {
             long seconds = ((Interval) SqlType.INTERVAL.parse(quoted.group(1), ZoneOffset.UTC)).micros()
                     / DateTimes.MICROS_PER_SECOND;
             setOffset(quoted.group(1).contains(":") ? -seconds : -3600 * seconds);
+offsetName = text.toUpperCase(Locale.ROOT);
         } else {
             info = info.withZone(text.equalsIgnoreCase("LOCAL") ? ZoneId.systemDefault() : TimeZones.forSession(text));
-            offsetName = null;
+            offsetName = text.matches("[^/]*\\d") ? text.toUpperCase(Locale.ROOT) : null;
         }
     }
 
@@ -894,9 +899,7 @@ final class SessionSettings {
         return StoredSettings.printInteger(nanos == Waits.NO_DEADLINE ? 0 : TimeUnit.NANOSECONDS.toMillis(nanos), "ms");
     }
 
-    private static String print(SearchPath path) {
-        return path.schemas().stream().map(Identifiers::quote).collect(Collectors.joining(", "));
-    }
+    
 
     private static String print(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');
