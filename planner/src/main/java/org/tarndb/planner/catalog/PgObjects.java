@@ -53,8 +53,8 @@ import org.tarndb.storage.type.TypeOids;
  * The objects of one catalog with their OIDs. They are derived on demand, so a schema change costs nothing here.
  * Thread-safe.
  *
- * <p>An OID is derived from the object ID where there is one. The OIDs of schemas and defaults are hashes of their
- * names, so they change with a rename. Those of enum labels follow their positions.
+ * <p>An OID is derived from the object ID where there is one. The OID of a schema is a hash of its name, so it
+ * changes with a rename. Those of enum labels follow their positions.
  */
 public final class PgObjects {
     /** The pseudo-types that only the signatures of input and output functions contain. */
@@ -439,7 +439,7 @@ public final class PgObjects {
                 catalog.object(address.id()) instanceof DomainDef
                         ? new Location(PG_TYPE_OID, oid, 0)
                         : new Location(
-                                PG_ATTRDEF_OID, hashedOid(oid, Objects.requireNonNull(catalog.nameOf(address))), 0);
+                                PG_ATTRDEF_OID, defaultOid(oid, address.part()), 0);
             case INDEX -> relation(indexOid) != null ? new Location(PG_CLASS_OID, indexOid, 0) : null;
             case CONSTRAINT -> {
                 long constraint = relation(indexOid) != null || catalog.contains(address.as(ObjectKind.TRIGGER))
@@ -471,7 +471,11 @@ public final class PgObjects {
         return all.get(location);
     }
 
-    /** Returns an OID for a named part of an object. Collisions are rare but possible. */
+    public static long defaultOid(long relationOid, long columnNumber) {
+return hashedOid(relationOid, "default") + columnNumber;
+}
+
+/** Returns an OID for a named part of an object. Collisions are rare but possible. */
     public static long hashedOid(long parent, String name) {
         return FIRST_HASHED_OID + Math.floorMod(parent * 0x9E3779B1L + name.hashCode(), FIRST_HASHED_OID / 2);
     }

@@ -345,7 +345,7 @@ final class PgRelationViews {
 
     private static ViewBuilder<?> defaults() {
         return view("pg_attrdef", scan -> allAttributes(scan).filter(Attribute::hasDefault))
-                .column("oid", a -> PgObjects.hashedOid(a.relationOid(), a.column.name()))
+                .column("oid", a -> PgObjects.defaultOid(a.relationOid(), a.number()))
                 .column("adrelid", Attribute::relationOid)
                 .column("adnum", Attribute::number)
                 .column("adbin", a -> PgExpressions.defaults(a.relation.object(), List.of(a.column)))
