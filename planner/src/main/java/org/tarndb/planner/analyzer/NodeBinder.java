@@ -228,7 +228,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         Expr operand = binder.bindOperand(node.operand());
         return Coercer.isUnknown(operand) && (operand instanceof ParameterRef || type.kind() == TypeKind.ARRAY)
-                ? PartAssignment.convert(coercer.coerce(operand, type.unconstrained()), type, "value")
+                ? new CastExpr(coercer.coerce(operand, type.unconstrained()), type, true)
                 : cast(operand, type);
     }
 

@@ -18,8 +18,16 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 
-/** {@code CAST(operand AS type)}, with the semantics of {@link org.tarndb.storage.type.Casts#cast}. */
-public record CastExpr(Expr operand, SqlType type) implements Expr {
+/**
+ * {@code CAST(operand AS type)}, with the semantics of {@link Casts#cast}.
+ *
+ * @param assignment whether an overlong string is an error, as in an assignment, instead of being truncated
+ */
+public record CastExpr(Expr operand, SqlType type, boolean assignment) implements Expr {
+public CastExpr(Expr operand, SqlType type) {
+this(operand, type, false);
+}
+
     /** Returns whether the cast only relabels a value or widens an integer, and so cannot fail. */
     public boolean preservesValues() {
         boolean widens = type.equals(SqlType.NUMERIC) || type.equals(SqlType.BIGINT);
@@ -34,7 +42,7 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
 
     @Override
     public String toString() {
-        return "CAST(" + operand + " AS " + type + ")";
+        return (assignment ? "ASSIGN(" : "CAST(") + operand + " AS " + type + ")";
     }
 
     static CompiledExpr compile(CastExpr cast) {
@@ -52,12 +60,14 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
         private final SqlType to;
         private final boolean usesZone;
         private final boolean usesStyle;
+private final boolean assignment;
 
         CastEvaluator(CastExpr cast, CompiledExpr operand) {
             super(cast);
             this.operand = operand;
             this.from = cast.operand().type();
             this.to = cast.type();
+this.assignment = cast.assignment();
             this.usesStyle = Casts.dependsOnStyle(from, to);
             this.usesZone = from.dependsOnZone() || to.dependsOnZone();
         }
@@ -81,7 +91,7 @@ public record CastExpr(Expr operand, SqlType type) implements Expr {
                 Object value = values.get(i);
                 Object converted = parser != null && value != null
                         ? parser.apply(value)
-                        : Casts.cast(value, from, to, zone, style);
+                        : assignment ? Casts.assign(value, from, to, zone, style) : Casts.cast(value, from, to, zone, style);
                 if (value != null && converted instanceof String text) {
                     // Each conversion to text can double the length.
                     ResultSize.check(text.length() - from.heapBytes(value));

@@ -70,7 +70,7 @@ public final class Exprs {
             return Call.of(call.function(), call.type(), map(call.arguments(), operator));
         }
         if (expr instanceof CastExpr cast) {
-            return new CastExpr(operator.apply(cast.operand()), cast.type());
+            return new CastExpr(operator.apply(cast.operand()), cast.type(), cast.assignment());
         }
         if (expr instanceof Logical logical) {
             return new Logical(logical.kind(), map(logical.operands(), operator));

@@ -53,12 +53,7 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
      */
     public record Step(Kind kind, List<Integer> operands, SqlType type, Expr check) {}
 
-    /** Returns an expression that converts a value as an assignment does, which fails instead of truncating. */
-    public static Expr convert(Expr value, SqlType type, String label) {
-        Expr row = Literal.ofNull(SqlType.row(List.of(new SqlType.Field(label, type, null))));
-        Step field = new Step(Kind.FIELD, List.of(0, 1), type, new ColumnRef(0, type, true));
-        return new RowField(new PartAssignment(List.of(row, value), List.of(field), label), 0);
-    }
+    
 
     @Override
     public SqlType type() {
