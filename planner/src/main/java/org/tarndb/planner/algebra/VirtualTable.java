@@ -1,5 +1,6 @@
 package org.tarndb.planner.algebra;
 
+import org.tarndb.storage.catalog.DomainDef;
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -26,7 +27,7 @@ public final class VirtualTable extends AbstractTable {
     private static final double OTHER_VALUES = 2;
 
     /** A view column. All view columns are nullable. */
-    public record Column(String name, SqlType type) {}
+    public record Column(String name, SqlType type, DomainDef.@Nullable Use domain) {}
 
     private final String name;
     private final List<Column> columns;

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.SystemDomains;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import org.jspecify.annotations.Nullable;
@@ -85,7 +86,9 @@ public final class TypeNames {
         if (BuiltinTypes.names().contains(name.builtinName())) {
             return null;
         }
-        SchemaObject found = names.find(name.name());
+        ObjectName resolved = names.resolve(name.name());
+SchemaObject found = resolved.schema().equals(Catalog.INFORMATION_SCHEMA) ? SystemDomains.find(resolved) : null;
+found = found != null ? found : names.catalog().object(resolved);
         return found != null ? found : names.catalog().object(new ObjectName(Catalog.PG_CATALOG, name.builtinName()));
     }
 

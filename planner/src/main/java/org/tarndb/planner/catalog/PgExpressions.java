@@ -1,5 +1,6 @@
 package org.tarndb.planner.catalog;
 
+import org.tarndb.storage.catalog.SystemDomains;
 import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
@@ -56,8 +57,9 @@ public final class PgExpressions {
         if (!parts.matches()) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "input is not an expression");
         }
-        SchemaObject owner = objects.catalog().object(TypeOids.objectIdOf(Long.parseLong(parts.group(1))));
-        if (owner == null && !parts.group(1).equals("0")) {
+        long oid = Long.parseLong(parts.group(1));
+SchemaObject owner = PgObjects.isDerivedFromId(oid) ? objects.catalog().object(TypeOids.objectIdOf(oid)) : SystemDomains.withOid(oid);
+if (owner == null && oid != 0) {
             return null;
         }
         String[] types = parts.group(2).split(",", -1);

@@ -1,5 +1,6 @@
 package org.tarndb.planner.catalog;
 
+import org.tarndb.storage.catalog.SystemDomains;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -121,7 +122,8 @@ public final class PgObjects {
             }
             types.add(pseudoType(CSTRING_OID, "cstring", -2));
             types.add(pseudoType(INTERNAL_OID, "internal", 8));
-            long oid = FIRST_ROW_TYPE_OID;
+            SystemDomains.ALL.forEach(domain -> types.addAll(typesOf(domain)));
+long oid = FIRST_ROW_TYPE_OID;
             for (PgRelation view : relations) {
                 SqlType row = SqlType.row(view.columns().stream()
                         .map(column -> new SqlType.Field(column.name(), column.type()))
@@ -198,7 +200,8 @@ public final class PgObjects {
         }
 
         public Stream<PgConstraint> constraints() {
-            return objects().flatMap(object -> constraintsOf(object).stream());
+            List<DomainDef> system = key instanceof Long oid && isDerivedFromId(oid) ? List.of() : SystemDomains.ALL;
+return Stream.concat(system.stream(), objects()).flatMap(object -> constraintsOf(object).stream());
         }
 
         public Stream<PgType> types() {

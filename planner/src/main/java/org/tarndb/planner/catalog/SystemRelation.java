@@ -1,5 +1,9 @@
 package org.tarndb.planner.catalog;
 
+import org.tarndb.storage.catalog.SystemDomains;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.DomainDef;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -51,8 +55,7 @@ public record SystemRelation(
     /** @param constant the value unless it is computed */
     public record Column(
             String name,
-            SqlType type,
-            boolean nullable,
+            SqlType type, DomainDef.@Nullable Use domain, boolean nullable,
             @Nullable Object constant) {}
 
     public static Collection<SystemRelation> all() {
@@ -108,10 +111,11 @@ public record SystemRelation(
     private static Column column(String declaration, Map<String, SqlType> types) {
         String[] sides = declaration.split("=", 2);
         String[] words = sides[0].split(" ", 2);
-        SqlType type = types.computeIfAbsent(words[1].replace("!", ""), BuiltinTypes::parse);
+        DomainDef domain = SystemDomains.find(new ObjectName(Catalog.INFORMATION_SCHEMA, words[1]));
+SqlType type = domain != null ? domain.value().type() : types.computeIfAbsent(words[1].replace("!", ""), BuiltinTypes::parse);
         Object constant = sides.length == 1
                 ? null
                 : type.kind() == TypeKind.OID_ALIAS ? NamedOid.NONE : type.parse(sides[1], ZoneOffset.UTC);
-        return new Column(words[0], type, !words[1].endsWith("!"), constant);
+        return new Column(words[0], type, domain == null ? null : new DomainDef.Use(domain, false), !words[1].endsWith("!"), constant);
     }
 }

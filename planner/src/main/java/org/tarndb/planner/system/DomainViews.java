@@ -1,5 +1,6 @@
 package org.tarndb.planner.system;
 
+import org.tarndb.storage.catalog.SystemDomains;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.List;
@@ -26,7 +27,7 @@ final class DomainViews {
 
     /** Returns the visible domains. Every user may use a domain. */
     static Stream<DomainDef> visible(ViewBuilder.Scan scan) {
-        return scan.selected(DomainDef.class)
+        return Stream.concat(SystemDomains.ALL.stream(), scan.selected(DomainDef.class))
                 .filter(domain -> scan.context()
                         .session()
                         .searchPath()
@@ -67,8 +68,7 @@ final class DomainViews {
     private static ViewBuilder<?> columnUsage() {
         return view(
                         "column_domain_usage",
-                        scan -> scan.visible(SchemaObject.class)
-                                .filter(object -> object.kind().isRelation())
+                        scan -> Stream.concat(scan.visible(SchemaObject.class).filter(object -> object.kind().isRelation()), InformationSchema.systemViews(scan))
                                 .flatMap(table -> table.columns().stream()
                                         .flatMap(column -> Stream.ofNullable(column.scalarDomain())
                                                 .map(domain -> new Usage(table, column, domain)))))

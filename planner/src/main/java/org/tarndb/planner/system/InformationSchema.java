@@ -151,8 +151,7 @@ public final class InformationSchema {
                         column.name(),
                         column.type(),
                         declared == null
-                                || declared.columns().get(columns.size()).nullable(),
-                        null)));
+                                || declared.columns().get(columns.size()).nullable(), null).withDomain(column.domain())));
         return columns;
     }
 
@@ -334,12 +333,14 @@ public final class InformationSchema {
                 .key(Key.NAME, "table_name");
     }
 
-    private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
-        // A system relation has the columns of a read-only view. Its query is never read.
-        Stream<ViewDef> system =
-                systemRelations(scan).map(relation -> new ViewDef(0, relation.name(), relation.columns(), NO_QUERY));
+    /** Returns the selected system relations as read-only views, whose queries are never read. */
+static Stream<ViewDef> systemViews(ViewBuilder.Scan scan) {
+return systemRelations(scan).map(relation -> new ViewDef(0, relation.name(), relation.columns(), NO_QUERY));
+}
+
+private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
         return listColumns(
-                Stream.concat(scan.visible(SchemaObject.class).filter(InformationSchema::isListed), system), scan);
+                Stream.concat(scan.visible(SchemaObject.class).filter(InformationSchema::isListed), systemViews(scan)), scan);
     }
 
     /** Returns the composite types, which every user may use. */

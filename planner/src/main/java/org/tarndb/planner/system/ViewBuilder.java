@@ -167,7 +167,7 @@ final class ViewBuilder<T> {
         SystemRelation relation = SystemRelation.find(name);
         declared = relation != null;
         for (SystemRelation.Column column : relation == null ? List.<SystemRelation.Column>of() : relation.columns()) {
-            columns.add(new Column(column.name(), column.type()));
+            columns.add(new Column(column.name(), column.type(), column.domain()));
             properties.add((item, scan) -> column.constant());
         }
     }
@@ -188,7 +188,7 @@ final class ViewBuilder<T> {
     ViewBuilder<T> column(String declaration, ScanProperty<T> property) {
         String[] words = declaration.split(" ", 2);
         if (!declared) {
-            columns.add(new Column(words[0], Objects.requireNonNull(BuiltinTypes.parse(words[1]))));
+            columns.add(new Column(words[0], Objects.requireNonNull(BuiltinTypes.parse(words[1])), null));
             properties.add(property);
         }
         for (int i = 0; declared && i < columns.size(); i++) {

@@ -226,7 +226,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                         .scan(view.readThrough(
                                 environment.context().privileges().view())),
                 view.columns().stream()
-                        .map(column -> new ResultColumn(column.name(), column.name(), column.type(), true, name))
+                        .map(column -> new ResultColumn(column.name(), column.name(), column.type(), true, name).withDomain(column.domain()))
                         .toList());
     }
 
@@ -242,7 +242,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                     output == null
                             ? new Literal(column.type(), column.constant())
                             : context.coercer().coerce(output.expr(), column.type()),
-                    new ResultColumn(column.name(), column.name(), column.type(), true, name)));
+                    new ResultColumn(column.name(), column.name(), column.type(), true, name).withDomain(column.domain())));
         }
         return new AnalyzedQuery(query.input(), columns);
     }

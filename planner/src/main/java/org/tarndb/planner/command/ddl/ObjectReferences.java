@@ -1,5 +1,6 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.planner.analyzer.BindContext;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -176,8 +177,10 @@ class ObjectReferences implements SqlRewriter {
         if (object == null || !TypeNames.definesType(object)) {
             return type;
         }
-        uses.add(ObjectAddress.of(object));
-        return new TypeName(
+        if (!SystemDomains.contains(object)) {
+uses.add(ObjectAddress.of(object));
+}
+return new TypeName(
                 qualified(typeName(object, type.name())),
                 type.modifiers(),
                 type.interval(),
