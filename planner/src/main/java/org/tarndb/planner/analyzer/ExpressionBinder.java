@@ -1,5 +1,7 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectName;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -251,7 +253,13 @@ public final class ExpressionBinder {
         return values;
     }
 
-    /** Returns the FROM item whose columns are the fields of a row value, or null. */
+    /** Returns the system view that a FROM item of this query level reads, or null. */
+@Nullable ObjectName systemViewOf(QualifiedName item) {
+RowScope.Relation relation = scope.row().relation(item);
+return relation != null && relation.schema() != null && Catalog.isSystemSchema(relation.schema()) ? relation.columns().get(0).column().table() : null;
+}
+
+/** Returns the FROM item whose columns are the fields of a row value, or null. */
     @Nullable
     QualifiedName relationOf(Expression node, Expr row) {
         QualifiedName name = node instanceof ColumnReference column

@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.catalog.ObjectName;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -329,8 +330,12 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             return Call.of("regtype", new Literal(SqlType.BIGINT, domain.oid()));
         }
         if (bound.size() == 1 && bound.get(0).type().kind() == TypeKind.ROW && names.isEmpty()) {
-            // f(row) is another notation for (row).f, unless a function matches.
             QualifiedName relation = binder.relationOf(arguments.get(0), bound.get(0));
+ObjectName view = relation != null && function.equals("pg_typeof") ? binder.systemViewOf(relation) : null;
+if (view != null) {
+return Call.of("regtype", new Literal(SqlType.TEXT, NameResolver.print(view)));
+}
+// f(row) is another notation for (row).f, unless a function matches.
             OutputColumn field = RowScope.find(
                     relation == null ? OutputColumn.fieldsOf(bound.get(0)) : binder.columnsOf(relation, node),
                     node.name().last());

@@ -83,7 +83,12 @@ final class PgRelationViews {
             return column.withType(key).withDomain(null);
         }
 
-        /** Returns the OID of the collation, which is 0 for a non-key column of an index. */
+        /** Returns whether this is a {@code name} in the key of a B-tree, which PostgreSQL stores as {@code cstring}. */
+boolean isCstring() {
+return relation.index() != null && relation.requireIndex().shape().method() == IndexMethod.BTREE && number <= relation.requireIndex().columns().size() && type().equals(SqlType.NAME);
+}
+
+/** Returns the OID of the collation, which is 0 for a non-key column of an index. */
         long collation() {
             if (relation.index() == null) {
                 return PgTypeViews.collation(type());
@@ -285,8 +290,8 @@ final class PgRelationViews {
         return view("pg_attribute", PgRelationViews::allAttributes)
                 .column("attrelid", Attribute::relationOid)
                 .column("attname", a -> a.column.name())
-                .column("atttypid", a -> a.dropped ? 0 : a.stored().typeOid())
-                .column("attlen", a -> TypeOids.length(a.stored().type()))
+                .column("atttypid", a -> a.dropped ? 0 : a.isCstring() ? PgObjects.CSTRING_OID : a.stored().typeOid())
+                .column("attlen", a -> a.isCstring() ? -2 : TypeOids.length(a.stored().type()))
                 .column("attnum", Attribute::number)
                 .column(
                         "atttypmod",

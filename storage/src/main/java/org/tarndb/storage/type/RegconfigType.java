@@ -112,7 +112,7 @@ public final class RegconfigType extends SqlType {
 
     @Override
     Object convert(Object value, SqlType from, ZoneId zone) {
-        return value instanceof Long ? withOid((Long) OID.parse(value.toString(), zone)) : value;
+        return value instanceof Long ? withOid((Long) OID.constrain(OID.convert(value, from, zone), false)) : value;
     }
 
     @Override
