@@ -353,6 +353,7 @@ alterJob
 
 reindex
     : REINDEX (INDEX | TABLE) (CONCURRENTLY qualifiedName | qualifiedName onlineClause?)
+    | REINDEX (SCHEMA CONCURRENTLY? identifier | DATABASE CONCURRENTLY? identifier?)
     ;
 
 createExtension

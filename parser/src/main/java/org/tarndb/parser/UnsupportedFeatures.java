@@ -30,7 +30,7 @@ final class UnsupportedFeatures {
             new Feature("(FETCH|MOVE) (PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|BACKWARD|-)", "$1 $2"),
             new Feature("(PREPARE TRANSACTION|SECURITY LABEL)", "$1"),
             new Feature("(IMPORT FOREIGN SCHEMA|COMMIT PREPARED|ROLLBACK PREPARED)", "$1"),
-            new Feature("(SET TRANSACTION SNAPSHOT|REINDEX (?:DATABASE|SCHEMA|SYSTEM))", "$1"),
+            new Feature("(SET TRANSACTION SNAPSHOT|REINDEX SYSTEM)", "$1"),
             new Feature("ALTER DATABASE \\S+ (SET TABLESPACE|REFRESH)", "ALTER DATABASE ... $1"),
             new Feature("CREATE SCHEMA (\\S+ ){1,3}(CREATE|GRANT)", "a statement within CREATE SCHEMA"),
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ \\(", "a column privilege"),

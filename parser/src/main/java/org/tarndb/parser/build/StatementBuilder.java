@@ -1,5 +1,6 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.ast.statement.ReindexAll;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -136,7 +137,12 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitReindex(TarnParser.ReindexContext context) {
-        return new Reindex(
+        if (context.qualifiedName() == null) {
+Identifier name = context.identifier() == null ? null : builders.names.identifier(context.identifier());
+boolean schema = context.SCHEMA() != null;
+return new ReindexAll(schema ? name : null, schema ? null : name, context.CONCURRENTLY() != null, source.position(context));
+}
+return new Reindex(
                 context.INDEX() != null ? Reindex.Target.INDEX : Reindex.Target.TABLE,
                 builders.names.qualified(context.qualifiedName()),
                 context.CONCURRENTLY() == null

@@ -1,5 +1,6 @@
 package org.tarndb.planner.security;
 
+import org.tarndb.parser.ast.statement.ReindexAll;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -49,7 +50,7 @@ public final class ErrorRedaction {
             message = message.replaceFirst("(?s)(?<= lock) on .*", "");
             showsDetail = false;
         } else if (DATA_ERROR.matcher(state).matches()
-                && (statement instanceof Reindex
+                && (statement instanceof Reindex || statement instanceof ReindexAll
                         || changesHiddenRows(user, privileges)
                         || (privileges.requirements().isEmpty() && !ownsSubject(error, user)))) {
             return new TarnException(

@@ -1,5 +1,8 @@
 package org.tarndb.planner.security;
 
+import org.tarndb.parser.ast.statement.ReindexAll;
+import org.tarndb.storage.catalog.PredefinedRole;
+import org.tarndb.parser.ast.Identifier;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -161,7 +164,14 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
                 .forEach(table -> user.require(table, Privilege.MAINTAIN));
     }
 
-    public void refresh(Refresh node) {
+    public void reindexAll(ReindexAll node) {
+Identifier schema = node.schema();
+if (!user.inherits(PredefinedRole.MAINTAIN.id())) {
+user.requireOwner(schema == null ? ObjectAddress.DATABASE : ObjectAddress.schema(schema.text()));
+}
+}
+
+public void refresh(Refresh node) {
         find(node.name()).forEach(view -> user.require(view, Privilege.MAINTAIN));
     }
 

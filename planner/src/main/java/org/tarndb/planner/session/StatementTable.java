@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.parser.ast.statement.ReindexAll;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -318,6 +319,7 @@ final class StatementTable {
         define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::new));
         define(AlterJob.class, "ALTER JOB", StatementRules::alterJob, plan(DdlPlanner::alterJob));
         define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::new));
+define(ReindexAll.class, "REINDEX", StatementRules::reindexAll, plan(ReindexPlan::ofAll));
     }
 
     private static void triggers() {
