@@ -152,3 +152,18 @@ SELECT lo_creat(-1);
 --> ERROR 0A000
 REINDEX SYSTEM;
 --> ERROR 0A000
+
+SELECT int4pl(1, 2);
+--> ERROR 0A000
+REINDEX SCHEMA CONCURRENTLY public;
+--> ERROR 0A000
+
+-- Stored SQL lists the columns that an alias covers.
+CREATE TABLE covered (a int, b int, c int);
+CREATE FUNCTION covered_rows() RETURNS SETOF covered LANGUAGE sql AS 'SELECT * FROM covered';
+CREATE VIEW by_position AS SELECT y FROM covered_rows() r (x, y);
+ALTER TABLE covered DROP a CASCADE;
+--> ERROR 0A000
+CREATE VIEW by_join AS SELECT j::text FROM (covered CROSS JOIN (SELECT 1 d) s) j;
+ALTER TABLE covered DROP c CASCADE;
+--> ERROR 0A000

@@ -143,6 +143,11 @@ class DatabasesTest {
                 run(copy, "COMMIT");
                 assertEquals("1", run(admin, count));
                 assertState("2BP01", () -> run(admin, "DROP USER d_user"));
+                assertEquals(
+                        "d_copy",
+                        run(
+                                admin,
+                                "SELECT datname FROM pg_shdepend JOIN pg_database d ON d.oid = dbid WHERE refobjid = 'd_user'::regrole"));
                 run(copy, "BEGIN; GRANT UPDATE ON t TO d_user; SAVEPOINT s; ALTER USER d_user LOGIN; ROLLBACK TO s");
                 run(admin, "ALTER USER d_user PASSWORD '" + TestServer.PASSWORD + "'");
                 run(copy, "COMMIT");

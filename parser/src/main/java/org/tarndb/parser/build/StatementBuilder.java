@@ -1,6 +1,5 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.ast.statement.ReindexAll;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
@@ -31,6 +30,7 @@ import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.Reindex;
+import org.tarndb.parser.ast.statement.ReindexAll;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Retention;
 import org.tarndb.parser.ast.statement.Rollback;
@@ -138,11 +138,15 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitReindex(TarnParser.ReindexContext context) {
         if (context.qualifiedName() == null) {
-Identifier name = context.identifier() == null ? null : builders.names.identifier(context.identifier());
-boolean schema = context.SCHEMA() != null;
-return new ReindexAll(schema ? name : null, schema ? null : name, context.CONCURRENTLY() != null, source.position(context));
-}
-return new Reindex(
+            Identifier name = context.identifier() == null ? null : builders.names.identifier(context.identifier());
+            boolean schema = context.SCHEMA() != null;
+            return new ReindexAll(
+                    schema ? name : null,
+                    schema ? null : name,
+                    context.CONCURRENTLY() != null,
+                    source.position(context));
+        }
+        return new Reindex(
                 context.INDEX() != null ? Reindex.Target.INDEX : Reindex.Target.TABLE,
                 builders.names.qualified(context.qualifiedName()),
                 context.CONCURRENTLY() == null

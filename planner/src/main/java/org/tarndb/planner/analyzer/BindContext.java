@@ -1,8 +1,8 @@
 package org.tarndb.planner.analyzer;
 
-import java.util.ArrayList;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.IdentityHashMap;
 import java.util.List;
@@ -54,6 +54,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.ExtensionType;
+import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
@@ -76,6 +77,10 @@ public final class BindContext {
             "json_object_agg",
             "jsonb_object_agg",
             "pg_column_size");
+
+    /** The functions for which a literal that names a relation is text in PostgreSQL, which each call looks up. */
+    private static final String TEXT_RELATION =
+            "has_\\w+_privilege|pg_get_(serial_sequence|viewdef)|row_security_active";
 
     /** The functions whose first argument names a sequence. */
     public static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
@@ -389,6 +394,11 @@ public final class BindContext {
         return storedCalls != null;
     }
 
+    /** Returns whether the SQL has already been checked for USAGE on the schemas that its literals name. */
+    boolean hasCheckedNames() {
+        return isStoredSql() || isPartial;
+    }
+
     boolean mayCall(RoutineDef routine) {
         return storedCalls == null || storedCalls.test(routine);
     }
@@ -638,11 +648,18 @@ public final class BindContext {
             }
             return Call.of(operator, SqlType.BOOLEAN, left, right);
         }
-        if (SEQUENCE_FUNCTIONS.contains(call.function().sqlName()) && types.get(0).kind().isCharacter()) {
-arguments = new ArrayList<>(arguments);
-arguments.set(0, coercer.sequenceName(arguments.get(0)));
-}
-return Call.of(call, coercer.coerce(arguments, types));
+        int relation = types.indexOf(OidAlias.REGCLASS.type());
+        if (relation >= 0
+                && arguments.get(relation) instanceof Literal name
+                && call.function().sqlName().matches(TEXT_RELATION)) {
+            arguments = new ArrayList<>(arguments);
+            arguments.set(relation, coercer.resolve(name));
+        } else if (SEQUENCE_FUNCTIONS.contains(call.function().sqlName())
+                && types.get(0).kind().isCharacter()) {
+            arguments = new ArrayList<>(arguments);
+            arguments.set(0, coercer.sequenceName(arguments.get(0)));
+        }
+        return Call.of(call, coercer.coerce(arguments, types));
     }
 
     private Expr comparand(Expr operand, SqlType type) {

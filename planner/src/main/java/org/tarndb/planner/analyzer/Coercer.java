@@ -1,8 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import java.util.regex.Pattern;
-import org.tarndb.storage.type.OidAlias;
-import org.tarndb.parser.Identifiers;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
@@ -14,8 +11,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
@@ -40,6 +39,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
@@ -96,8 +96,8 @@ public final class Coercer {
             TypeKind from = expr.type().baseType().kind();
             SqlType source = from.isInteger() || from == TypeKind.OID_ALIAS ? SqlType.OID : SqlType.TEXT;
             Expr name = coerce(expr, type.kind() == TypeKind.ARRAY ? SqlType.array(source) : source);
-boolean checked = isUnknown(expr) && checkNames(name) && context.isStoredSql();
-return Call.of((checked ? "$" : "") + type.shortName(), name);
+            boolean checked = isUnknown(expr) && checkNames(name) && context.hasCheckedNames();
+            return Call.of((checked ? "$" : "") + type.shortName(), name);
         }
         if (isUnknown(expr) && expr instanceof ParameterRef parameter) {
             return coerce(parameters.infer(parameter.index(), type), type);
@@ -128,9 +128,14 @@ return Call.of((checked ? "$" : "") + type.shortName(), name);
             return false;
         }
         for (Object name : literal.value() instanceof List<?> array ? array : Collections.singleton(literal.value())) {
-            if (name instanceof String text && !context.isStoredSql()) {
-                List<String> parts = Identifiers.split(LEADING_NAME.matcher(text).replaceFirst("$1"), '.');
-                context.names().path().requireUsage(parts == null ? List.of() : parts, context.names().catalog());
+            if (name instanceof String text && !context.hasCheckedNames()) {
+                List<String> parts =
+                        Identifiers.split(LEADING_NAME.matcher(text).replaceFirst("$1"), '.');
+                context.names()
+                        .path()
+                        .requireUsage(
+                                parts == null ? List.of() : parts,
+                                context.names().catalog());
             }
         }
         return true;
@@ -139,7 +144,9 @@ return Call.of((checked ? "$" : "") + type.shortName(), name);
     /** Converts the name of a sequence to text, and checks the privilege on its schema as {@code regclass} does. */
     Expr sequenceName(Expr name) {
         Expr text = coerce(name, SqlType.TEXT);
-        return isUnknown(name) && checkNames(text) ? text : coerce(coerce(text, OidAlias.REGCLASS.type()), SqlType.TEXT);
+        return isUnknown(name) && checkNames(text)
+                ? text
+                : coerce(coerce(text, OidAlias.REGCLASS.type()), SqlType.TEXT);
     }
 
     /**

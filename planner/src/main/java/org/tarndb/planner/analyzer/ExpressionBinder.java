@@ -1,7 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ObjectName;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -30,7 +28,9 @@ import org.tarndb.planner.analyzer.Scope.BoundSubquery;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -254,12 +254,15 @@ public final class ExpressionBinder {
     }
 
     /** Returns the system view that a FROM item of this query level reads, or null. */
-@Nullable ObjectName systemViewOf(QualifiedName item) {
-RowScope.Relation relation = scope.row().relation(item);
-return relation != null && relation.schema() != null && Catalog.isSystemSchema(relation.schema()) ? relation.columns().get(0).column().table() : null;
-}
+    @Nullable
+    ObjectName systemViewOf(QualifiedName item) {
+        RowScope.Relation relation = scope.row().relation(item);
+        return relation != null && relation.schema() != null && Catalog.isSystemSchema(relation.schema())
+                ? relation.columns().get(0).column().table()
+                : null;
+    }
 
-/** Returns the FROM item whose columns are the fields of a row value, or null. */
+    /** Returns the FROM item whose columns are the fields of a row value, or null. */
     @Nullable
     QualifiedName relationOf(Expression node, Expr row) {
         QualifiedName name = node instanceof ColumnReference column

@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.storage.catalog.ObjectName;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -62,7 +61,6 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
-import org.tarndb.planner.expr.PartAssignment;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Coercions;
@@ -70,6 +68,7 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -331,11 +330,11 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         if (bound.size() == 1 && bound.get(0).type().kind() == TypeKind.ROW && names.isEmpty()) {
             QualifiedName relation = binder.relationOf(arguments.get(0), bound.get(0));
-ObjectName view = relation != null && function.equals("pg_typeof") ? binder.systemViewOf(relation) : null;
-if (view != null) {
-return Call.of("regtype", new Literal(SqlType.TEXT, NameResolver.print(view)));
-}
-// f(row) is another notation for (row).f, unless a function matches.
+            ObjectName view = relation != null && function.equals("pg_typeof") ? binder.systemViewOf(relation) : null;
+            if (view != null) {
+                return Call.of("regtype", new Literal(SqlType.TEXT, NameResolver.print(view)));
+            }
+            // f(row) is another notation for (row).f, unless a function matches.
             OutputColumn field = RowScope.find(
                     relation == null ? OutputColumn.fieldsOf(bound.get(0)) : binder.columnsOf(relation, node),
                     node.name().last());

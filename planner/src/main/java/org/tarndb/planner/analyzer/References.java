@@ -1,7 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.parser.ast.Node;
-import org.tarndb.planner.expr.RowField;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -12,6 +10,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
@@ -20,6 +19,7 @@ import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.expr.RowField;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -43,16 +43,16 @@ public final class References {
     private final List<ObjectAddress> rowTypeUses = new ArrayList<>(0);
 
     /** The fields that are columns of functions in FROM, by the string instance that names the column. */
-private final IdentityHashMap<String, List<RowField>> functionColumns = new IdentityHashMap<>(0);
-/** The nodes that list the columns of aliased joins. */
-private final Set<Node> joinLists = Collections.newSetFromMap(new IdentityHashMap<>(0));
+    private final IdentityHashMap<String, List<RowField>> functionColumns = new IdentityHashMap<>(0);
+    /** The nodes that list the columns of aliased joins. */
+    private final Set<Node> joinLists = Collections.newSetFromMap(new IdentityHashMap<>(0));
 
-private final List<ResultColumn> listedColumns = new ArrayList<>(0);
+    private final List<ResultColumn> listedColumns = new ArrayList<>(0);
 
     private final Set<String> extensions = new LinkedHashSet<>(0);
     private final IdentityHashMap<QualifiedName, ExtensionDef> extensionCalls = new IdentityHashMap<>(0);
     /** The names of the fields that are selected from records. */
-private final Set<String> recordFields = new LinkedHashSet<>(0);
+    private final Set<String> recordFields = new LinkedHashSet<>(0);
 
     /**
      * Returns the names of the used columns of each table or view. As in PostgreSQL, a whole row uses none, unless a
@@ -60,27 +60,31 @@ private final Set<String> recordFields = new LinkedHashSet<>(0);
      */
     public Map<ObjectName, Set<String>> relations() {
         addRecordFields();
-return relations;
-}
+        return relations;
+    }
 
-private void addRecordFields() {
-wholeRowColumns.stream().filter(column -> recordFields.contains(column.label())).forEach(column -> add(column.column()));
-}
+    private void addRecordFields() {
+        wholeRowColumns.stream()
+                .filter(column -> recordFields.contains(column.label()))
+                .forEach(column -> add(column.column()));
+    }
 
-/** Returns the columns of tables and views that aliased joins contain, whether or not they are used. */
-public List<ResultColumn> listedColumns() {
-return listedColumns;
-}
+    /** Returns the columns of tables and views that aliased joins contain, whether or not they are used. */
+    public List<ResultColumn> listedColumns() {
+        return listedColumns;
+    }
 
-/** Records the select list that stands for an aliased join, before it is bound. */
-public void addJoinList(List<SelectItem> items) {
-items.forEach(item -> joinLists.add(item instanceof SelectItem.SelectExpression selected ? selected.expression() : item));
-}
+    /** Records the select list that stands for an aliased join, before it is bound. */
+    public void addJoinList(List<SelectItem> items) {
+        items.forEach(item ->
+                joinLists.add(item instanceof SelectItem.SelectExpression selected ? selected.expression() : item));
+    }
 
     /** Returns whether the statement reads any column of a table or view, even as part of a whole row. */
     public boolean readsColumnsOf(ObjectName relation) {
         return !relations.getOrDefault(relation, Set.of()).isEmpty()
-                || listedColumns.stream().anyMatch(column -> relation.equals(column.table())) || wholeRowColumns.stream()
+                || listedColumns.stream().anyMatch(column -> relation.equals(column.table()))
+                || wholeRowColumns.stream()
                         .anyMatch(column -> relation.equals(column.column().table()));
     }
 
@@ -138,39 +142,49 @@ items.forEach(item -> joinLists.add(item instanceof SelectItem.SelectExpression 
     }
 
     /** Records the use of a field. */
-public void addField(SqlType row, String name) {
-if (row.isPseudoType()) {
-recordFields.add(name);
-}
-for (int i = 0; i < row.fields().size(); i++) {
-if (row.fields().get(i).name().equals(name)) {
-addField(row, i, true);
-}
-}
-}
+    public void addField(SqlType row, String name) {
+        if (row.isPseudoType()) {
+            recordFields.add(name);
+        }
+        for (int i = 0; i < row.fields().size(); i++) {
+            if (row.fields().get(i).name().equals(name)) {
+                addField(row, i, true);
+            }
+        }
+    }
 
-private void addField(SqlType row, int index, boolean used) {
-CompositeDef type = row.compositeDef();
-if (type != null) {
-ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, type.id(), type.numberOf(index));
-rowTypeUses.addAll(TypeDef.addressesOf(row));
-rowTypeUses.addAll(List.of(used ? column : column.inColumnList(), column.inRowValue()));
-}
-}
+    private void addField(SqlType row, int index, boolean used) {
+        CompositeDef type = row.compositeDef();
+        if (type != null) {
+            ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, type.id(), type.numberOf(index));
+            rowTypeUses.addAll(TypeDef.addressesOf(row));
+            rowTypeUses.addAll(List.of(used ? column : column.inColumnList(), column.inRowValue()));
+        }
+    }
 
-/**
+    /**
      * Records a column of a function in FROM that is a field of its result.
      *
      * @param name the string instance that names the column, which distinguishes it from others with the same name
      */
-public void addFunctionColumn(String name, RowField field, boolean aliased) {
-SqlType row = field.row().type();
-functionColumns.computeIfAbsent(name, unused -> new ArrayList<>(1)).add(field);
-TypeDef.addressesOf(row).forEach(address -> rowTypeUses.add(address.inFunctionResult()));
-if (aliased) {
-addField(row, field.index(), false);
-}
-}
+    public void addFunctionColumn(String name, RowField field, boolean aliased) {
+        SqlType row = field.row().type();
+        functionColumns.computeIfAbsent(name, unused -> new ArrayList<>(1)).add(field);
+        TypeDef.addressesOf(row).forEach(address -> rowTypeUses.add(address.inFunctionResult()));
+        if (aliased) {
+            addField(row, field.index(), false);
+        }
+    }
+
+    /** Keeps track of the columns of functions when the alias of a join renames them. */
+    public void addAliases(List<OutputColumn> columns, List<OutputColumn> renamed) {
+        for (int i = 0; i < columns.size(); i++) {
+            List<RowField> fields = functionColumns.get(columns.get(i).column().name());
+            if (fields != null) {
+                functionColumns.put(renamed.get(i).column().name(), fields);
+            }
+        }
+    }
 
     /** Records a literal or a record that is converted to a named row type. */
     public void addConstructor(SqlType type) {
@@ -182,7 +196,7 @@ addField(row, field.index(), false);
     /** Returns the named row types and their fields that the statement relies on. */
     public List<ObjectAddress> rowTypeUses() {
         addRecordFields();
-return rowTypeUses;
+        return rowTypeUses;
     }
 
     void addExtension(String name) {
@@ -264,19 +278,23 @@ return rowTypeUses;
     }
 
     /** Records the use of a column if it comes from a table, a view or a row type. */
-public void add(ResultColumn column) {
-add(column, null);
-}
+    public void add(ResultColumn column) {
+        add(column, null);
+    }
 
-/** Records a column that a node names. The list of an aliased join does not count as a use. */
-void add(ResultColumn column, @Nullable Node node) {
-boolean used = !joinLists.contains(node);
-if (column.table() == null) {
-functionColumns.getOrDefault(column.name(), List.of()).forEach(field -> addField(field.row().type(), field.index(), used));
-} else if (used) {
-relations.computeIfAbsent(column.table(), unused -> new LinkedHashSet<>()).add(column.name());
-} else {
-listedColumns.add(column);
-}
-}
+    /** Records a column that a node names. The list of an aliased join does not count as a use. */
+    void add(ResultColumn column, @Nullable Node node) {
+        boolean used = !joinLists.contains(node);
+        if (column.table() == null) {
+            functionColumns
+                    .getOrDefault(column.name(), List.of())
+                    .forEach(field -> addField(field.row().type(), field.index(), used));
+        } else if (used) {
+            relations
+                    .computeIfAbsent(column.table(), unused -> new LinkedHashSet<>())
+                    .add(column.name());
+        } else {
+            listedColumns.add(column);
+        }
+    }
 }

@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.storage.catalog.SystemDomains;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import org.jspecify.annotations.Nullable;
@@ -15,6 +14,7 @@ import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -87,8 +87,8 @@ public final class TypeNames {
             return null;
         }
         ObjectName resolved = names.resolve(name.name());
-SchemaObject found = resolved.schema().equals(Catalog.INFORMATION_SCHEMA) ? SystemDomains.find(resolved) : null;
-found = found != null ? found : names.catalog().object(resolved);
+        SchemaObject found = resolved.schema().equals(Catalog.INFORMATION_SCHEMA) ? SystemDomains.find(resolved) : null;
+        found = found != null ? found : names.catalog().object(resolved);
         return found != null ? found : names.catalog().object(new ObjectName(Catalog.PG_CATALOG, name.builtinName()));
     }
 

@@ -14,6 +14,7 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.type.SqlType;
@@ -92,7 +93,9 @@ public record PgConstraint(
 
     /** Returns the table or the domain. */
     public SchemaObject owner(Catalog catalog) {
-        return onDomain ? Objects.requireNonNull(catalog.object(table.id())) : table;
+        return onDomain
+                ? Objects.requireNonNull(table.id() < 0 ? SystemDomains.find(table.name()) : catalog.object(table.id()))
+                : table;
     }
 
     /** Returns the quoted name of the column of a NOT NULL constraint. */

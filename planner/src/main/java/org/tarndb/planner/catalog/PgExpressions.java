@@ -1,6 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import org.tarndb.storage.catalog.SystemDomains;
 import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
@@ -12,6 +11,7 @@ import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TypeKind;
@@ -58,8 +58,10 @@ public final class PgExpressions {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "input is not an expression");
         }
         long oid = Long.parseLong(parts.group(1));
-SchemaObject owner = PgObjects.isDerivedFromId(oid) ? objects.catalog().object(TypeOids.objectIdOf(oid)) : SystemDomains.withOid(oid);
-if (owner == null && oid != 0) {
+        SchemaObject owner = PgObjects.isDerivedFromId(oid)
+                ? objects.catalog().object(TypeOids.objectIdOf(oid))
+                : SystemDomains.withOid(oid);
+        if (owner == null && oid != 0) {
             return null;
         }
         String[] types = parts.group(2).split(",", -1);

@@ -67,7 +67,7 @@ public record PgNames(PgObjects objects, SearchPath path) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "cross-database references are not implemented: " + text);
         }
-path.requireUsage(parts, objects.catalog());
+        path.requireUsage(parts, objects.catalog());
         return parts;
     }
 

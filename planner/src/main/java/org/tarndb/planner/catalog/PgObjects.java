@@ -1,6 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import org.tarndb.storage.catalog.SystemDomains;
 import static java.util.Map.entry;
 import static java.util.stream.Collectors.groupingBy;
 
@@ -13,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -41,6 +39,7 @@ import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TypeDef;
@@ -123,7 +122,7 @@ public final class PgObjects {
             types.add(pseudoType(CSTRING_OID, "cstring", -2));
             types.add(pseudoType(INTERNAL_OID, "internal", 8));
             SystemDomains.ALL.forEach(domain -> types.addAll(typesOf(domain)));
-long oid = FIRST_ROW_TYPE_OID;
+            long oid = FIRST_ROW_TYPE_OID;
             for (PgRelation view : relations) {
                 SqlType row = SqlType.row(view.columns().stream()
                         .map(column -> new SqlType.Field(column.name(), column.type()))
@@ -201,7 +200,7 @@ long oid = FIRST_ROW_TYPE_OID;
 
         public Stream<PgConstraint> constraints() {
             List<DomainDef> system = key instanceof Long oid && isDerivedFromId(oid) ? List.of() : SystemDomains.ALL;
-return Stream.concat(system.stream(), objects()).flatMap(object -> constraintsOf(object).stream());
+            return Stream.concat(system.stream(), objects()).flatMap(object -> constraintsOf(object).stream());
         }
 
         public Stream<PgType> types() {
@@ -441,8 +440,7 @@ return Stream.concat(system.stream(), objects()).flatMap(object -> constraintsOf
             case DEFAULT ->
                 catalog.object(address.id()) instanceof DomainDef
                         ? new Location(PG_TYPE_OID, oid, 0)
-                        : new Location(
-                                PG_ATTRDEF_OID, defaultOid(oid, address.part()), 0);
+                        : new Location(PG_ATTRDEF_OID, defaultOid(oid, address.part()), 0);
             case INDEX -> relation(indexOid) != null ? new Location(PG_CLASS_OID, indexOid, 0) : null;
             case CONSTRAINT -> {
                 long constraint = relation(indexOid) != null || catalog.contains(address.as(ObjectKind.TRIGGER))
@@ -475,10 +473,10 @@ return Stream.concat(system.stream(), objects()).flatMap(object -> constraintsOf
     }
 
     public static long defaultOid(long relationOid, long columnNumber) {
-return hashedOid(relationOid, "default") + columnNumber;
-}
+        return hashedOid(relationOid, "default") + columnNumber;
+    }
 
-/** Returns an OID for a named part of an object. Collisions are rare but possible. */
+    /** Returns an OID for a named part of an object. Collisions are rare but possible. */
     public static long hashedOid(long parent, String name) {
         return FIRST_HASHED_OID + Math.floorMod(parent * 0x9E3779B1L + name.hashCode(), FIRST_HASHED_OID / 2);
     }

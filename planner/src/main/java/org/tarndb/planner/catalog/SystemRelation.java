@@ -1,9 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import org.tarndb.storage.catalog.SystemDomains;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.DomainDef;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -19,6 +15,10 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.SqlType;
@@ -55,7 +55,9 @@ public record SystemRelation(
     /** @param constant the value unless it is computed */
     public record Column(
             String name,
-            SqlType type, DomainDef.@Nullable Use domain, boolean nullable,
+            SqlType type,
+            DomainDef.@Nullable Use domain,
+            boolean nullable,
             @Nullable Object constant) {}
 
     public static Collection<SystemRelation> all() {
@@ -112,10 +114,17 @@ public record SystemRelation(
         String[] sides = declaration.split("=", 2);
         String[] words = sides[0].split(" ", 2);
         DomainDef domain = SystemDomains.find(new ObjectName(Catalog.INFORMATION_SCHEMA, words[1]));
-SqlType type = domain != null ? domain.value().type() : types.computeIfAbsent(words[1].replace("!", ""), BuiltinTypes::parse);
+        SqlType type = domain != null
+                ? domain.value().type()
+                : types.computeIfAbsent(words[1].replace("!", ""), BuiltinTypes::parse);
         Object constant = sides.length == 1
                 ? null
                 : type.kind() == TypeKind.OID_ALIAS ? NamedOid.NONE : type.parse(sides[1], ZoneOffset.UTC);
-        return new Column(words[0], type, domain == null ? null : new DomainDef.Use(domain, false), !words[1].endsWith("!"), constant);
+        return new Column(
+                words[0],
+                type,
+                domain == null ? null : new DomainDef.Use(domain, false),
+                !words[1].endsWith("!"),
+                constant);
     }
 }

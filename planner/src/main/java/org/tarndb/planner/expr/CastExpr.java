@@ -24,9 +24,9 @@ import org.tarndb.storage.type.TypeKind;
  * @param assignment whether an overlong string is an error, as in an assignment, instead of being truncated
  */
 public record CastExpr(Expr operand, SqlType type, boolean assignment) implements Expr {
-public CastExpr(Expr operand, SqlType type) {
-this(operand, type, false);
-}
+    public CastExpr(Expr operand, SqlType type) {
+        this(operand, type, false);
+    }
 
     /** Returns whether the cast only relabels a value or widens an integer, and so cannot fail. */
     public boolean preservesValues() {
@@ -60,14 +60,14 @@ this(operand, type, false);
         private final SqlType to;
         private final boolean usesZone;
         private final boolean usesStyle;
-private final boolean assignment;
+        private final boolean assignment;
 
         CastEvaluator(CastExpr cast, CompiledExpr operand) {
             super(cast);
             this.operand = operand;
             this.from = cast.operand().type();
             this.to = cast.type();
-this.assignment = cast.assignment();
+            this.assignment = cast.assignment();
             this.usesStyle = Casts.dependsOnStyle(from, to);
             this.usesZone = from.dependsOnZone() || to.dependsOnZone();
         }
@@ -91,7 +91,9 @@ this.assignment = cast.assignment();
                 Object value = values.get(i);
                 Object converted = parser != null && value != null
                         ? parser.apply(value)
-                        : assignment ? Casts.assign(value, from, to, zone, style) : Casts.cast(value, from, to, zone, style);
+                        : assignment
+                                ? Casts.assign(value, from, to, zone, style)
+                                : Casts.cast(value, from, to, zone, style);
                 if (value != null && converted instanceof String text) {
                     // Each conversion to text can double the length.
                     ResultSize.check(text.length() - from.heapBytes(value));

@@ -53,8 +53,6 @@ public record PartAssignment(List<Expr> children, List<Step> steps, String label
      */
     public record Step(Kind kind, List<Integer> operands, SqlType type, Expr check) {}
 
-    
-
     @Override
     public SqlType type() {
         return children.get(0).type();

@@ -46,14 +46,14 @@ public final class Coercions {
     /** Returns whether a conversion is allowed. It can still fail for individual values. */
     public static boolean isAllowed(SqlType from, SqlType to, Context context) {
         if (context == Context.EXPLICIT || to.kind() == TypeKind.OID_ALIAS) {
-return Casts.exists(from, to);
-}
-if (Casts.isExcluded(from, to)) {
-return false;
-}
-if (Casts.isOid(from) && to.kind().isInteger()) {
-return context == Context.ASSIGNMENT || to.equals(SqlType.OID);
-}
+            return Casts.exists(from, to);
+        }
+        if (Casts.isExcluded(from, to)) {
+            return false;
+        }
+        if (Casts.isOid(from) && to.kind().isInteger()) {
+            return context == Context.ASSIGNMENT || to.equals(SqlType.OID);
+        }
         if (from.kind() == TypeKind.EXTENSION || to.kind() == TypeKind.EXTENSION) {
             DataType.CastContext declared = ExtensionType.castContext(from, to);
             if (declared != null || from.kind() == to.kind()) {
@@ -102,7 +102,6 @@ return context == Context.ASSIGNMENT || to.equals(SqlType.OID);
                 || (from.isCharacter() && to.isCharacter())
                 || (from.isBitString() && to.isBitString())
                 || (from.isMacAddress() && to.isMacAddress())
-                
                 || (from.isInteger() && (to == TypeKind.REGCONFIG || to == TypeKind.REGDICTIONARY))) {
             return Context.IMPLICIT;
         }

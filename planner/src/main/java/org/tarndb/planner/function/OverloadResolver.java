@@ -1,6 +1,5 @@
 package org.tarndb.planner.function;
 
-import org.tarndb.storage.type.SystemType;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -19,6 +18,7 @@ import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 
 /** The choice of an overload for one call, following sections 10.2 and 10.3 of the PostgreSQL manual. */
@@ -275,7 +275,7 @@ final class OverloadResolver {
             }
         }
         boolean unordered = types.contains(SystemType.XID) || types.contains(SystemType.CID);
-if (common == null || !common.isComparable() || (unordered && name.matches("[<>]=?"))) {
+        if (common == null || !common.isComparable() || (unordered && name.matches("[<>]=?"))) {
             throw undefined();
         }
         if (count(i -> types.get(i).kind().isNamedOid()) > 0

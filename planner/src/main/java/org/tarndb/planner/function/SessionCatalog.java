@@ -28,9 +28,10 @@ public interface SessionCatalog {
     ReadView confirmed();
 
     /** Returns the newest confirmed catalog of any database, or null if that database is not open. */
-@Nullable Catalog catalogOf(DatabaseDef database);
+    @Nullable
+    Catalog catalogOf(DatabaseDef database);
 
-/** Applies a function to the newest confirmed data of any database. Returns 0 if that database is not open. */
+    /** Applies a function to the newest confirmed data of any database. Returns 0 if that database is not open. */
     long measure(DatabaseDef database, ToLongFunction<ReadView> function);
     /** Returns the reason why text is not valid input for a type, or null if it is. Throws for an invalid type name. */
     @Nullable

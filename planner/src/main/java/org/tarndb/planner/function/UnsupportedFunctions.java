@@ -7,30 +7,33 @@ import org.tarndb.storage.error.TarnException;
 /** The families of PostgreSQL functions and operators that Tarn does not implement. */
 final class UnsupportedFunctions {
     /** The types and operations from which PostgreSQL composes names such as {@code int4pl}. */
-private static final String TYPE = "(int[248]{1,2}|integer|float[48]{1,2}|numeric|bool|(bp|var)?char|name|text|bytea|(var)?bit|date"
-+ "|time(stamp)?(tz)?|interval|uuid|oid(vector)?|[tcx]id8?|inet|cidr|network|macaddr8?|jsonb?|enum|array"
-+ "|record(_image)?|(multi|int[48]|num|date|ts|tstz)?range|elem|ts(vector|query)|acl(item)?|reg[a-z]+)";
+    private static final String TYPE =
+            "(int[248]{1,2}|integer|float[48]{1,2}|numeric|bool|(bp|var)?char|name|text|bytea|(var)?bit|date"
+                    + "|time(stamp)?(tz)?|interval|uuid|oid(vector)?|[tcx]id8?|inet|cidr|network|macaddr8?|jsonb?|enum|array"
+                    + "|record(_image)?|(multi|int[48]|num|date|ts|tstz)?range|elem|ts(vector|query)|acl(item)?|reg[a-z]+)";
 
-private static final String OPERATION = "((pattern_|(ic)?regex)?(eq|neq?|[lg][te]|cmp)|pli?|mii?|add|su[bp](eq)?|mul|div(_trunc)?|mod|u[mp]|u?minus"
-+ "|uplus|abs|inc|dec|exp|ln|log|power|sqrt|and|x?or|not|sh[lr]|shift(left|right)|(any|con)?cat|len|(ic)?n?like"
-+ "|larger|smaller|contains|contained(_by)?|overlaps?|over(left|right)|adjacent|before|after|union|intersect"
-+ "|canonical|subdiff|hash(_extended)?|sum|avg|(avg_|regr_)?accum(_inv)?|combine|(typmod)?(in|out)|send|recv)";
+    private static final String OPERATION =
+            "((pattern_|(ic)?regex)?(eq|neq?|[lg][te]|cmp)|pli?|mii?|add|su[bp](eq)?|mul|div(_trunc)?|mod|u[mp]|u?minus"
+                    + "|uplus|abs|inc|dec|exp|ln|log|power|sqrt|and|x?or|not|sh[lr]|shift(left|right)|(any|con)?cat|len|(ic)?n?like"
+                    + "|larger|smaller|contains|contained(_by)?|overlaps?|over(left|right)|adjacent|before|after|union|intersect"
+                    + "|canonical|subdiff|hash(_extended)?|sum|avg|(avg_|regr_)?(accum(_inv)?|combine)|(typmod)?(in|out)|send|recv)";
 
-/** A name pattern for each feature. */
+    /** A name pattern for each feature. */
     private static final Map<String, String> FEATURES = Map.of(
             "geometric types",
             "point|line|lseg|box|polygon|circle|path|area|bound_box|center|diagonal|diameter|height|is(closed|open)"
-+ "|npoints|pclose|popen|radius|slope|width",
-"the functions behind operators, aggregates and types",
-"(bt)?" + TYPE + "{1,2}_?" + OPERATION + "(_?" + TYPE + ")?|hash_?" + TYPE + "(_?extended)?"
-+ "|jsonb?_(array_element|object_field)(_text)?|jsonb_delete|(not)?like|bool(and|or)_statefunc|anytextcat"
-+ "|d(cbrt|exp|log10?|pow|round|sqrt|trunc)|float8_(corr|(covar|regr|stddev|var)_\\w+)|ts_match_\\w+|in_range",
-"the type money",
-"money|cash_words",
+                    + "|npoints|pclose|popen|radius|slope|width",
+            "the functions behind operators, aggregates and types",
+            "(bt)?" + TYPE + "{1,2}_?" + OPERATION + "(_?" + TYPE + ")?|hash_?" + TYPE + "(_?extended)?"
+                    + "|jsonb?_(array_element|object_field)(_text)?|jsonb_delete|(not)?like|bool(and|or)_statefunc|anytextcat"
+                    + "|d(cbrt|exp|log10?|pow|round|sqrt|trunc)|float8_(corr|(covar|regr|stddev|var)_\\w+)|ts_match_\\w+|in_range"
+                    + "|tsq_mcontain(s|ed)|mul_d_interval",
+            "the type money",
+            "money|cash_words",
             "this PostgreSQL function",
             "pg_\\w+|txid_\\w+|has_\\w+_privilege|to_reg\\w+|hashtext\\w*"
                     + "|erfc?|l?gamma|array_(sample|shuffle)|timeofday|to_ascii|current_query|(icu_)?unicode_(version|assigned)"
-+ "|brin_(de)?summarize_\\w+|gin_clean_pending_list|getpgusername|similar_escape",
+                    + "|brin_(de)?summarize_\\w+|gin_clean_pending_list|getpgusername|similar_escape",
             "the comparison of rows by their binary images",
             "\\*(=|<>|<=?|>=?)",
             "large objects",

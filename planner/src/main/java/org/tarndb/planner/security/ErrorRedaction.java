@@ -1,6 +1,5 @@
 package org.tarndb.planner.security;
 
-import org.tarndb.parser.ast.statement.ReindexAll;
 import java.util.HashSet;
 import java.util.Locale;
 import java.util.Set;
@@ -11,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.Reindex;
+import org.tarndb.parser.ast.statement.ReindexAll;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
@@ -50,7 +50,8 @@ public final class ErrorRedaction {
             message = message.replaceFirst("(?s)(?<= lock) on .*", "");
             showsDetail = false;
         } else if (DATA_ERROR.matcher(state).matches()
-                && (statement instanceof Reindex || statement instanceof ReindexAll
+                && (statement instanceof Reindex
+                        || statement instanceof ReindexAll
                         || changesHiddenRows(user, privileges)
                         || (privileges.requirements().isEmpty() && !ownsSubject(error, user)))) {
             return new TarnException(

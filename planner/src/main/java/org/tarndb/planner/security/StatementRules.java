@@ -1,11 +1,9 @@
 package org.tarndb.planner.security;
 
-import org.tarndb.parser.ast.statement.ReindexAll;
-import org.tarndb.storage.catalog.PredefinedRole;
-import org.tarndb.parser.ast.Identifier;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.AlterJob;
 import org.tarndb.parser.ast.statement.AlterTable;
@@ -18,6 +16,7 @@ import org.tarndb.parser.ast.statement.DropBehavior;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.Reindex;
+import org.tarndb.parser.ast.statement.ReindexAll;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.ShowCatalog;
 import org.tarndb.parser.ast.statement.TableConstraint;
@@ -29,6 +28,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.txn.Database;
@@ -165,13 +165,13 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
     }
 
     public void reindexAll(ReindexAll node) {
-Identifier schema = node.schema();
-if (!user.inherits(PredefinedRole.MAINTAIN.id())) {
-user.requireOwner(schema == null ? ObjectAddress.DATABASE : ObjectAddress.schema(schema.text()));
-}
-}
+        Identifier schema = node.schema();
+        if (!user.inherits(PredefinedRole.MAINTAIN.id())) {
+            user.requireOwner(schema == null ? ObjectAddress.DATABASE : ObjectAddress.schema(schema.text()));
+        }
+    }
 
-public void refresh(Refresh node) {
+    public void refresh(Refresh node) {
         find(node.name()).forEach(view -> user.require(view, Privilege.MAINTAIN));
     }
 

@@ -146,12 +146,12 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     @Override
     public @Nullable Catalog catalogOf(DatabaseDef definition) {
-Database database = session.engine().server().databases.find(definition.oid());
-return database == null ? null : database.confirmedVersion().catalog();
-}
+        Database database = session.engine().server().databases.find(definition.oid());
+        return database == null ? null : database.confirmedVersion().catalog();
+    }
 
-@Override
-public long measure(DatabaseDef definition, ToLongFunction<ReadView> function) {
+    @Override
+    public long measure(DatabaseDef definition, ToLongFunction<ReadView> function) {
         Database database = session.engine().server().databases.find(definition.oid());
         if (database == null) {
             return 0;
@@ -262,11 +262,11 @@ public long measure(DatabaseDef definition, ToLongFunction<ReadView> function) {
     }
 
     /** Ignores the schema, which is checked where the name is bound or cast. */
-private void authorize(SchemaObject sequence, Privilege... alternatives) {
-Authorizer user = session.identity().authorizer();
-if (Stream.of(alternatives).noneMatch(privilege -> user.has(sequence, privilege))) {
-throw Authorizer.denied(sequence);
-}
+    private void authorize(SchemaObject sequence, Privilege... alternatives) {
+        Authorizer user = session.identity().authorizer();
+        if (Stream.of(alternatives).noneMatch(privilege -> user.has(sequence, privilege))) {
+            throw Authorizer.denied(sequence);
+        }
     }
 
     private SequenceDef writable(String name, String function, Cancellation cancellation) {

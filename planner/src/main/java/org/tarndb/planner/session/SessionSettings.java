@@ -30,7 +30,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -44,7 +43,6 @@ import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.function.search.Configuration;
 import org.tarndb.planner.session.StoredSettings.Definition;
 import org.tarndb.storage.catalog.DatabaseProperty;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -130,9 +128,8 @@ final class SessionSettings {
     private SessionInfo info;
     /** The name of a time zone that was set as an offset. */
     private @Nullable String offsetName;
-/** The search path as it was written. */
-private String searchPathText = "\"$user\", public";
-
+    /** The search path as it was written. */
+    private String searchPathText = "\"$user\", public";
 
     private long timeoutNanos;
     private long slowStatementNanos = -1;
@@ -811,7 +808,7 @@ private String searchPathText = "\"$user\", public";
             throw invalidValue("search_path", text);
         }
         info = info.withSearchPath(info.searchPath().withSchemas(schemas));
-searchPathText = text;
+        searchPathText = text;
     }
 
     /** Returns the name of the session's temporary schema, adding it to the search path on first use. */
@@ -850,7 +847,7 @@ searchPathText = text;
             long seconds = ((Interval) SqlType.INTERVAL.parse(quoted.group(1), ZoneOffset.UTC)).micros()
                     / DateTimes.MICROS_PER_SECOND;
             setOffset(quoted.group(1).contains(":") ? -seconds : -3600 * seconds);
-offsetName = text.toUpperCase(Locale.ROOT);
+            offsetName = text.toUpperCase(Locale.ROOT);
         } else {
             info = info.withZone(text.equalsIgnoreCase("LOCAL") ? ZoneId.systemDefault() : TimeZones.forSession(text));
             offsetName = text.matches("[^/]*\\d") ? text.toUpperCase(Locale.ROOT) : null;
@@ -898,8 +895,6 @@ offsetName = text.toUpperCase(Locale.ROOT);
     private static String printDuration(long nanos) {
         return StoredSettings.printInteger(nanos == Waits.NO_DEADLINE ? 0 : TimeUnit.NANOSECONDS.toMillis(nanos), "ms");
     }
-
-    
 
     private static String print(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', ' ');

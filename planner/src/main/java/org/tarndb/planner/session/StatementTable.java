@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.parser.ast.statement.ReindexAll;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
@@ -65,6 +64,7 @@ import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.ReassignOwned;
 import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.Reindex;
+import org.tarndb.parser.ast.statement.ReindexAll;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
@@ -319,7 +319,7 @@ final class StatementTable {
         define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::new));
         define(AlterJob.class, "ALTER JOB", StatementRules::alterJob, plan(DdlPlanner::alterJob));
         define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::new));
-define(ReindexAll.class, "REINDEX", StatementRules::reindexAll, plan(ReindexPlan::ofAll));
+        define(ReindexAll.class, "REINDEX", StatementRules::reindexAll, plan(ReindexPlan::ofAll));
     }
 
     private static void triggers() {

@@ -1,6 +1,5 @@
 package org.tarndb.planner.system;
 
-import org.tarndb.storage.catalog.SystemDomains;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.util.List;
@@ -12,6 +11,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -68,7 +68,10 @@ final class DomainViews {
     private static ViewBuilder<?> columnUsage() {
         return view(
                         "column_domain_usage",
-                        scan -> Stream.concat(scan.visible(SchemaObject.class).filter(object -> object.kind().isRelation()), InformationSchema.systemViews(scan))
+                        scan -> Stream.concat(
+                                        scan.visible(SchemaObject.class)
+                                                .filter(object -> object.kind().isRelation()),
+                                        InformationSchema.systemViews(scan))
                                 .flatMap(table -> table.columns().stream()
                                         .flatMap(column -> Stream.ofNullable(column.scalarDomain())
                                                 .map(domain -> new Usage(table, column, domain)))))

@@ -148,10 +148,14 @@ public final class InformationSchema {
         List<ColumnDef> columns = new ArrayList<>();
         view.columns()
                 .forEach(column -> columns.add(new ColumnDef(
-                        column.name(),
-                        column.type(),
-                        declared == null
-                                || declared.columns().get(columns.size()).nullable(), null).withDomain(column.domain())));
+                                column.name(),
+                                column.type(),
+                                declared == null
+                                        || declared.columns()
+                                                .get(columns.size())
+                                                .nullable(),
+                                null)
+                        .withDomain(column.domain())));
         return columns;
     }
 
@@ -334,13 +338,14 @@ public final class InformationSchema {
     }
 
     /** Returns the selected system relations as read-only views, whose queries are never read. */
-static Stream<ViewDef> systemViews(ViewBuilder.Scan scan) {
-return systemRelations(scan).map(relation -> new ViewDef(0, relation.name(), relation.columns(), NO_QUERY));
-}
+    static Stream<ViewDef> systemViews(ViewBuilder.Scan scan) {
+        return systemRelations(scan).map(relation -> new ViewDef(0, relation.name(), relation.columns(), NO_QUERY));
+    }
 
-private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
+    private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
         return listColumns(
-                Stream.concat(scan.visible(SchemaObject.class).filter(InformationSchema::isListed), systemViews(scan)), scan);
+                Stream.concat(scan.visible(SchemaObject.class).filter(InformationSchema::isListed), systemViews(scan)),
+                scan);
     }
 
     /** Returns the composite types, which every user may use. */

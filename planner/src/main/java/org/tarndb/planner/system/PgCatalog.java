@@ -214,39 +214,50 @@ final class PgCatalog {
     }
 
     /** Lists the owners and grantees of the databases and of their objects, except for built-in roles. */
-private static ViewBuilder<?> sharedDependencies() {
-return view("pg_shdepend", scan -> scan.catalog().access().shared().databases().values().stream().flatMap(database -> roleUses(database, scan)))
-.column("dbid", RoleUse::database)
-.column("classid", use -> use.location.classOid())
-.column("objid", use -> use.location.oid())
-.column("refobjid", use -> PgObjects.userOid(use.user))
-.column("deptype", use -> use.owns ? 'o' : 'a');
-}
+    private static ViewBuilder<?> sharedDependencies() {
+        return view(
+                        "pg_shdepend",
+                        scan -> scan.catalog().access().shared().databases().values().stream()
+                                .flatMap(database -> roleUses(database, scan)))
+                .column("dbid", RoleUse::database)
+                .column("classid", use -> use.location.classOid())
+                .column("objid", use -> use.location.oid())
+                .column("refobjid", use -> PgObjects.userOid(use.user))
+                .column("deptype", use -> use.owns ? 'o' : 'a');
+    }
 
-private record RoleUse(long database, PgObjects.Location location, long user, boolean owns) {}
+    private record RoleUse(long database, PgObjects.Location location, long user, boolean owns) {}
 
-/** Returns the uses of roles in one database. The current database also supplies those of the shared objects. */
-private static Stream<RoleUse> roleUses(DatabaseDef database, ViewBuilder.Scan scan) {
-boolean current = database.oid() == scan.catalog().access().database().oid();
-Catalog catalog = current ? scan.catalog() : scan.services().catalog().catalogOf(database);
-if (catalog == null) {
-return Stream.empty();
-}
-AccessControl access = catalog.access();
-PgObjects objects = scan.services().catalog().describe(catalog);
-Stream.Builder<RoleUse> uses = Stream.builder();
-for (UserDef user : scan.catalog().access().users()) {
-for (ObjectAddress object : user.isBuiltIn() ? List.<ObjectAddress>of() : access.dependentsOf(user.id())) {
-boolean shared = object.kind() == ObjectKind.DATABASE;
-PgObjects.Location location = shared && current
- ? new PgObjects.Location(PG_DATABASE_OID, Objects.requireNonNull(access.database(object)).oid(), 0) : objects.locate(object);
-if (location != null) {
-uses.add(new RoleUse(shared ? 0 : database.oid(), location, user.id(), access.acl(object).owner() == user.id()));
-}
-}
-}
-return uses.build();
-}
+    /** Returns the uses of roles in one database. The current database also supplies those of the shared objects. */
+    private static Stream<RoleUse> roleUses(DatabaseDef database, ViewBuilder.Scan scan) {
+        boolean current = database.oid() == scan.catalog().access().database().oid();
+        Catalog catalog = current ? scan.catalog() : scan.services().catalog().catalogOf(database);
+        if (catalog == null) {
+            return Stream.empty();
+        }
+        AccessControl access = catalog.access();
+        PgObjects objects = scan.services().catalog().describe(catalog);
+        Stream.Builder<RoleUse> uses = Stream.builder();
+        for (UserDef user : scan.catalog().access().users()) {
+            for (ObjectAddress object : user.isBuiltIn() ? List.<ObjectAddress>of() : access.dependentsOf(user.id())) {
+                boolean shared = object.kind() == ObjectKind.DATABASE;
+                PgObjects.Location location = shared && current
+                        ? new PgObjects.Location(
+                                PG_DATABASE_OID,
+                                Objects.requireNonNull(access.database(object)).oid(),
+                                0)
+                        : objects.locate(object);
+                if (location != null) {
+                    uses.add(new RoleUse(
+                            shared ? 0 : database.oid(),
+                            location,
+                            user.id(),
+                            access.acl(object).owner() == user.id()));
+                }
+            }
+        }
+        return uses.build();
+    }
 
     private static ViewBuilder<?> timeZoneAbbreviations() {
         return view("pg_timezone_abbrevs", scan -> TimeZones.abbreviations().entrySet().stream())

@@ -306,7 +306,8 @@ final class PgConstraintViews {
                     && !from.equals(to)
                     && !impliedByColumn
                     && !isNotNull(from, objects)
-                    && !target.equals(target.inRowValue()) && !target.equals(target.inColumnList())
+                    && !target.equals(target.inRowValue())
+                    && !target.equals(target.inColumnList())
                     && !target.equals(target.inFunctionResult())) {
                 edges.add(new Edge(from, to, dependency.type()));
             }

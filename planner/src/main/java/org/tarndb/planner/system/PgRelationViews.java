@@ -84,11 +84,14 @@ final class PgRelationViews {
         }
 
         /** Returns whether this is a {@code name} in the key of a B-tree, which PostgreSQL stores as {@code cstring}. */
-boolean isCstring() {
-return relation.index() != null && relation.requireIndex().shape().method() == IndexMethod.BTREE && number <= relation.requireIndex().columns().size() && type().equals(SqlType.NAME);
-}
+        boolean isCstring() {
+            return relation.index() != null
+                    && relation.requireIndex().shape().method() == IndexMethod.BTREE
+                    && number <= relation.requireIndex().columns().size()
+                    && type().equals(SqlType.NAME);
+        }
 
-/** Returns the OID of the collation, which is 0 for a non-key column of an index. */
+        /** Returns the OID of the collation, which is 0 for a non-key column of an index. */
         long collation() {
             if (relation.index() == null) {
                 return PgTypeViews.collation(type());
@@ -290,8 +293,16 @@ return relation.index() != null && relation.requireIndex().shape().method() == I
         return view("pg_attribute", PgRelationViews::allAttributes)
                 .column("attrelid", Attribute::relationOid)
                 .column("attname", a -> a.column.name())
-                .column("atttypid", a -> a.dropped ? 0 : a.isCstring() ? PgObjects.CSTRING_OID : a.stored().typeOid())
-                .column("attlen", a -> a.isCstring() ? -2 : TypeOids.length(a.stored().type()))
+                .column(
+                        "atttypid",
+                        a -> a.dropped
+                                ? 0
+                                : a.isCstring()
+                                        ? PgObjects.CSTRING_OID
+                                        : a.stored().typeOid())
+                .column(
+                        "attlen",
+                        a -> a.isCstring() ? -2 : TypeOids.length(a.stored().type()))
                 .column("attnum", Attribute::number)
                 .column(
                         "atttypmod",

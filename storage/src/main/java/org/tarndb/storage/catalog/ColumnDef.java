@@ -91,7 +91,9 @@ public record ColumnDef(
 
     /** Returns the address of the object that defines the column's declared type, or nothing for a built-in type. */
     public List<ObjectAddress> typeAddresses() {
-        return domain == null || SystemDomains.contains(domain.definition()) ? TypeDef.addressesOf(type) : List.of(ObjectAddress.of(domain.definition()));
+        return domain == null || SystemDomains.contains(domain.definition())
+                ? TypeDef.addressesOf(type)
+                : List.of(ObjectAddress.of(domain.definition()));
     }
 
     /** Returns the IDs of all user-defined types that the column embeds: its domains, and the types of its fields. */

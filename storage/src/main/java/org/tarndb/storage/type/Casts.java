@@ -19,27 +19,31 @@ public final class Casts {
 
     /** Returns whether values of one type can be converted to another. */
     public static boolean exists(SqlType from, SqlType to) {
-        return !isExcluded(from, to) && (isText(from) || to.canConvert(from) || unwrapsJson(from, to) || ExtensionType.declaredCast(from, to) != null);
-}
+        return !isExcluded(from, to)
+                && (isText(from)
+                        || to.canConvert(from)
+                        || unwrapsJson(from, to)
+                        || ExtensionType.declaredCast(from, to) != null);
+    }
 
-/** Returns whether a system type lacks a cast that the other integers, strings or arrays have. */
-public static boolean isExcluded(SqlType from, SqlType to) {
-if (from.equals(SqlType.BYTE_CHAR) || to.equals(SqlType.BYTE_CHAR)) {
-SqlType other = from.equals(SqlType.BYTE_CHAR) ? to : from;
-return !isText(other) && !other.equals(SqlType.INTEGER);
-}
-if (isText(from) || isText(to) || from.equals(to)) {
-return false;
-}
-return isOid(from)
- ? !isOid(to) && !to.equals(SqlType.INTEGER) && !to.equals(SqlType.BIGINT)
- : to.isVector() || (isOid(to) && !from.kind().isInteger());
-}
+    /** Returns whether a system type lacks a cast that the other integers, strings or arrays have. */
+    public static boolean isExcluded(SqlType from, SqlType to) {
+        if (from.equals(SqlType.BYTE_CHAR) || to.equals(SqlType.BYTE_CHAR)) {
+            SqlType other = from.equals(SqlType.BYTE_CHAR) ? to : from;
+            return !isText(other) && !other.equals(SqlType.INTEGER);
+        }
+        if (isText(from) || isText(to) || from.equals(to)) {
+            return false;
+        }
+        return isOid(from)
+                ? !isOid(to) && !to.equals(SqlType.INTEGER) && !to.equals(SqlType.BIGINT)
+                : to.isVector() || (isOid(to) && !from.kind().isInteger());
+    }
 
-/** Returns whether a type is {@code oid} or one of the {@code reg*} types. */
-public static boolean isOid(SqlType type) {
-return type.equals(SqlType.OID) || type.kind().isNamedOid();
-}
+    /** Returns whether a type is {@code oid} or one of the {@code reg*} types. */
+    public static boolean isOid(SqlType type) {
+        return type.equals(SqlType.OID) || type.kind().isNamedOid();
+    }
 
     /** Returns whether a cast leaves the internal form of every value unchanged. */
     public static boolean isIdentity(SqlType from, SqlType to) {

@@ -1,16 +1,16 @@
 package org.tarndb.storage.type;
 
-import java.util.regex.Pattern;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.regex.Pattern;
 import org.tarndb.storage.error.TarnException;
 
 /** The SMALLINT, INTEGER and BIGINT types, and OID, which is the only one with a precision. */
 final class IntegerType extends LongType {
-private static final Pattern UNSIGNED = Pattern.compile("\\s*+[-+]?(0[xX]\\p{XDigit}++|0[0-7]*+|[1-9]\\d*+)\\s*+");
+    private static final Pattern UNSIGNED = Pattern.compile("\\s*+[-+]?(0[xX]\\p{XDigit}++|0[0-7]*+|[1-9]\\d*+)\\s*+");
 
     IntegerType(TypeKind kind, int precision) {
         super(
@@ -26,9 +26,9 @@ private static final Pattern UNSIGNED = Pattern.compile("\\s*+[-+]?(0[xX]\\p{XDi
     @Override
     Object input(String text, ZoneId zone) {
         if (precision() != UNSPECIFIED) {
-return parseUnsigned(text, this);
-}
-BigDecimal number = Numbers.parse(text, this);
+            return parseUnsigned(text, this);
+        }
+        BigDecimal number = Numbers.parse(text, this);
         try {
             return round(number);
         } catch (TarnException e) {
@@ -37,18 +37,18 @@ BigDecimal number = Numbers.parse(text, this);
     }
 
     /** Parses a 32-bit identifier in decimal, octal or hexadecimal. A negative number wraps around. */
-static long parseUnsigned(String text, SqlType type) {
-if (!UNSIGNED.matcher(text).matches()) {
-throw type.invalidInput(text);
-}
-try {
-return (Long) OID.constrain(Long.decode(text.strip()), false);
-} catch (NumberFormatException e) {
-throw Numbers.inputOutOfRange(text, type);
-}
-}
+    static long parseUnsigned(String text, SqlType type) {
+        if (!UNSIGNED.matcher(text).matches()) {
+            throw type.invalidInput(text);
+        }
+        try {
+            return (Long) OID.constrain(Long.decode(text.strip()), false);
+        } catch (NumberFormatException e) {
+            throw Numbers.inputOutOfRange(text, type);
+        }
+    }
 
-@Override
+    @Override
     boolean canConvert(SqlType from) {
         return from.kind().isNumeric()
                 || from.kind().isNamedOid()
@@ -61,12 +61,12 @@ throw Numbers.inputOutOfRange(text, type);
     @Override
     Object convert(Object value, SqlType from, ZoneId zone) {
         if (value instanceof Long number) {
-if (kind() == TypeKind.INTEGER && from.equals(OID)) {
-return (long) number.intValue();
-}
-if (number < 0 && equals(OID) && from.equals(BIGINT)) {
-throw Numbers.outOfRange(value, this);
-}
+            if (kind() == TypeKind.INTEGER && from.equals(OID)) {
+                return (long) number.intValue();
+            }
+            if (number < 0 && equals(OID) && from.equals(BIGINT)) {
+                throw Numbers.outOfRange(value, this);
+            }
             Numbers.checkRange(number, this);
             return value;
         }

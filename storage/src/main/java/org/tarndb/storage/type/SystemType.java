@@ -13,7 +13,6 @@ import org.tarndb.storage.error.TarnException;
 /** A type of PostgreSQL's system columns and catalogs. Each value is its text form. */
 public final class SystemType extends TextType {
     private static final int OFFSET_BITS = 16;
-    
 
     /** A row address. Tarn's contains the row key, and may therefore exceed PostgreSQL's 48 bits. */
     public static final SystemType TID = new SystemType(0, "tid", 27, 1010, 6, "\\( *-?\\d{1,40000}, *\\d{1,5}\\)");
@@ -53,9 +52,9 @@ public final class SystemType extends TextType {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot accept a value of type " + name);
         }
         if (equals(XID) || equals(CID)) {
-return Long.toString(IntegerType.parseUnsigned(text, this));
-}
-if (!Pattern.matches(syntax, text)) {
+            return Long.toString(IntegerType.parseUnsigned(text, this));
+        }
+        if (!Pattern.matches(syntax, text)) {
             throw invalidInput(text);
         }
         if (!equals(TID)) {

@@ -48,7 +48,9 @@ class TextType extends SqlType {
         if (from.kind() == TypeKind.CHAR && kind() != TypeKind.CHAR) {
             return stripPadding((String) value);
         }
-        return (value instanceof Boolean || value instanceof Inet) && !isName() ? value.toString() : from.format(value, zone);
+        return (value instanceof Boolean || value instanceof Inet) && !isName()
+                ? value.toString()
+                : from.format(value, zone);
     }
 
     @Override

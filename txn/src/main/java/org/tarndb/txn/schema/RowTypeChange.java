@@ -33,9 +33,11 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
             int ordinal = after.ordinalOfNumber(before.columnNumber(i));
             ColumnDef column = ordinal < 0 ? old : after.columns().get(ordinal);
             if (ordinal < 0) {
-dropped = true;
-requireUnused(ObjectAddress.column(before, i).inColumnList(), "has an alias that covers column \"" + old.name() + "\"");
-}
+                dropped = true;
+                requireUnused(
+                        ObjectAddress.column(before, i).inColumnList(),
+                        "has an alias that covers column \"" + old.name() + "\"");
+            }
             converted |= !column.type().equals(old.type()) || column.typeOid() != old.typeOid();
             if (!column.name().equals(old.name()) || !column.type().equals(old.type())) {
                 requireUnused(ObjectAddress.column(before, i).inRowValue(), "selects field \"" + old.name() + "\"");

@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer.query;
 
-import org.tarndb.parser.ast.query.Select;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
@@ -23,6 +22,7 @@ import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
@@ -226,7 +226,8 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                         .scan(view.readThrough(
                                 environment.context().privileges().view())),
                 view.columns().stream()
-                        .map(column -> new ResultColumn(column.name(), column.name(), column.type(), true, name).withDomain(column.domain()))
+                        .map(column -> new ResultColumn(column.name(), column.name(), column.type(), true, name)
+                                .withDomain(column.domain()))
                         .toList());
     }
 
@@ -242,7 +243,8 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                     output == null
                             ? new Literal(column.type(), column.constant())
                             : context.coercer().coerce(output.expr(), column.type()),
-                    new ResultColumn(column.name(), column.name(), column.type(), true, name).withDomain(column.domain())));
+                    new ResultColumn(column.name(), column.name(), column.type(), true, name)
+                            .withDomain(column.domain())));
         }
         return new AnalyzedQuery(query.input(), columns);
     }
@@ -267,15 +269,18 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
 
     @Override
     public FromItem visitDerivedTable(DerivedTable node) {
-if (node.join() != null) {
-environment.context().references().addJoinList(((Select) node.query()).items());
-}
-        return FromItem.of(
-                new QueryAnalyzer(node.lateral() ? lateral : environment).analyzeTyped(node.query()),
-                node.alias(),
-                null,
-                node,
-                environment);
+        if (node.join() != null) {
+            environment.context().references().addJoinList(((Select) node.query()).items());
+        }
+        AnalyzedQuery query = new QueryAnalyzer(node.lateral() ? lateral : environment).analyzeTyped(node.query());
+        FromItem item = FromItem.of(query, node.alias(), null, node, environment);
+        if (node.join() != null) {
+            environment
+                    .context()
+                    .references()
+                    .addAliases(query.columns(), item.row().relations().get(0).columns());
+        }
+        return item;
     }
 
     @Override
@@ -288,7 +293,12 @@ environment.context().references().addJoinList(((Select) node.query()).items());
             if (query.columns().get(i).expr() instanceof RowField field) {
                 SqlType row = field.row().type();
                 boolean aliased = i < alias.columns().size();
-references.addFunctionColumn(aliased ? alias.columns().get(i).text() : query.columns().get(i).column().name(), field, aliased);
+                references.addFunctionColumn(
+                        aliased
+                                ? alias.columns().get(i).text()
+                                : query.columns().get(i).column().name(),
+                        field,
+                        aliased);
                 if (field.index() == row.fields().size() - 1
                         && i + 1 < alias.columns().size()) {
                     references.addConstructor(row); // Another field would shift the later aliases.

@@ -112,10 +112,11 @@ final class ColumnTypeDependents {
             boolean depends =
                     columns.stream().anyMatch(column -> table.entries(index).usesColumn(table.ordinalOf(column)));
             IndexShape shape = depends ? index.shape().withExpressions(print) : index.shape();
-for (int part = 0; depends && part < shape.columns().size(); part++) {
-shape = shape.withTuning(part, List.of()); // PostgreSQL recreates the index without its statistics targets.
-}
-shapes.put(index.id(), shape);
+            for (int part = 0; depends && part < shape.columns().size(); part++) {
+                shape = shape.withTuning(
+                        part, List.of()); // PostgreSQL recreates the index without its statistics targets.
+            }
+            shapes.put(index.id(), shape);
         }
         if (!checks.isEmpty()
                 || table.indexes().stream().anyMatch(index -> !index.shape().equals(shapes.get(index.id())))) {

@@ -1,7 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import java.util.Objects;
-import org.tarndb.planner.api.ResultColumn;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
@@ -9,6 +7,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
@@ -28,6 +27,7 @@ import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.References;
 import org.tarndb.planner.analyzer.WriteTarget;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -158,12 +158,12 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
             }
         });
         for (ResultColumn column : references.listedColumns()) {
-SchemaObject relation = catalog.object(Objects.requireNonNull(column.table()));
-if (relation != null && relation.ordinalOf(column.name()) >= 0) {
-addresses.add(ObjectAddress.column(relation, column.name()).inColumnList());
-}
-}
-references
+            SchemaObject relation = catalog.object(Objects.requireNonNull(column.table()));
+            if (relation != null && relation.ordinalOf(column.name()) >= 0) {
+                addresses.add(ObjectAddress.column(relation, column.name()).inColumnList());
+            }
+        }
+        references
                 .groupedByKey()
                 .forEach(table -> addresses.add(
                         ObjectAddress.index(table.primaryKeyIndex()).as(ObjectKind.CONSTRAINT)));

@@ -1,7 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.SystemDomains;
-import org.tarndb.planner.analyzer.BindContext;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -22,6 +20,7 @@ import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -37,6 +36,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.TarnException;
@@ -48,7 +48,6 @@ import org.tarndb.storage.type.SqlType;
  * SQL thus means the same under every search path.
  */
 class ObjectReferences implements SqlRewriter {
-    
 
     private final NameResolver names;
     private final @Nullable Coercer coercer;
@@ -178,9 +177,9 @@ class ObjectReferences implements SqlRewriter {
             return type;
         }
         if (!SystemDomains.contains(object)) {
-uses.add(ObjectAddress.of(object));
-}
-return new TypeName(
+            uses.add(ObjectAddress.of(object));
+        }
+        return new TypeName(
                 qualified(typeName(object, type.name())),
                 type.modifiers(),
                 type.interval(),

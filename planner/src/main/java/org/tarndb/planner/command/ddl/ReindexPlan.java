@@ -1,16 +1,16 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.parser.ast.statement.ReindexAll;
-import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.exec.statement.CommandPlan;
-import org.tarndb.planner.exec.statement.Command;
-import org.tarndb.storage.catalog.Catalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.tarndb.parser.ast.statement.Reindex;
+import org.tarndb.parser.ast.statement.ReindexAll;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.exec.statement.Command;
+import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -26,14 +26,15 @@ import org.tarndb.txn.job.Job;
 public final class ReindexPlan extends DdlCommand {
     /** The indexes to rebuild and their table. */
     private record Target(TableDef table, List<IndexDef> indexes) {
-static Target of(TableDef table) {
-return new Target(table, table.indexes().stream().filter(IndexDef::isActive).toList());
-}
+        static Target of(TableDef table) {
+            return new Target(
+                    table, table.indexes().stream().filter(IndexDef::isActive).toList());
+        }
 
-void rebuild(DdlContext ddl) {
-indexes.forEach(index -> ddl.schema().indexes().reindex(table, index.name()));
-}
-}
+        void rebuild(DdlContext ddl) {
+            indexes.forEach(index -> ddl.schema().indexes().reindex(table, index.name()));
+        }
+    }
 
     private final Reindex node;
 
@@ -43,36 +44,41 @@ indexes.forEach(index -> ddl.schema().indexes().reindex(table, index.name()));
     }
 
     /** Plans REINDEX SCHEMA or DATABASE, which rebuilds the indexes of all its tables in one transaction. */
-public static CommandPlan ofAll(ReindexAll node) {
-if (node.concurrently()) {
-throw StatementErrors.unsupported("reindexing a schema or database concurrently", node);
-}
-return Command.of(session -> {
-if (session.inTransaction()) {
-throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "REINDEX SCHEMA or DATABASE cannot run inside a transaction block");
-}
-DdlCommand.of(ddl -> applyToAll(ddl, node)).run(session);
-});
-}
+    public static CommandPlan ofAll(ReindexAll node) {
+        if (node.concurrently()) {
+            throw StatementErrors.unsupported("reindexing a schema or database concurrently", node);
+        }
+        return Command.of(session -> {
+            if (session.inTransaction()) {
+                throw new TarnException(
+                        ErrorCode.ACTIVE_TRANSACTION,
+                        "REINDEX SCHEMA or DATABASE cannot run inside a transaction block");
+            }
+            DdlCommand.of(ddl -> applyToAll(ddl, node)).run(session);
+        });
+    }
 
-private static void applyToAll(DdlContext ddl, ReindexAll node) {
-NameResolver names = ddl.names();
-if (node.database() != null && !node.database().text().equals(names.catalog().access().database().name())) {
-throw StatementErrors.unsupported("reindexing another database", node);
-}
-String only = node.schema() == null ? null : node.schema().text();
-if (only != null && !Catalog.isSystemSchema(only)) {
-names.requireSchema(only);
-}
-for (TableDef table : names.catalog().objects(TableDef.class)) {
-String schema = table.name().schema();
-if ((only == null || only.equals(schema)) && names.path().canAccess(schema)) {
-Target.of(table).rebuild(ddl);
-}
-}
-}
+    private static void applyToAll(DdlContext ddl, ReindexAll node) {
+        NameResolver names = ddl.names();
+        if (node.database() != null
+                && !node.database()
+                        .text()
+                        .equals(names.catalog().access().database().name())) {
+            throw StatementErrors.unsupported("reindexing another database", node);
+        }
+        String only = node.schema() == null ? null : node.schema().text();
+        if (only != null && !Catalog.isSystemSchema(only)) {
+            names.requireSchema(only);
+        }
+        for (TableDef table : names.catalog().objects(TableDef.class)) {
+            String schema = table.name().schema();
+            if ((only == null || only.equals(schema)) && names.path().canAccess(schema)) {
+                Target.of(table).rebuild(ddl);
+            }
+        }
+    }
 
-@Override
+    @Override
     String name() {
         return "REINDEX";
     }

@@ -182,9 +182,18 @@ final class ObjectFunctions implements FunctionLibrary {
             d.scalar(
                             type + "(T) -> " + type + " for text, oid",
                             "Implements `::" + type + "`.",
-                            a -> cast(a, alias, names(a))).stable();
-d.scalar("_" + type + "(T) -> " + type + "[] for text[], oid[]", "Implements `::" + type + "[]`.", a -> cast(a, alias, names(a))).stable();
-d.scalar("$" + type + "(text) -> " + type + "; $_" + type + "(text[]) -> " + type + "[]", "Implements a literal in stored SQL.", a -> cast(a, alias, names(a).unchecked())).stable();
+                            a -> cast(a, alias, names(a)))
+                    .stable();
+            d.scalar(
+                            "_" + type + "(T) -> " + type + "[] for text[], oid[]",
+                            "Implements `::" + type + "[]`.",
+                            a -> cast(a, alias, names(a)))
+                    .stable();
+            d.scalar(
+                            "$" + type + "(text) -> " + type + "; $_" + type + "(text[]) -> " + type + "[]",
+                            "Implements a literal in stored SQL.",
+                            a -> cast(a, alias, names(a).unchecked()))
+                    .stable();
             lookup(
                     d,
                     "to_" + type + "(text) -> " + type,
@@ -194,13 +203,16 @@ d.scalar("$" + type + "(text) -> " + type + "; $_" + type + "(text[]) -> " + typ
     }
 
     private static Object cast(Arguments a, OidAlias alias, PgNames names) {
-OidCasts casts = new OidCasts(alias, names);
-return a.value(0) instanceof List<?> array
- ? ArrayShape.of(array).apply(array.stream().map(element -> element == null ? null : casts.require(element)).toList())
- : casts.require(a.value(0));
-}
+        OidCasts casts = new OidCasts(alias, names);
+        return a.value(0) instanceof List<?> array
+                ? ArrayShape.of(array)
+                        .apply(array.stream()
+                                .map(element -> element == null ? null : casts.require(element))
+                                .toList())
+                : casts.require(a.value(0));
+    }
 
-private static void visibility(Declarations d) {
+    private static void visibility(Declarations d) {
         lookup(
                 d,
                 "pg_table_is_visible(oid) -> boolean",

@@ -1,7 +1,6 @@
 package org.tarndb.planner.function.builtin;
 
 import java.time.ZoneOffset;
-import org.tarndb.storage.type.SqlType;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,7 @@ import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
 /** The conversions of names and OIDs to the OID alias types. */

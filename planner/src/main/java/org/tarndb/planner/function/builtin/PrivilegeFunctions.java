@@ -100,11 +100,11 @@ final class PrivilegeFunctions implements FunctionLibrary {
                                 .iterator())
                 .stable();
         lookup(d, signatures("has_type_privilege", "text, oid"), "True: every user may use types.", a -> {
-OidCasts types = new OidCasts(OidAlias.REGTYPE, ObjectFunctions.names(a));
-boolean exists = types.nameOf(types.require(object(a)).oid()).isPresent();
-return user(a).isAdministrator() || exists ? Optional.of(true) : Optional.empty();
-});
-d.scalar(signatures("has_language_privilege", "text, oid"), "True: every user may use languages.", a -> true);
+            OidCasts types = new OidCasts(OidAlias.REGTYPE, ObjectFunctions.names(a));
+            boolean exists = types.nameOf(types.require(object(a)).oid()).isPresent();
+            return user(a).isAdministrator() || exists ? Optional.of(true) : Optional.empty();
+        });
+        d.scalar(signatures("has_language_privilege", "text, oid"), "True: every user may use languages.", a -> true);
         lookup(
                 d,
                 signatures("has_server_privilege has_foreign_data_wrapper_privilege", "text, oid"),
