@@ -134,6 +134,7 @@ class PrivilegeRulesTest {
             ALTER JOB i CANCEL
             ALTER JOB i SET (max_rows_per_second = 1)
             REINDEX INDEX i
+            REINDEX DATABASE
             COMMENT ON COLUMN t.id IS 'x'
             DROP TABLE t CASCADE
             DROP INDEX i
