@@ -259,8 +259,7 @@ final class QueryProcessor {
         }
         Parameters values = new Parameters(count);
         for (int i = 0; i < count; i++) {
-            SqlType type = ValueReader.transferType(types.get(i));
-            values.set(i, type, ValueReader.read(in, type, binary.test(i), session.zone(), session.style()));
+            ValueReader.read(in, types.get(i), binary.test(i), session.zone(), session.style(), values, i);
         }
         IntPredicate binaryColumns = readFormats(statement.columns().size());
         in.requireEnd();

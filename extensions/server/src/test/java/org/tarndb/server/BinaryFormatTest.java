@@ -9,6 +9,7 @@ import java.time.ZoneOffset;
 import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.server.protocol.MessageMemory;
 import org.tarndb.server.protocol.MessageReader;
 import org.tarndb.server.protocol.MessageWriter;
@@ -39,7 +40,9 @@ class BinaryFormatTest {
         out.flush();
         MessageReader in = new MessageReader(new ByteArrayInputStream(bytes.toByteArray())::read, memory);
         in.next("D");
-        Object read = Objects.requireNonNull(ValueReader.read(in, type, true, ZoneOffset.UTC, TextStyle.DEFAULT));
+        Parameters values = new Parameters(1);
+        ValueReader.read(in, type, true, ZoneOffset.UTC, TextStyle.DEFAULT, values, 0);
+        Object read = Objects.requireNonNull(values.value(0));
         assertEquals(type.format(value, ZoneOffset.UTC), type.format(read, ZoneOffset.UTC));
     }
 }

@@ -74,6 +74,50 @@ class ProtocolTest {
     }
 
     @Test
+    void readsArgumentsThatDependOnCatalogOrClock() throws IOException {
+        assertEquals(
+                "1 2 D(t) C(SELECT 1) Z(I)",
+                client.run("SELECT $1 = now() AND $2 < current_date", "now", " Yesterday")
+                        .sync());
+        int regclass = 2205;
+        client.send('P', "named", "SELECT pg_typeof($1) || ' ' || $1", ONE, regclass)
+                .sync();
+        String expected = "2 D(regclass pg_class) C(SELECT 1) Z(I)";
+        assertEquals(
+                expected, client.bind("", "named", "PG_CLASS").execute("", 0).sync());
+        assertEquals(
+                expected,
+                client.send('B', "", "named", ONE, ONE, ONE, 4, 1259, NONE)
+                        .execute("", 0)
+                        .sync());
+        client.send('P', "", "SELECT 1", ONE, regclass)
+                .bind("", "", "missing")
+                .execute("", 0)
+                .sync();
+        assertEquals("42P01", client.error.get('C'));
+    }
+
+    @Test
+    void rejectsBinaryArrayOfAnotherElementType() throws IOException {
+        byte[] emptyFloats = WireClient.encode(0, 0, 700);
+        client.parse("", "SELECT $1::int[]").send('B', "", "", ONE, ONE, ONE, emptyFloats.length, emptyFloats, NONE);
+        assertEquals("1 E(42804) Z(I)", client.sync());
+    }
+
+    @Test
+    void keepsInferredTypeWhenAnotherSessionAltersColumn() throws IOException {
+        client.query("ALTER TABLE t ADD n numeric; INSERT INTO t VALUES (1, 'a', 1)");
+        client.parse("delete", "DELETE FROM t WHERE n = $1").sync();
+        other.query("ALTER TABLE t ALTER n TYPE int");
+        assertEquals(
+                "2 C(DELETE 0) Z(I)",
+                client.bind("", "delete", "1.2").execute("", 0).sync());
+        assertEquals(
+                "2 C(DELETE 1) Z(I)",
+                client.bind("", "delete", "1.0").execute("", 0).sync());
+    }
+
+    @Test
     void describesRowsWithoutColumns() throws IOException {
         assertEquals("T() D() C(SELECT 1) Z(I)", client.query("SELECT"));
         assertEquals("T() C(SELECT 0) Z(I)", client.query("SELECT FROM t"));

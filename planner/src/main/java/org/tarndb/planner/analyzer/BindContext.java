@@ -28,6 +28,7 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.RowAddress;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.FunctionRegistry;
@@ -76,14 +77,8 @@ public final class BindContext {
             "jsonb_build_object",
             "json_object_agg",
             "jsonb_object_agg",
-            "pg_column_size");
-
-    /** The functions for which a literal that names a relation is text in PostgreSQL, which each call looks up. */
-    private static final String TEXT_RELATION =
-            "has_\\w+_privilege|pg_get_(serial_sequence|viewdef)|row_security_active";
-
-    /** The functions whose first argument names a sequence. */
-    public static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
+            "pg_column_size",
+            "pg_typeof");
 
     /** The maximum nesting of expressions, queries and joins. Every later phase recurses this deep. */
     public static final int MAX_DEPTH = 400;
@@ -487,8 +482,11 @@ public final class BindContext {
         if (!allowsParameters) {
             throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "parameters are not allowed in this expression");
         }
-        // The input of a declared row type has not checked the domains of its fields.
-        return DomainBinder.checkFields(parameters.use(node.index()), this);
+        ParameterRef parameter = parameters.use(node.index());
+        ColumnDef declared = parameters.declarationOf(parameter);
+        // A constraint may be added after the session has checked the argument, while the statement waits for a lock.
+        Expr value = declared.domain() == null ? parameter : coercer.coerce(parameter, declared.type());
+        return domains.set(node, declared.domain(), DomainBinder.check(value, declared, this));
     }
 
     /** Analyzes the body of an aggregate, in which the names of polymorphic types stand for actual types. */
@@ -648,24 +646,31 @@ public final class BindContext {
             }
             return Call.of(operator, SqlType.BOOLEAN, left, right);
         }
-        int relation = types.indexOf(OidAlias.REGCLASS.type());
-        if (relation >= 0
-                && arguments.get(relation) instanceof Literal name
-                && call.function().sqlName().matches(TEXT_RELATION)) {
-            arguments = new ArrayList<>(arguments);
-            arguments.set(relation, coercer.resolve(name));
-        } else if (SEQUENCE_FUNCTIONS.contains(call.function().sqlName())
-                && types.get(0).kind().isCharacter()) {
-            arguments = new ArrayList<>(arguments);
-            arguments.set(0, coercer.sequenceName(arguments.get(0)));
+        List<Expr> converted = new ArrayList<>();
+        for (Expr argument : arguments) {
+            converted.add(argument(argument, call, converted.size()));
         }
-        return Call.of(call, coercer.coerce(arguments, types));
+        return Call.of(call, converted);
+    }
+
+    /** Converts an argument. One that names an object first gets the type that PostgreSQL's function takes. */
+    private Expr argument(Expr value, ResolvedCall call, int position) {
+        SqlType type = call.argumentTypes().get(position);
+        SqlType nameType = call.nameType(position);
+        if (nameType != null && parameters.awaitsType(value)) {
+            value = parameters.inferFrom(value, nameType);
+        } else if (SqlType.TEXT.equals(nameType) && value instanceof Literal && type.kind() == TypeKind.OID_ALIAS) {
+            value = coercer.resolve(value); // Unlike a regclass literal, text is looked up in each call.
+        } else if (OidAlias.REGCLASS.type().equals(nameType) && type.kind().isCharacter()) {
+            value = coercer.sequenceName(value);
+        }
+        return coercer.coerce(value, type);
     }
 
     private Expr comparand(Expr operand, SqlType type) {
         if (operand.type().equals(SqlType.OID) && type.kind().isInteger()) {
             return operand;
         }
-        return Coercer.isUnknown(operand) ? coercer.resolveLike(operand, type) : coercer.coerce(operand, type);
+        return Coercer.isUnknown(operand) ? coercer.resolveComparand(operand, type) : coercer.coerce(operand, type);
     }
 }

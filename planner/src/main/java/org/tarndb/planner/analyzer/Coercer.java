@@ -77,11 +77,12 @@ public final class Coercer {
     }
 
     /** Converts an expression without checking that the conversion is allowed. */
-    public Expr coerce(Expr expr, SqlType type) {
-        if (expr.type().equals(type)) {
-            return expr;
+    public Expr coerce(Expr value, SqlType type) {
+        if (value.type().equals(type)) {
+            return value;
         }
-        Expr converted = convert(expr, type);
+        Expr expr = isUnknown(value) ? parameters.resolve(value, type) : inferFields(value, type);
+        Expr converted = expr.type().equals(type) ? expr : convert(expr, type);
         if (type.baseType().compositeDef() == null || (expr instanceof Literal literal && literal.value() == null)) {
             return converted;
         }
@@ -89,6 +90,22 @@ public final class Coercer {
             context.references().addConstructor(type);
         }
         return DomainBinder.checkFields(converted, context);
+    }
+
+    /** Gives the parameters in a row constructor the types of a composite type's fields. See {@link #resolveField}. */
+    private Expr inferFields(Expr expr, SqlType type) {
+        if (!(expr instanceof RowValue row)
+                || type.compositeDef() == null
+                || row.children().size() != type.fields().size()
+                || !Exprs.contains(row, parameters::awaitsType)) {
+            return expr;
+        }
+        List<OutputColumn> fields = new ArrayList<>();
+        for (SqlType.Field field : type.fields()) {
+            Expr value = inferFields(row.children().get(fields.size()), field.type());
+            fields.add(OutputColumn.of(field.name(), parameters.inferFrom(value, ColumnDef.of(field))));
+        }
+        return RowScope.rowOf(fields);
     }
 
     private Expr convert(Expr expr, SqlType type) {
@@ -289,13 +306,39 @@ public final class Coercer {
         return isUnknown(expr) ? coerce(expr, SqlType.TEXT) : expr;
     }
 
+    /** Treats an untyped field of a row as text. A parameter can still get a type when the row is converted. */
+    Expr resolveField(Expr expr) {
+        return parameters.awaitsType(expr)
+                ? new ParameterRef(((ParameterRef) expr).index(), SqlType.TEXT)
+                : resolve(expr);
+    }
+
+    /** Infers the type of an untyped operand of a comparison. */
+    Expr resolveComparand(Expr expr, SqlType other) {
+        return resolveLike(parameters.inferFrom(expr, operandType(other)), other);
+    }
+
+    /** Returns the type whose comparison operators PostgreSQL uses for a type. */
+    static SqlType operandType(SqlType type) {
+        return switch (type.kind()) {
+            case VARCHAR -> SqlType.TEXT;
+            case CIDR -> SqlType.of(TypeKind.INET);
+            case OID_ALIAS -> SqlType.OID;
+            default -> type;
+        };
+    }
+
     /**
      * Infers the type of an untyped value from the type that it is compared with or stored in. An integer parameter
-     * becomes BIGINT, so that one plan serves values of all sizes.
+     * becomes BIGINT, so that one plan serves values of all sizes, unless PostgreSQL's rules apply to it.
      */
-    Expr resolveLike(Expr expr, SqlType other) {
+    public Expr resolveLike(Expr expr, SqlType other) {
         if (!isUnknown(expr)) {
             return expr;
+        }
+        Expr typed = parameters.resolve(expr, other);
+        if (!isUnknown(typed)) {
+            return coerce(typed, ParameterTypes.withoutModifiers(other));
         }
         if (expr instanceof ParameterRef parameter && other.kind() != TypeKind.UNKNOWN) {
             parameters.setTarget(parameter.index(), other);
@@ -304,7 +347,7 @@ public final class Coercer {
                 expr,
                 expr instanceof ParameterRef && other.kind().isInteger() && !other.equals(SqlType.OID)
                         ? SqlType.BIGINT
-                        : other.isVector() ? other : other.unconstrained());
+                        : ParameterTypes.withoutModifiers(other));
     }
 
     /** Converts the argument of a clause, such as WHERE or LIMIT, with an assignment cast. */
@@ -319,7 +362,8 @@ public final class Coercer {
     }
 
     /** Checks that a value can be stored in a column. The value is converted to the column's type during execution. */
-    public Expr assign(Expr expr, ColumnDef target, Node node) {
+    public Expr assign(Expr value, ColumnDef target, Node node) {
+        Expr expr = parameters.inferFrom(value, target);
         StatementErrors.locate(node, () -> requireConstructor(expr, target.type(), Coercions.Context.ASSIGNMENT));
         if (!Coercions.isAllowed(expr.type(), target.type(), Coercions.Context.ASSIGNMENT)) {
             throw errorAt(

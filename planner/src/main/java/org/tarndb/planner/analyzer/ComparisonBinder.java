@@ -81,7 +81,9 @@ final class ComparisonBinder {
     }
 
     private Call apply(String operator, Expr left, Expr right) {
-        Call result = context.call(operator, List.of(left, right));
+        Call result = context.call(
+                operator,
+                List.of(context.parameters().refresh(left), context.parameters().refresh(right)));
         requireSimilar(left.type(), right.type());
         if (result.type().kind() != TypeKind.BOOLEAN) {
             throw new TarnException(
@@ -267,7 +269,8 @@ final class ComparisonBinder {
                 Coercer.isUnknown(right) ? SqlType.UNKNOWN : right.type().element();
         List<SqlType> types =
                 context.overload(node.operator(), List.of(left.type(), element)).argumentTypes();
-        Expr operand = context.coercer().resolveLike(left, types.get(0));
+        Expr operand = context.coercer().resolveComparand(left, types.get(0));
+        right = context.parameters().inferFrom(right, SqlType.array(Coercer.operandType(types.get(1))));
         Expr array = context.coercer().resolveLike(right, SqlType.array(types.get(1)));
         return quantify(
                 node.quantifier(),
@@ -298,7 +301,7 @@ final class ComparisonBinder {
             SqlType type = context.overload(operator, List.of(fields.get(i).type(), columns.get(i)))
                     .argumentTypes()
                     .get(0);
-            fields.set(i, context.coercer().resolveLike(fields.get(i), type));
+            fields.set(i, context.coercer().resolveComparand(fields.get(i), type));
         }
         return fields;
     }

@@ -242,9 +242,10 @@ public final class ExpressionBinder {
             } else if (value instanceof FieldSelection all && all.field() == null) {
                 values.addAll(fields(all));
             } else if (values.size() < targets.size()) {
-                SqlType type = targets.get(values.size()).type();
+                ColumnDef field = ColumnDef.of(targets.get(values.size()));
+                Expr bound = context.parameters().inferFrom(bindFor(value, field.type()), field);
                 values.add(OutputColumn.of(
-                        "", StatementErrors.locate(value, () -> coercer.resolveLike(bindFor(value, type), type))));
+                        "", StatementErrors.locate(value, () -> coercer.resolveLike(bound, field.type()))));
             } else {
                 values.add(OutputColumn.of("", bindOperand(value))
                         .withDomain(context.domains().of(value)));

@@ -26,6 +26,7 @@ import org.tarndb.parser.ast.expression.JsonExpression.PathQuery;
 import org.tarndb.parser.ast.expression.JsonExpression.QueryFunction;
 import org.tarndb.parser.ast.expression.JsonExpression.Quotes;
 import org.tarndb.parser.ast.expression.JsonExpression.Variable;
+import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.expr.Call;
@@ -259,6 +260,9 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
         ConstructorFunction function = node.function();
         List<Expr> arguments = new ArrayList<>();
         for (Input argument : node.arguments()) {
+            if (function.buildsObject() && arguments.size() % 2 == 0 && argument.value() instanceof Parameter) {
+                context.parameters().requireType(binder.bindOperand(argument.value()));
+            }
             // The query's values can be arrays of different shapes, so each is wrapped in a row.
             arguments.add(
                     function == ConstructorFunction.JSON_ARRAY_QUERY && argument.value() instanceof ArraySubquery array

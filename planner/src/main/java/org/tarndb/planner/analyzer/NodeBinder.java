@@ -212,10 +212,25 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         ColumnDef declared = context.declare(node.type());
         DomainDef.Use domain = declared.domain();
+        inferDomain(node.operand(), declared);
         Expr value = domain == null ? cast(node, declared.type()) : castToDomain(node, declared.type());
         boolean checked = Objects.equals(domain, domains.of(node.operand()));
         return domains.set(
                 node, domain, domain == null || checked ? value : DomainBinder.check(value, domain, context));
+    }
+
+    /** Gives the domain of a cast to an untyped parameter that is its operand, or an element of its operand. */
+    private void inferDomain(Expression operand, ColumnDef type) {
+        DomainDef.Use domain = type.domain();
+        if (domain != null && operand instanceof Parameter) {
+            context.parameters().inferFrom(binder.bindOperand(operand), type);
+        } else if (domain != null
+                && operand instanceof ArrayConstructor array
+                && type.type().kind() == TypeKind.ARRAY) {
+            ColumnDef element =
+                    type.withType(type.type().element()).withDomain(ExpressionDomains.element(domain, false));
+            array.values().forEach(value -> inferDomain(value, value instanceof ArrayConstructor ? type : element));
+        }
     }
 
     /** As in PostgreSQL, an untyped parameter or array literal is input for the domain, and is never truncated. */
@@ -687,7 +702,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         List<OutputColumn> fields = new ArrayList<>();
         for (OutputColumn value : binder.values(node)) {
             coercer.addField(value.expr());
-            fields.add(value.map(coercer::resolve).withLabel("f" + (fields.size() + 1)));
+            fields.add(value.map(coercer::resolveField).withLabel("f" + (fields.size() + 1)));
         }
         return RowScope.rowOf(fields);
     }

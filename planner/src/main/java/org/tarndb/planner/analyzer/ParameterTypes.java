@@ -7,6 +7,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.function.Coercions;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -14,27 +17,115 @@ import org.tarndb.storage.type.TypeKind;
 
 /** The declared and inferred parameter types of one statement. Not thread-safe. */
 public final class ParameterTypes {
-    private final List<@Nullable SqlType> declared;
+    /** The declaration of a parameter whose type is inferred by PostgreSQL's rules. */
+    public static final ColumnDef UNKNOWN = declaration(SqlType.UNKNOWN);
+
+    private final List<@Nullable ColumnDef> declared;
     private final List<SqlType> types = new ArrayList<>();
     private final List<Integer> uses = new ArrayList<>();
-    private final Map<Integer, SqlType> targets;
+    private final Map<Integer, ColumnDef> targets;
 
     /**
      * Starts from the types that the caller supplied, by parameter index. Null or missing entries are inferred. So are
-     * those of type UNKNOWN, but by PostgreSQL's rules, which {@link #requireType} applies.
+     * those of type UNKNOWN, but by PostgreSQL's rules, because the client encodes the values in the inferred types.
      */
-    public ParameterTypes(List<@Nullable SqlType> declared) {
+    public ParameterTypes(List<@Nullable ColumnDef> declared) {
         this(declared, new HashMap<>());
     }
 
-    /** Also records in {@code targets} the type that each parameter is first stored in or compared with. */
-    public ParameterTypes(List<@Nullable SqlType> declared, Map<Integer, SqlType> targets) {
+    /**
+     * Also records in {@code targets} the types that are inferred by PostgreSQL's rules, and for each other parameter
+     * the type that it is first stored in or compared with.
+     */
+    public ParameterTypes(List<@Nullable ColumnDef> declared, Map<Integer, ColumnDef> targets) {
         this.declared = declared;
         this.targets = targets;
     }
 
+    /** Returns the declaration of a parameter without a domain. */
+    public static ColumnDef declaration(SqlType type) {
+        return new ColumnDef("", type, true, null);
+    }
+
+    /** Returns the declaration of a parameter with a column's type. Only a domain keeps its modifiers. */
+    public static ColumnDef declaration(ColumnDef column) {
+        DomainDef.Use domain = column.domain();
+        SqlType type = column.type();
+        return domain != null ? declaration(type).withDomain(domain) : declaration(withoutModifiers(type));
+    }
+
+    /** Returns the declarations for a list of types, in which null remains null. */
+    public static List<@Nullable ColumnDef> declarations(List<@Nullable SqlType> types) {
+        return types.stream()
+                .<@Nullable ColumnDef>map(type -> type == null ? null : declaration(type))
+                .toList();
+    }
+
+    static SqlType withoutModifiers(SqlType type) {
+        return type.isVector() ? type : type.unconstrained();
+    }
+
+    private @Nullable ColumnDef declared(int index) {
+        return index < declared.size() ? declared.get(index) : null;
+    }
+
+    /** Returns whether an expression is a parameter that has no type yet, and gets one by PostgreSQL's rules. */
+    public boolean awaitsType(Expr expr) {
+        return expr instanceof ParameterRef parameter
+                && declared(parameter.index()) != null
+                && parameter.index() < types.size()
+                && types.get(parameter.index()).kind() == TypeKind.UNKNOWN;
+    }
+
+    /** Gives a column's type and domain to a parameter that {@link #awaitsType}. Returns any other value unchanged. */
+    public Expr inferFrom(Expr expr, ColumnDef column) {
+        if (!awaitsType(expr) || column.type().kind() == TypeKind.UNKNOWN) {
+            return expr;
+        }
+        int index = ((ParameterRef) expr).index();
+        targets.put(index, declaration(column));
+        return infer(index, column.type());
+    }
+
+    /** Like {@link #inferFrom(Expr, ColumnDef)}, without a domain. */
+    public Expr inferFrom(Expr expr, SqlType type) {
+        return awaitsType(expr) ? inferFrom(expr, declaration(type)) : expr;
+    }
+
+    /**
+     * Types an untyped reference to a parameter to which PostgreSQL's rules apply. Returns any other value unchanged.
+     *
+     * @throws TarnException AMBIGUOUS_PARAMETER if another reference has received a type that does not convert
+     */
+    Expr resolve(Expr untyped, SqlType type) {
+        if (!(untyped instanceof ParameterRef parameter) || declared(parameter.index()) == null) {
+            return untyped;
+        }
+        Expr typed = infer(parameter.index(), type);
+        if (!Coercions.isAllowed(typed.type(), type, Coercions.Context.IMPLICIT)) {
+            throw new TarnException(
+                            ErrorCode.AMBIGUOUS_PARAMETER,
+                            "inconsistent types deduced for parameter $" + (parameter.index() + 1))
+                    .withDetail("The types are " + typed.type() + " and " + type + ".");
+        }
+        return typed;
+    }
+
+    /** Returns the type and domain that a parameter was declared with or has received so far. */
+    ColumnDef declarationOf(ParameterRef parameter) {
+        ColumnDef known = declared(parameter.index());
+        return known == null ? declaration(parameter.type()) : targets.getOrDefault(parameter.index(), known);
+    }
+
+    /** Updates an untyped reference to a parameter that has since received a type. */
+    Expr refresh(Expr expr) {
+        return expr instanceof ParameterRef parameter && Coercer.isUnknown(expr)
+                ? infer(parameter.index(), SqlType.UNKNOWN)
+                : expr;
+    }
+
     void setTarget(int index, SqlType type) {
-        targets.putIfAbsent(index, type);
+        targets.putIfAbsent(index, declaration(type));
     }
 
     /** Returns a reference to a parameter, whose type is UNKNOWN until it is inferred. */
@@ -46,25 +137,28 @@ public final class ParameterTypes {
     /** Gives a parameter a type unless it has one. The type has no modifiers, so that no value is truncated. */
     public ParameterRef infer(int index, SqlType type) {
         while (types.size() <= index) {
-            SqlType known = types.size() < declared.size() ? declared.get(types.size()) : null;
-            types.add(known == null ? SqlType.UNKNOWN : known);
+            ColumnDef known = declared(types.size());
+            types.add(known == null ? SqlType.UNKNOWN : known.type());
         }
-        if (types.get(index).kind() == TypeKind.UNKNOWN) {
-            types.set(index, type.unconstrained());
+        if (types.get(index).kind() == TypeKind.UNKNOWN && type.kind() != TypeKind.UNKNOWN) {
+            types.set(index, withoutModifiers(type));
+            if (declared(index) != null) {
+                setTarget(index, types.get(index));
+            }
         }
         return new ParameterRef(index, types.get(index));
     }
 
     /** Rejects an untyped parameter in a place that accepts any type. Some drivers then prepare again with types. */
     void requireType(Expr operand) {
-        if (operand instanceof ParameterRef parameter
-                && Coercer.isUnknown(parameter)
-                && parameter.index() < declared.size()
-                && declared.get(parameter.index()) != null) {
-            throw new TarnException(
-                    ErrorCode.INDETERMINATE_DATATYPE,
-                    "could not determine data type of parameter $" + (parameter.index() + 1));
+        if (awaitsType(operand)) {
+            throw indeterminate(((ParameterRef) operand).index());
         }
+    }
+
+    public static TarnException indeterminate(int index) {
+        return new TarnException(
+                ErrorCode.INDETERMINATE_DATATYPE, "could not determine data type of parameter $" + (index + 1));
     }
 
     /** Returns the index of each parameter marker that has been bound, in binding order. */

@@ -317,6 +317,7 @@ public final class RoutineBinder {
     /** Converts an argument. The call checks a domain's length or precision, because a cast would truncate. */
     private Expr convert(Expr value, DomainDef.@Nullable Use domain, ColumnDef target) {
         context.coercer().requireConstructor(value, target.type(), Coercions.Context.IMPLICIT);
+        context.parameters().inferFrom(value, target);
         DomainDef.Use required = target.domain();
         if (required == null) {
             return context.coercer().coerce(value, target.type());

@@ -29,24 +29,15 @@ public final class TypeNames {
 
     /** Resolves the name of a built-in type. */
     public static SqlType toSqlType(TypeName name) {
-        return toSqlType(name, new NameResolver(Catalog.empty(), SearchPath.DEFAULT));
+        return declare(name, new NameResolver(Catalog.empty(), SearchPath.DEFAULT))
+                .type();
     }
 
     /**
-     * Resolves the name of a built-in or user-defined type.
+     * Resolves the name of a built-in or user-defined type. Returns a column of the type.
      *
      * @throws TarnException UNDEFINED_OBJECT if the type does not exist, or an error of {@link BuiltinTypes#find}
      */
-    public static SqlType toSqlType(TypeName name, NameResolver names) {
-        ColumnDef declared = declare(name, names);
-        if (declared.domain() != null) {
-            throw StatementErrors.unsupported("a domain in this position", name)
-                    .withHint("Use the base type, and cast the value to the domain.");
-        }
-        return declared.type();
-    }
-
-    /** Resolves a type name like {@link #toSqlType}, but accepts a domain. Returns a column of the type. */
     public static ColumnDef declare(TypeName name, NameResolver names) {
         SchemaObject found = find(name, names);
         SqlType type;

@@ -500,15 +500,15 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         for (Term term : terms) {
             String declared = call.definition().parameterType(converted.size());
             SqlType type = call.argumentTypes().get(converted.size());
-            SqlType ofName = nameType(name, converted.size(), terms.size());
+            SqlType ofName = call.nameType(converted.size());
             if (type.kind() == TypeKind.TEXT
                     && term.base().kind() == TypeKind.CHAR
                     && name.matches("(char_|character_|octet_)?length")) {
                 converted.add(convert(term, SqlType.BPCHAR));
-            } else if (name.equals("setweight") && converted.size() == 1) {
-                converted.add(convert(term, SqlType.BYTE_CHAR));
             } else if (ofName != null) {
-                boolean byName = term.isUnknown() || term.base().kind().isCharacter();
+                boolean byName = term.isUnknown()
+                        || term.base().baseType().kind().isCharacter()
+                        || ofName.kind() == TypeKind.OID_ALIAS;
                 converted.add(convert(term, byName ? ofName : SqlType.OID));
             } else if (name.equals("pg_size_pretty")
                     || (name.equals("timestamptz") && term.base().kind() == TypeKind.TIME)) {
@@ -524,22 +524,6 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             }
         }
         return converted;
-    }
-
-    /** Returns PostgreSQL's type for a parameter that takes the name or OID of an object, and otherwise null. */
-    private static @Nullable SqlType nameType(String function, int position, int count) {
-        if (function.matches("has_\\w+_privilege")) {
-            int object = count - (function.equals("has_column_privilege") ? 3 : 2);
-            return position < object ? SqlType.NAME : position == object ? SqlType.TEXT : null;
-        }
-        if (position == 0 && function.matches("pg_get_viewdef|pg_get_serial_sequence|row_security_active")) {
-            return SqlType.TEXT;
-        }
-        return function.matches("pg_(database|tablespace)_size")
-                        || (position < count - 1 && function.equals("pg_has_role"))
-                        || (position > 0 && function.matches("(obj|shobj)_description|convert(_from|_to)?"))
-                ? SqlType.NAME
-                : null;
     }
 
     /** Converts operands to the types of PostgreSQL's operator. Some operators take two types of one family. */
@@ -1306,11 +1290,6 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     private List<Term> builtInArguments(FunctionCall node, List<Term> given) {
         String name = node.name().last().text();
-        if (name.matches("(next|curr|set)val")) {
-            List<Term> converted = new ArrayList<>(arguments(name, given));
-            converted.set(0, convert(given.get(0), OidAlias.REGCLASS.type()));
-            return converted;
-        }
         List<String> labels = node.arguments().stream()
                 .flatMap(argument ->
                         argument instanceof NamedArgument named ? Stream.ofNullable(named.name()) : Stream.empty())

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -63,6 +64,28 @@ public record ResolvedCall(
                 : SqlType.row(columns.stream()
                         .map(column -> new SqlType.Field(column.name(), column.type()))
                         .toList());
+    }
+
+    /** Returns PostgreSQL's type for an argument that names an object, an encoding or a weight, and otherwise null. */
+    public @Nullable SqlType nameType(int position) {
+        String function = definition.sqlName();
+        int count = argumentTypes.size();
+        if (function.startsWith("has_") && function.endsWith("_privilege")) {
+            int object = count - (function.equals("has_column_privilege") ? 3 : 2);
+            return position < object ? SqlType.NAME : position == object ? SqlType.TEXT : null;
+        }
+        return switch (function) {
+            case "nextval", "currval", "setval" -> position == 0 ? OidAlias.REGCLASS.type() : null;
+            case "pg_get_viewdef", "pg_get_serial_sequence", "row_security_active" ->
+                position == 0 ? SqlType.TEXT : null;
+            case "pg_database_size", "pg_tablespace_size" -> SqlType.NAME;
+            case "pg_has_role" -> position < count - 1 ? SqlType.NAME : null;
+            case "obj_description", "shobj_description", "convert", "convert_from", "convert_to" ->
+                position > 0 ? SqlType.NAME : null;
+            case "setweight" -> position == 1 ? SqlType.BYTE_CHAR : null;
+            case "ts_filter" -> position == 1 ? SqlType.array(SqlType.BYTE_CHAR) : null;
+            default -> null;
+        };
     }
 
     /** Returns the intrinsic that implements the overload, or else its definition. */

@@ -13,8 +13,8 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.Variables;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -27,7 +27,7 @@ public final class ParsedStatement {
     private final String sql;
     private final SearchPath path;
     private final ParsedSql syntax;
-    private final List<@Nullable SqlType> parameterTypes;
+    private final List<@Nullable ColumnDef> parameterTypes;
     private final @Nullable Variables variables;
     private final boolean isCursor;
     private final SessionLiterals literals;
@@ -44,7 +44,7 @@ public final class ParsedStatement {
             String sql,
             SearchPath path,
             ParsedSql syntax,
-            List<@Nullable SqlType> parameterTypes,
+            List<@Nullable ColumnDef> parameterTypes,
             @Nullable Variables variables,
             boolean isCursor,
             SessionLiterals literals) {
@@ -58,7 +58,7 @@ public final class ParsedStatement {
     }
 
     /** Returns a copy, without a plan, that has explicit parameter types. */
-    public ParsedStatement withParameterTypes(List<@Nullable SqlType> types) {
+    public ParsedStatement withParameterTypes(List<@Nullable ColumnDef> types) {
         return new ParsedStatement(sql, path, syntax, types, variables, false, new SessionLiterals(false));
     }
 
@@ -95,7 +95,7 @@ public final class ParsedStatement {
     }
 
     /** Returns the explicit parameter types. The planner infers the elements that are null or missing. */
-    public List<@Nullable SqlType> parameterTypes() {
+    public List<@Nullable ColumnDef> parameterTypes() {
         return parameterTypes;
     }
 

@@ -5,8 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Variables;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.type.SqlType;
 
 /** A bounded cache of statements and their plans, keyed by search path, SQL text and parameter types. Thread-safe. */
 public final class PlanCache {
@@ -19,7 +19,7 @@ public final class PlanCache {
     private record Key(
             SearchPath path,
             String sql,
-            List<@Nullable SqlType> parameterTypes,
+            List<@Nullable ColumnDef> parameterTypes,
             @Nullable Variables variables) {}
 
     private final Cache<Key, ParsedStatement> statements;
@@ -44,7 +44,7 @@ public final class PlanCache {
         return (int) (1 + (sql.length() + path.schemas().size() + parameterCount) / SLOT_CHARS);
     }
 
-    public @Nullable ParsedStatement get(SearchPath path, String sql, List<@Nullable SqlType> parameterTypes) {
+    public @Nullable ParsedStatement get(SearchPath path, String sql, List<@Nullable ColumnDef> parameterTypes) {
         return statements.getIfPresent(new Key(path, sql, parameterTypes, null));
     }
 

@@ -24,12 +24,12 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.tree.KeyRange;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -48,7 +48,7 @@ import org.tarndb.txn.view.ReadView;
 public record PlannedStatement(
         Catalog catalog,
         StatementPlan plan,
-        Map<Integer, SqlType> parameterTargets,
+        Map<Integer, ColumnDef> parameterTargets,
         List<TableDef> targets,
         List<SchemaObject> sources,
         List<TableSize> sizes,
@@ -65,7 +65,7 @@ public record PlannedStatement(
 
     public static PlannedStatement of(
             StatementPlan plan,
-            Map<Integer, SqlType> parameterTargets,
+            Map<Integer, ColumnDef> parameterTargets,
             ReadView view,
             List<SnapshotSource> snapshotSources,
             RequiredPrivileges privileges,

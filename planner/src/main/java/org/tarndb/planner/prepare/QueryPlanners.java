@@ -21,6 +21,7 @@ import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.AccessPaths;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.system.InformationSchema;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
@@ -50,7 +51,7 @@ public final class QueryPlanners {
     public QueryPlanner create(
             SearchPath searchPath,
             ReadView view,
-            List<@Nullable SqlType> parameterTypes,
+            List<@Nullable ColumnDef> parameterTypes,
             @Nullable Variables variables,
             StatementContext execution,
             PrivilegeCollector privileges,

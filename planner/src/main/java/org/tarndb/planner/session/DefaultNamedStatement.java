@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -15,10 +14,9 @@ import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
-import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
@@ -36,11 +34,7 @@ final class DefaultNamedStatement implements NamedStatement {
     private static final long MAX_PLAN_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
     private final @Nullable DefaultPreparedSql prepared;
-    private final List<SqlType> parameterTypes = new ArrayList<>();
-    private final int[] declaredOids;
-    private final boolean hasUserTypes;
-    /** The catalog whose enum labels and composite fields the parameter types have. */
-    private @Nullable Catalog typesCatalog;
+    private final @Nullable FixedParameters parameters;
 
     private long planBytes;
 
@@ -48,18 +42,18 @@ final class DefaultNamedStatement implements NamedStatement {
     long genericPlans;
     long customPlans;
 
-    /** Wraps a statement, which is null if the text is empty. More parameters may be declared than it uses. */
-    DefaultNamedStatement(@Nullable DefaultPreparedSql prepared, List<@Nullable SqlType> declared, int[] declaredOids) {
+    /** Wraps a statement, which is null if the text is empty. */
+    DefaultNamedStatement(@Nullable DefaultPreparedSql prepared) {
+        this(prepared, prepared == null ? null : prepared.fixedParameters());
+    }
+
+    DefaultNamedStatement(@Nullable DefaultPreparedSql prepared, @Nullable FixedParameters parameters) {
         this.prepared = prepared;
-        this.declaredOids = declaredOids;
-        List<SqlType> inferred = prepared == null ? List.of() : prepared.parameterTargets();
-        for (int i = 0; i < Math.max(inferred.size(), declared.size()); i++) {
-            SqlType type = i < declared.size() ? declared.get(i) : null;
-            parameterTypes.add(
-                    type != null ? type : i < inferred.size() ? inferred.get(i).unconstrained() : SqlType.TEXT);
-        }
-        hasUserTypes = parameterTypes.stream()
-                .anyMatch(type -> !TypeDef.addressesOf(type).isEmpty());
+        this.parameters = parameters;
+    }
+
+    private List<ColumnDef> declarations() {
+        return parameters == null ? List.of() : parameters.declarations();
     }
 
     @Nullable
@@ -69,10 +63,7 @@ final class DefaultNamedStatement implements NamedStatement {
 
     /** See {@link DefaultPreparedSql#forCursor}. */
     DefaultNamedStatement forCursor(Cancellation cancellation) {
-        return new DefaultNamedStatement(
-                prepared == null ? null : prepared.forCursor(cancellation),
-                new ArrayList<@Nullable SqlType>(parameterTypes),
-                declaredOids);
+        return new DefaultNamedStatement(prepared == null ? null : prepared.forCursor(cancellation));
     }
 
     @Nullable
@@ -97,7 +88,7 @@ final class DefaultNamedStatement implements NamedStatement {
             planBytes = estimatePlanBytes(sql());
         }
         return new Footprint(
-                BYTES_PER_CHARACTER * parameterTypes.size(), prepared == null ? null : prepared.parsed(), planBytes);
+                BYTES_PER_CHARACTER * declarations().size(), prepared == null ? null : prepared.parsed(), planBytes);
     }
 
     private static long estimatePlanBytes(String sql) {
@@ -120,20 +111,14 @@ final class DefaultNamedStatement implements NamedStatement {
         if (prepared == null) {
             return Result.ofCount(0);
         }
-        int used = prepared.parameterTypes().size();
-        if (used == 0 || prepared.planned().guards().isEmpty()) {
+        if (prepared.parameterTypes().isEmpty() || prepared.planned().guards().isEmpty()) {
             genericPlans++;
         } else {
             customPlans++;
         }
         return prepared.session()
                 .executor()
-                .execute(
-                        prepared,
-                        used == arguments.count() ? arguments : arguments.slice(0, used),
-                        StatementExecutor.NO_TIMEOUT,
-                        cancellation,
-                        onDemand);
+                .execute(prepared, arguments, StatementExecutor.NO_TIMEOUT, cancellation, onDemand);
     }
 
     /** Returns the command tag without its row count. */
@@ -164,21 +149,12 @@ final class DefaultNamedStatement implements NamedStatement {
 
     @Override
     public List<SqlType> parameterTypes() {
-        if (prepared != null && hasUserTypes) {
-            Catalog catalog = prepared.session().catalog();
-            if (catalog != typesCatalog) {
-                parameterTypes.replaceAll(type -> TypeDef.refresh(type, catalog));
-                typesCatalog = catalog;
-            }
-        }
-        return parameterTypes;
+        return parameters == null ? List.of() : parameters.types();
     }
 
     @Override
     public int parameterOid(int index) {
-        return index < declaredOids.length && declaredOids[index] != 0
-                ? declaredOids[index]
-                : TypeOids.of(parameterTypes.get(index));
+        return (int) declarations().get(index).typeOid();
     }
 
     @Override

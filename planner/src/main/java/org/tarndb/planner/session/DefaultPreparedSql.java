@@ -16,6 +16,7 @@ import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.api.Parameters;
@@ -32,6 +33,7 @@ import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.UntypedPlan;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -55,8 +57,8 @@ final class DefaultPreparedSql implements PreparedSql {
     private @Nullable DefaultPreparedSql retyped;
 
     private List<@Nullable SqlType> retypedFor = List.of();
-    /** Whether a client relies on the parameter and result types of the first plan. */
-    private boolean fixedTypes;
+    /** The parameters if a client relies on the parameter and result types of the first plan, and otherwise null. */
+    private @Nullable FixedParameters fixed;
     /** Whether DISCARD PLANS has dropped the values of the fixed literals. */
     private boolean discarded;
     /** The arguments of a generic plan, or null if the plan was created for this statement's own text. */
@@ -88,24 +90,41 @@ final class DefaultPreparedSql implements PreparedSql {
     static DefaultPreparedSql withFixedTypes(
             DefaultSession session,
             ParsedStatement parsed,
-            List<@Nullable SqlType> declared,
+            List<@Nullable ColumnDef> declared,
             Cancellation cancellation) {
-        List<@Nullable SqlType> types = new ArrayList<>(declared);
-        types.addAll(Collections.nCopies(Math.max(0, parsed.parameterCount() - types.size()), SqlType.UNKNOWN));
-        types.replaceAll(type -> Objects.requireNonNullElse(type, SqlType.UNKNOWN));
-        return session.preparer()
-                .prepare(types.isEmpty() ? parsed : session.engine().withParameterTypes(parsed, types), cancellation)
-                .fixTypes(cancellation);
+        List<@Nullable ColumnDef> types = new ArrayList<>(declared);
+        types.addAll(Collections.nCopies(Math.max(0, parsed.parameterCount() - types.size()), ParameterTypes.UNKNOWN));
+        types.replaceAll(type -> Objects.requireNonNullElse(type, ParameterTypes.UNKNOWN));
+        DefaultPreparedSql prepared = session.preparer()
+                .prepare(types.isEmpty() ? parsed : session.engine().withParameterTypes(parsed, types), cancellation);
+        prepared.fixed = FixedParameters.of(prepared, declared);
+        return prepared;
     }
 
-    /** Fixes the inferred types, as described for {@link #withFixedTypes}. */
+    /** Returns the statement with fixed types, as described for {@link #withFixedTypes}. */
     DefaultPreparedSql fixTypes(Cancellation cancellation) {
-        if (!isTyped()) {
-            // With a list of types, planning reports its error instead of waiting for the values.
-            return withFixedTypes(session, parsed, Collections.<@Nullable SqlType>singletonList(null), cancellation);
+        if (!parameterTypes().isEmpty()) {
+            return withFixedTypes(session, parsed, List.of(), cancellation);
         }
-        fixedTypes = true;
+        fixed = FixedParameters.of(this, List.of());
         return this;
+    }
+
+    @Nullable
+    FixedParameters fixedParameters() {
+        return fixed;
+    }
+
+    /** Returns the variant of a statement that declares the fixed parameters, so that a new plan infers no others. */
+    private ParsedStatement withFixedParameters(ParsedStatement source) {
+        if (fixed == null
+                || fixed.declarations().isEmpty()
+                || fixed.declarations().equals(source.parameterTypes())) {
+            return source;
+        }
+        ParsedStatement typed = session.engine().withParameterTypes(source, new ArrayList<>(fixed.declarations()));
+        typed = source.isCursor() ? typed.forCursor() : typed;
+        return source.literals().keepsValues() ? typed.withFixedLiterals(source.literals()) : typed;
     }
 
     /**
@@ -122,7 +141,7 @@ final class DefaultPreparedSql implements PreparedSql {
             replan(cancellation); // A generic plan reads its arguments in each execution.
         }
         if (parsed.literals().found()) {
-            parsed = parsed.withFixedLiterals(kept);
+            parsed = withFixedParameters(parsed).withFixedLiterals(kept);
             planned = session.preparer().prepare(parsed, cancellation).planned;
         }
     }
@@ -146,7 +165,7 @@ final class DefaultPreparedSql implements PreparedSql {
                 || session.transaction().commitsEachStatement()) {
             return this;
         }
-        ParsedStatement variant = parsed.forCursor();
+        ParsedStatement variant = withFixedParameters(parsed).forCursor();
         DefaultPreparedSql template = cursorTemplate;
         if (template == null
                 || template.parsed != variant
@@ -155,7 +174,7 @@ final class DefaultPreparedSql implements PreparedSql {
             cursorTemplate = template;
         }
         DefaultPreparedSql cursor = new DefaultPreparedSql(session, variant, template.planned);
-        cursor.fixedTypes = fixedTypes;
+        cursor.fixed = fixed;
         cursor.tracker = session.transaction().current().trackRows();
         return cursor;
     }
@@ -183,7 +202,7 @@ final class DefaultPreparedSql implements PreparedSql {
 
     /** Returns whether the current plan can be used for some parameter values. */
     boolean accepts(Parameters values) {
-        return fixedTypes
+        return fixed != null
                 || parsed.variables() != null
                 || (isTyped() && ParameterTyping.fits(parameterTypes(), values));
     }
@@ -235,7 +254,8 @@ final class DefaultPreparedSql implements PreparedSql {
     }
 
     private DefaultPreparedSql withTypes(List<@Nullable SqlType> types, Cancellation cancellation) {
-        return session.preparer().prepare(session.engine().withParameterTypes(parsed, types), cancellation);
+        return session.preparer()
+                .prepare(session.engine().withParameterTypes(parsed, ParameterTypes.declarations(types)), cancellation);
     }
 
     /** Resolves the statement's names again if the session's search path has changed. */
@@ -260,10 +280,7 @@ final class DefaultPreparedSql implements PreparedSql {
         }
         ParsedStatement reparsed =
                 session.engine().parse(sql(), session.searchPath(), parsed.variables(), cancellation);
-        DefaultPreparedSql fresh = fixedTypes
-                ? withFixedTypes(
-                        session, reparsed, literals == null ? parsed.parameterTypes() : List.of(), cancellation)
-                : session.preparer().prepare(reparsed, cancellation);
+        DefaultPreparedSql fresh = session.preparer().prepare(withFixedParameters(reparsed), cancellation);
         if (keepsLiterals) {
             fresh.fixLiterals(cancellation);
         }
@@ -297,11 +314,13 @@ final class DefaultPreparedSql implements PreparedSql {
     /** Returns the statement to replan. Parses the original text if the literals were converted for a generic plan. */
     ParsedStatement parsedForReplanning(Catalog catalog, Cancellation cancellation) {
         forgetLiteralsIfChanged(catalog);
-        return literals == null ? parsed : session.engine().parse(sql(), parsed.path(), cancellation);
+        return literals == null
+                ? withFixedParameters(parsed)
+                : session.engine().parse(sql(), parsed.path(), cancellation);
     }
 
     void setPlanned(ParsedStatement source, PlannedStatement newer) {
-        if (fixedTypes && !resultType(newer).equals(resultType(planned))) {
+        if (fixed != null && !resultType(newer).equals(resultType(planned))) {
             throw new TarnException(ErrorCode.RESULT_TYPE_CHANGED, "cached plan must not change result type");
         }
         parsed = source;
@@ -350,7 +369,9 @@ final class DefaultPreparedSql implements PreparedSql {
     public List<SqlType> parameterTargets() {
         List<SqlType> types = parameterTypes();
         return IntStream.range(0, types.size())
-                .mapToObj(i -> planned.parameterTargets().getOrDefault(i, types.get(i)))
+                .mapToObj(i -> planned.parameterTargets()
+                        .getOrDefault(i, ParameterTypes.declaration(types.get(i)))
+                        .type())
                 .toList();
     }
 

@@ -16,17 +16,17 @@ import org.tarndb.parser.ast.statement.Rollback;
 import org.tarndb.parser.ast.statement.StartTransaction;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.NamedStatement;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Portal;
 import org.tarndb.planner.api.RemoteSession;
-import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.Session;
-import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.UserDef;
@@ -168,14 +168,14 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
             throw new TarnException(
                     ErrorCode.SYNTAX_ERROR, "cannot insert multiple commands into a prepared statement");
         }
-        List<@Nullable SqlType> types = new ArrayList<>(parameterOids.length);
+        List<ColumnDef> types = new ArrayList<>(parameterOids.length);
         for (int oid : parameterOids) {
             types.add(declaredType(oid));
         }
         DefaultNamedStatement statement =
-                count == 0 ? new DefaultNamedStatement(null, types, parameterOids) : prepare(sql, types, parameterOids);
+                count == 0 ? new DefaultNamedStatement(null, new FixedParameters(session, types)) : prepare(sql, types);
         while (awaitsNewParameterTypes(statement)) {
-            statement = prepare(sql, types, parameterOids);
+            statement = prepare(sql, types);
         }
         DefaultPreparedSql prepared = statement.prepared();
         // The unnamed statement normally runs at once, so it keeps the shared plan.
@@ -196,31 +196,36 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
                 && prepared.planned().targets().stream().anyMatch(table -> transaction.awaitDdl(table, cancellation));
     }
 
-    private DefaultNamedStatement prepare(String sql, List<@Nullable SqlType> types, int[] oids) {
+    private DefaultNamedStatement prepare(String sql, List<ColumnDef> types) {
         Cancellation cancellation = start(sql, session.newCancellation());
         // Only a statement without parameters can share a generic plan, which infers types by looser rules.
         if (types.isEmpty() && sql.indexOf('$') < 0 && !transaction.hasFailed()) {
             DefaultPreparedSql prepared = session.engine().prepare(session, sql, cancellation);
-            return new DefaultNamedStatement(prepared.fixTypes(cancellation), types, oids);
+            return new DefaultNamedStatement(prepared.fixTypes(cancellation));
         }
         ParsedStatement parsed = session.engine().parse(sql, session.searchPath(), cancellation);
         requireRunnable(parsed.statement());
         return new DefaultNamedStatement(
-                DefaultPreparedSql.withFixedTypes(session, parsed, types, cancellation), types, oids);
+                DefaultPreparedSql.withFixedTypes(session, parsed, new ArrayList<>(types), cancellation));
     }
 
-    /** Returns null for a type to infer, and the base type for a domain. */
-    private @Nullable SqlType declaredType(int oid) {
-        if (oid >= TypeOids.FIRST_USER_OID) {
-            PgType found = userType(oid);
-            return found == null ? null : found.type().unconstrained();
+    /** Returns the declaration of a parameter, whose type is UNKNOWN if it must be inferred. */
+    private ColumnDef declaredType(int oid) {
+        SqlType builtIn = oid == 0 ? SqlType.UNKNOWN : oid < TypeOids.FIRST_USER_OID ? TypeOids.builtin(oid) : null;
+        if (builtIn != null) {
+            return ParameterTypes.declaration(builtIn);
         }
-        SqlType type = TypeOids.builtin(oid);
-        if (type == null && oid > 0) {
+        PgType found =
+                session.engine().systemViews().describe(session.catalog()).type(oid);
+        if (found != null && found.definition() instanceof DomainDef domain) {
+            return ParameterTypes.declaration(found.type())
+                    .withDomain(new DomainDef.Use(domain, found.element() != null));
+        }
+        if (oid > 0 && oid < TypeOids.FIRST_USER_OID) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "parameter type with OID " + oid + " is not supported");
         }
-        return type;
+        return found == null ? ParameterTypes.UNKNOWN : ParameterTypes.declaration(found.type());
     }
 
     @Override
@@ -247,36 +252,10 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     @Override
     public Portal bind(String name, NamedStatement statement, Parameters parameters, IntPredicate binaryColumns) {
-        for (int i = 0; i < parameters.count(); i++) {
-            convertToDomain(statement.parameterOid(i), parameters, i);
-        }
         DefaultPortal portal = new DefaultPortal(
                 (DefaultNamedStatement) statement, parameters, binaryColumns, session.newCancellation());
         objects.add(name, portal, statement.sql(), false);
         return portal;
-    }
-
-    /** Converts an argument that is declared as a domain, or an array of one. The plan sees only the base type. */
-    private void convertToDomain(int oid, Parameters parameters, int index) {
-        PgType type = userType(oid);
-        if (type != null && type.definition() instanceof DomainDef domain) {
-            String sql = "SELECT $1::" + PgNames.qualified(domain.name()) + (type.element() == null ? "" : "[]");
-            Cancellation cancellation = session.newCancellation();
-            ParsedStatement parsed = session.engine().parse(sql, session.searchPath(), cancellation);
-            DefaultNamedStatement cast = new DefaultNamedStatement(
-                    DefaultPreparedSql.withFixedTypes(session, parsed, List.of(), cancellation), List.of(), new int[0]);
-            try (Rows rows = Objects.requireNonNull(cast.execute(parameters.slice(index, 1), cancellation, false)
-                    .rows())) {
-                rows.next();
-                parameters.set(index, type.type().unconstrained(), rows.get(0));
-            }
-        }
-    }
-
-    private @Nullable PgType userType(int oid) {
-        return oid < TypeOids.FIRST_USER_OID
-                ? null
-                : session.engine().systemViews().describe(session.catalog()).type(oid);
     }
 
     @Override

@@ -9,6 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.error.ParseException;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
@@ -168,8 +170,13 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     @Override
     public @Nullable TarnException inputError(String text, String typeName, EvaluationContext context) {
-        if (!(new SqlParser().parseExpression("NULL::" + typeName) instanceof Cast cast)
-                || cast.operand() instanceof Cast) {
+        Expression parsed;
+        try {
+            parsed = new SqlParser().parseExpression("NULL::" + typeName);
+        } catch (ParseException e) {
+            parsed = null;
+        }
+        if (!(parsed instanceof Cast cast) || cast.operand() instanceof Cast) {
             throw new TarnException(ErrorCode.SYNTAX_ERROR, "invalid type name \"" + typeName + "\"");
         }
         SessionInfo info = context.session();

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.StatementShape;
+import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.InvertedScan;
@@ -19,6 +20,7 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
@@ -127,7 +129,7 @@ final class GenericPlans {
      *
      * @param target the type that the parameter is compared with or stored in, which limits a quoted integer
      */
-    private static @Nullable Object convert(Object literal, SqlType type, @Nullable SqlType target) {
+    private static @Nullable Object convert(Object literal, SqlType type, @Nullable ColumnDef target) {
         if (!(literal instanceof String text)) {
             return literal instanceof Integer number ? (Object) number.longValue() : literal;
         }
@@ -139,7 +141,9 @@ final class GenericPlans {
                 case VARCHAR, TEXT, BOOLEAN, UUID, ENUM, DATE, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
                     Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
                 case BIGINT ->
-                    target == null ? null : Casts.cast(text, SqlType.UNKNOWN, target.unconstrained(), ZoneOffset.UTC);
+                    target == null
+                            ? null
+                            : Casts.cast(text, SqlType.UNKNOWN, target.type().unconstrained(), ZoneOffset.UTC);
                 default -> null;
             };
         } catch (TarnException e) {
@@ -158,8 +162,8 @@ final class GenericPlans {
         }
         SqlEngine engine = custom.session().engine();
         try {
-            ParsedStatement parsed =
-                    engine.withParameterTypes(engine.parse(key.text(), key.path(), cancellation), key.types());
+            ParsedStatement parsed = engine.withParameterTypes(
+                    engine.parse(key.text(), key.path(), cancellation), ParameterTypes.declarations(key.types()));
             PlannedStatement planned = custom.session().preparer().plan(parsed, cancellation);
             Parameters literals = toParameters(values, planned);
             PlannedStatement variant = literals == null

@@ -9,8 +9,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.expression.Cast;
-import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
@@ -31,6 +29,7 @@ import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -46,13 +45,12 @@ import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.session.DefaultPortal.Lifetime;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
-import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /**
  * The statements that control a session's transaction, settings, prepared statements and cursors. The plans of a {@link
@@ -180,19 +178,18 @@ final class SessionCommands {
         DefaultNamedStatement statement =
                 planner.session().objects().statement(node.name().text());
         DefaultPreparedSql prepared = statement.prepared();
-        List<Expression> arguments = checkArguments(planner, node, statement.parameterTypes());
+        checkArguments(planner, node, statement.parameterTypes());
         return new Delegation(
                 statement.command(),
                 statement.columns(),
                 prepared != null && prepared.hasEffects(),
-                commands -> commands.execute(statement, node, arguments));
+                commands -> commands.execute(statement, node));
     }
 
-    /** Checks that the arguments of EXECUTE can be assigned to the parameters, and returns the values to compute. */
-    private static List<Expression> checkArguments(
-            StatementPlanner planner, SessionStatement.Execute node, List<SqlType> types) {
+    /** Checks that the arguments of EXECUTE can be assigned to the parameters. */
+    private static void checkArguments(StatementPlanner planner, SessionStatement.Execute node, List<SqlType> types) {
         if (types.isEmpty()) {
-            return List.of();
+            return;
         }
         if (node.arguments().size() != types.size()) {
             throw new TarnException(
@@ -203,25 +200,18 @@ final class SessionCommands {
                             + node.arguments().size() + ".");
         }
         ExpressionBinder binder = new ExpressionBinder(planner.queries().context(), new RowScope(), "EXECUTE");
-        List<Expression> values = new ArrayList<>();
         for (int i = 0; i < types.size(); i++) {
-            Expression argument = node.arguments().get(i);
-            SqlType type = types.get(i);
-            binder.bind(argument, type);
-            // Only a query can look up the object that a name denotes.
-            values.add(
-                    type.kind() == TypeKind.OID_ALIAS
-                            ? new Cast(
-                                    argument, TypeName.of(type.shortName(), argument.position()), argument.position())
-                            : argument);
+            binder.bind(node.arguments().get(i), types.get(i).unconstrained());
         }
-        return values;
     }
 
     static CommandPlan planDeclare(StatementPlanner planner, SessionStatement.Declare node) {
         Cancellation cancellation = planner.context().cancellation();
         DefaultNamedStatement query =
                 prepare(planner.session(), node.query(), planner.parsed().parameterTypes(), cancellation);
+        planner.context()
+                .parameterTargets()
+                .putAll(Objects.requireNonNull(query.prepared()).planned().parameterTargets());
         String sql = planner.parsed().sql();
         return Command.of(query.parameterTypes(), control -> new SessionCommands(control).declare(node, query, sql));
     }
@@ -242,10 +232,10 @@ final class SessionCommands {
 
     private void prepare(SessionStatement.Prepare node, String sql) {
         NameResolver names = new NameResolver(session.catalog(), session.searchPath());
-        List<@Nullable SqlType> types = new ArrayList<>();
+        List<@Nullable ColumnDef> types = new ArrayList<>();
         for (TypeName type : node.types()) {
             boolean inferred = type.builtinName().equals("unknown") && !type.array();
-            types.add(inferred ? null : TypeNames.toSqlType(type, names).unconstrained());
+            types.add(inferred ? null : ParameterTypes.declaration(TypeNames.declare(type, names)));
         }
         DefaultNamedStatement statement = prepare(session, node.statement(), types, control.cancellation());
         Objects.requireNonNull(statement.prepared()).fixLiterals(control.cancellation());
@@ -253,35 +243,31 @@ final class SessionCommands {
     }
 
     private static DefaultNamedStatement prepare(
-            DefaultSession session, Statement statement, List<@Nullable SqlType> types, Cancellation cancellation) {
+            DefaultSession session, Statement statement, List<@Nullable ColumnDef> types, Cancellation cancellation) {
         ParsedStatement parsed =
                 session.engine().parse(SqlPrinter.print(statement), session.searchPath(), cancellation);
-        return new DefaultNamedStatement(
-                DefaultPreparedSql.withFixedTypes(session, parsed, types, cancellation), types, new int[0]);
+        return new DefaultNamedStatement(DefaultPreparedSql.withFixedTypes(session, parsed, types, cancellation));
     }
 
-    private Result execute(
-            DefaultNamedStatement statement, SessionStatement.Execute node, List<Expression> expressions) {
+    private Result execute(DefaultNamedStatement statement, SessionStatement.Execute node) {
         Cancellation cancellation = control.cancellation();
         requireNotNested(statement);
         List<SqlType> types = statement.parameterTypes();
         Parameters values = new Parameters(types.size());
         if (!types.isEmpty()) {
             DefaultNamedStatement arguments = prepare(
-                    session, Select.of(expressions, List.of(), null, node.name().position()), List.of(), cancellation);
+                    session,
+                    Select.of(node.arguments(), List.of(), null, node.name().position()),
+                    List.of(),
+                    cancellation);
+            if (!arguments.parameterTypes().isEmpty()) {
+                throw new TarnException(ErrorCode.UNDEFINED_PARAMETER, "parameters are not allowed in EXECUTE");
+            }
             try (Rows row = Objects.requireNonNull(
                     arguments.execute(new Parameters(0), cancellation, false).rows())) {
                 boolean found = row.next();
                 for (int i = 0; found && i < types.size(); i++) {
-                    values.set(
-                            i,
-                            types.get(i),
-                            Casts.cast(
-                                    row.get(i),
-                                    row.columns().get(i).type(),
-                                    types.get(i),
-                                    session.zone(),
-                                    session.style()));
+                    values.set(i, row.columns().get(i).type(), row.get(i));
                 }
             }
         }

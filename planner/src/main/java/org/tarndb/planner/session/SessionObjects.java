@@ -84,7 +84,9 @@ final class SessionObjects {
                         !statement.returnsRows()
                                 ? null
                                 : statement.columns().stream()
-                                        .map(column -> (long) TypeOids.of(column.type()))
+                                        .map(column -> column.domain() == null
+                                                ? TypeOids.of(column.type())
+                                                : column.domain().oid())
                                         .toList(),
                         statement.genericPlans,
                         statement.customPlans));

@@ -29,12 +29,12 @@ import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.system.InformationSchema;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.metrics.Metrics;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.view.ReadView;
@@ -236,7 +236,7 @@ public final class SqlEngine implements AutoCloseable {
     }
 
     /** Returns the cache entry for a statement with explicit parameter types. */
-    ParsedStatement withParameterTypes(ParsedStatement parsed, List<@Nullable SqlType> types) {
+    ParsedStatement withParameterTypes(ParsedStatement parsed, List<@Nullable ColumnDef> types) {
         ParsedStatement cached = cache.get(parsed.path(), parsed.sql(), types);
         return cached == null ? cache.add(parsed.withParameterTypes(types)) : cached;
     }

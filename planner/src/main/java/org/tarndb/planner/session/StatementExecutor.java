@@ -238,7 +238,9 @@ final class StatementExecutor {
     }
 
     private static void requireParameters(DefaultPreparedSql prepared, Parameters parameters) {
-        if (!prepared.planned().plan().needsParameters() || prepared.parsed().variables() != null) {
+        if (!prepared.planned().plan().needsParameters()
+                || prepared.parsed().variables() != null
+                || prepared.fixedParameters() != null) {
             return;
         }
         int expected = prepared.parameterTypes().size();
@@ -392,6 +394,10 @@ final class StatementExecutor {
         }
         if (context.view() == null && needsCurrentState(prepared, plan)) {
             transaction.awaitCurrent(context.cancellation());
+        }
+        FixedParameters fixed = prepared.fixedParameters();
+        if (fixed != null && !fixed.accepts(context.parameters())) {
+            fixed.convert(preparer.planningView(prepared.parsed()).catalog(), context);
         }
         if (transaction.hasChangedSchema() && (plan.operators() != null || !(plan instanceof CommandPlan))) {
             applyMigrationRules(prepared, context);
@@ -949,10 +955,7 @@ final class StatementExecutor {
             }
             DefaultPreparedSql prepared = ((DefaultPreparedSql) query).forCursor(caller.cancellation());
             DefaultPortal portal = new DefaultPortal(
-                    new DefaultNamedStatement(prepared, List.of(), new int[0]),
-                    values,
-                    column -> false,
-                    session.newCancellation());
+                    new DefaultNamedStatement(prepared), values, column -> false, session.newCancellation());
             String key = name == null || name.isEmpty() ? session.objects().newPortalName() : name;
             session.objects().add(key, portal, prepared.sql(), true);
             try (Cancellation.Registration link = portal.cancellation().follow(caller.cancellation())) {

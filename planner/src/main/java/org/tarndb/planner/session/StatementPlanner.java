@@ -40,12 +40,11 @@ import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TypeDef;
-import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -64,9 +63,9 @@ record StatementPlanner(
     }
 
     /** Returns the declared types with their current enum labels and composite fields. */
-    private List<@Nullable SqlType> parameterTypes() {
+    private List<@Nullable ColumnDef> parameterTypes() {
         return parsed.parameterTypes().stream()
-                .<@Nullable SqlType>map(type -> type == null ? null : TypeDef.refresh(type, view.catalog()))
+                .<@Nullable ColumnDef>map(type -> type == null ? null : type.refresh(view.catalog()))
                 .toList();
     }
 
@@ -143,7 +142,7 @@ record StatementPlanner(
     private CreateTableAsPlan.SourcePlanner sources(@Nullable StoredSql stored) {
         QueryPlanners planners = session.engine().planners();
         SearchPath path = stored != null ? SearchPath.DEFAULT : parsed.path();
-        List<@Nullable SqlType> types = stored != null ? List.of() : parameterTypes();
+        List<@Nullable ColumnDef> types = stored != null ? List.of() : parameterTypes();
         Variables variables = stored != null ? null : parsed.variables();
         SessionLiterals literals = stored != null ? null : parsed.literals();
         return (query, scope, running) -> {

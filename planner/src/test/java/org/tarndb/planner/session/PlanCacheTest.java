@@ -13,14 +13,16 @@ import java.util.Random;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 
 class PlanCacheTest {
-    private static final List<@Nullable SqlType> NO_TYPES = List.of();
+    private static final List<@Nullable ColumnDef> NO_TYPES = List.of();
 
     private static ParsedStatement statement(String schema, String sql) {
         return new ParsedStatement(sql, SearchPath.of(schema), new SqlParser().parse(sql, () -> {}));
@@ -40,11 +42,19 @@ class PlanCacheTest {
     void findsByParameterTypes() {
         PlanCache cache = new PlanCache(4);
         ParsedStatement plain = cache.add(statement("public", "SELECT * FROM t WHERE a = ?"));
-        List<@Nullable SqlType> types = Arrays.asList(null, SqlType.DOUBLE);
+        List<@Nullable ColumnDef> types = ParameterTypes.declarations(Arrays.asList(null, SqlType.DOUBLE));
         ParsedStatement retyped = cache.add(plain.withParameterTypes(types));
         assertSame(plain, cache.get(SearchPath.of("public"), plain.sql(), NO_TYPES));
-        assertSame(retyped, cache.get(SearchPath.of("public"), plain.sql(), Arrays.asList(null, SqlType.DOUBLE)));
-        assertNull(cache.get(SearchPath.of("public"), plain.sql(), Arrays.asList(null, SqlType.BIGINT)));
+        assertSame(
+                retyped,
+                cache.get(
+                        SearchPath.of("public"),
+                        plain.sql(),
+                        ParameterTypes.declarations(Arrays.asList(null, SqlType.DOUBLE))));
+        assertNull(cache.get(
+                SearchPath.of("public"),
+                plain.sql(),
+                ParameterTypes.declarations(Arrays.asList(null, SqlType.BIGINT))));
     }
 
     /** Preparing the same statement repeatedly must not replan it, even when its parameters need explicit types. */

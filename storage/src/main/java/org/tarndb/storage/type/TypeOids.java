@@ -71,10 +71,11 @@ public final class TypeOids {
     private static void add(Entry entry) {
         ENTRIES.add(entry);
         BY_TYPE.putIfAbsent(entry.type, entry);
-        SqlType type = entry.type.kind() == TypeKind.OID_ALIAS ? SqlType.TEXT : entry.type;
-        if (entry.arrayOid != 0 && type.kind() != TypeKind.ROW) {
-            BY_OID.put(entry.oid, type);
-            BY_OID.put(entry.arrayOid, SqlType.array(type));
+        if (entry.type.isVector()) {
+            BY_OID.put(entry.oid, entry.type);
+        } else if (entry.arrayOid != 0 && entry.type.kind() != TypeKind.ROW) {
+            BY_OID.put(entry.oid, entry.type);
+            BY_OID.put(entry.arrayOid, SqlType.array(entry.type));
         }
     }
 

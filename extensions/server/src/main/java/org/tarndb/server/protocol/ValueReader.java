@@ -5,7 +5,9 @@ import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
@@ -25,26 +27,42 @@ public final class ValueReader {
     private static final int GROUP_BASE = 10_000;
     private static final int MAX_SCALE = 0x3FFF;
 
+    private static final Pattern WORD = Pattern.compile("\\s*+[a-zA-Z]++\\s*+");
+
     private ValueReader() {}
 
     /**
-     * Returns the type in which to read a parameter. Enum labels stay text, because only the plan knows the current
-     * ones.
+     * Reads the length and the bytes of an argument. A value that depends on the catalog or the transaction, such as an
+     * enum label or {@code now}, remains text or an OID, which the execution converts.
      */
-    public static SqlType transferType(SqlType type) {
-        if (type.baseType().kind() != TypeKind.ENUM) {
-            return type;
-        }
-        return type.kind() == TypeKind.ARRAY ? SqlType.array(SqlType.TEXT) : SqlType.TEXT;
-    }
-
-    /** Reads the length and the bytes of a value. Returns null for SQL NULL. */
-    public static @Nullable Object read(MessageReader in, SqlType type, boolean binary, ZoneId zone, TextStyle style) {
+    public static void read(
+            MessageReader in,
+            SqlType type,
+            boolean binary,
+            ZoneId zone,
+            TextStyle style,
+            Parameters arguments,
+            int index) {
         int length = in.int32();
+        TypeKind kind = type.baseType().kind();
+        boolean needsCatalog = kind == TypeKind.ENUM || kind == TypeKind.OID_ALIAS;
         if (length == -1) {
-            return null;
+            arguments.set(index, type, null);
+        } else if (binary) {
+            SqlType element = kind == TypeKind.ENUM ? SqlType.TEXT : SqlType.OID;
+            SqlType sent = !needsCatalog ? type : type.kind() == TypeKind.ARRAY ? SqlType.array(element) : element;
+            arguments.set(index, sent, decode(in.slice(length), sent, zone));
+        } else {
+            String text = in.text(length);
+            if (needsCatalog
+                    || kind == TypeKind.REGDICTIONARY
+                    || ((kind.isDateTime() || kind.isTimeOfDay())
+                            && WORD.matcher(text).matches())) {
+                arguments.set(index, SqlType.TEXT, text);
+            } else {
+                arguments.set(index, type, type.parse(text, zone, style));
+            }
         }
-        return binary ? decode(in.slice(length), type, zone) : type.parse(in.text(length), zone, style);
     }
 
     /** Decodes a binary value that fills the buffer. */
@@ -142,7 +160,8 @@ public final class ValueReader {
 
     private static List<@Nullable Object> readArray(ByteBuffer data, SqlType type, ZoneId zone) {
         int dimensions = data.getInt();
-        data.getLong(); // The flags and the element type
+        data.getInt(); // The flags
+        requireType(data.getInt(), type.element());
         require(dimensions >= 0, type);
         ArrayShape.checkDimensions(dimensions);
         long[] lengths = new long[dimensions];
@@ -194,11 +213,9 @@ public final class ValueReader {
         }
         List<@Nullable Object> values = new ArrayList<>();
         for (SqlType.Field field : type.fields()) {
-            // As in PostgreSQL, only the OIDs of built-in types are checked, because others differ between databases.
-            SqlType sent = TypeOids.builtin(data.getInt());
-            if (sent != null && field.domain() == null && TypeOids.of(sent) != TypeOids.of(field.type())) {
-                throw new TarnException(
-                        ErrorCode.DATATYPE_MISMATCH, "binary data has type " + sent + " instead of " + field.type());
+            int oid = data.getInt();
+            if (field.domain() == null) {
+                requireType(oid, field.type());
             }
             values.add(Casts.assign(
                     readElement(data, field.type(), zone),
@@ -209,6 +226,19 @@ public final class ValueReader {
                     TextStyle.DEFAULT));
         }
         return values;
+    }
+
+    /** Checks the OID in a value. As in PostgreSQL, only built-in OIDs count, because others differ between databases. */
+    private static void requireType(int oid, SqlType expected) {
+        SqlType sent = oid < TypeOids.FIRST_USER_OID ? TypeOids.builtin(oid) : null;
+        int required = TypeOids.of(expected);
+        if (sent != null
+                && oid != required
+                && required < TypeOids.FIRST_USER_OID
+                && !(sent.kind() == TypeKind.OID_ALIAS && expected.equals(SqlType.OID))) {
+            throw new TarnException(
+                    ErrorCode.DATATYPE_MISMATCH, "binary data has type " + sent + " instead of " + expected);
+        }
     }
 
     private static @Nullable Object readElement(ByteBuffer data, SqlType type, ZoneId zone) {

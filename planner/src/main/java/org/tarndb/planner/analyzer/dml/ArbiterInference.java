@@ -19,6 +19,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.IndexDef;
@@ -63,6 +64,14 @@ final class ArbiterInference {
         Upsert.Arbiters arbiters = arbiters(
                 keys.equals(normalize(table.primaryKey().stream().map(this::column))),
                 index -> matches(index, keys, conditions));
+        if (isEmpty(arbiters)
+                && !context.isInRoutine()
+                && Stream.concat(keys.stream(), conditions.stream())
+                        .anyMatch(term -> Exprs.contains(term, ParameterRef.class::isInstance))) {
+            // PostgreSQL finds the index only until it switches to a generic plan.
+            throw StatementErrors.unsupported("matching an index by the value of a parameter in ON CONFLICT", clause)
+                    .withHint("Write the constants of the index definition as literals.");
+        }
         // A dump creates routines before keys, so only the execution of a routine requires an arbiter.
         if (isEmpty(arbiters) && !context.isInRoutine()) {
             throw StatementErrors.locate(clause, Upsert.noArbiter());

@@ -298,8 +298,8 @@ public final class DmlPlanner {
                             .filter(item -> reference.equals(item.source()))
                             .findFirst()
                             .orElseThrow());
+            bindReturning(scope, operation); // PostgreSQL infers the types of parameters in this order.
             actions = bindActions.apply(scope, binder);
-            bindReturning(scope, operation);
             if (relation.triggeredView() != null) {
                 return scope.sourceColumnsAndRow(table);
             }

@@ -64,6 +64,8 @@ final class SelectAnalyzer {
                 calls.scope("QUALIFY", CallKind.AGGREGATE, CallKind.GROUPING, CallKind.WINDOW)
                         .withAliases(outputs.columns()));
         calls.beginKeys();
+        // PostgreSQL infers the types of parameters from ORDER BY first, but the final sort keys depend on GROUP BY.
+        clauses.orderBy().forEach(item -> outputs.sortKey(item.expression(), "ORDER BY"));
         Grouping keys = select.groupBy() == null ? null : Grouping.bind(select.groupBy(), this::groupingKey);
         ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs);
         Grouping grouping = keys == null ? implicitGrouping() : keys;

@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -25,6 +26,8 @@ final class SelectList {
     private final Coercer coercer;
     /** The grouping keys of the constant items that GROUP BY refers to, by index. */
     private final Map<Integer, Expr> constantKeys = new HashMap<>();
+
+    private final Map<Expression, Expr> sortExpressions = new IdentityHashMap<>(2);
 
     SelectList(QueryScope scope, List<OutputColumn> columns) {
         this.scope = scope;
@@ -77,7 +80,7 @@ final class SelectList {
         if (index >= 0) {
             return key(index, node);
         }
-        Expr key = expression(node);
+        Expr key = sortExpressions.computeIfAbsent(node, this::expression);
         return constantKeys.containsValue(key) ? Grouping.output(key) : key;
     }
 

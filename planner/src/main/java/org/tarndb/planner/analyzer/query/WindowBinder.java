@@ -23,6 +23,7 @@ import org.tarndb.planner.exec.window.WindowFrame.Exclusion;
 import org.tarndb.planner.exec.window.WindowFrame.Unit;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -130,7 +131,9 @@ final class WindowBinder {
             throw StatementErrors.unsupported(
                     "RANGE with column type " + key + " and offset type " + offset.type(), node);
         }
-        return coercer.coerce(offset, distance);
+        return coercer.coerce(
+                key.kind().isInteger() && offset instanceof ParameterRef ? coercer.resolveLike(offset, key) : offset,
+                distance);
     }
 
     private static @Nullable SqlType distanceType(SqlType key) {

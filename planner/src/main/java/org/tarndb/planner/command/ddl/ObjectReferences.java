@@ -20,7 +20,6 @@ import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
-import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -48,6 +47,7 @@ import org.tarndb.storage.type.SqlType;
  * SQL thus means the same under every search path.
  */
 class ObjectReferences implements SqlRewriter {
+    private static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
 
     private final NameResolver names;
     private final @Nullable Coercer coercer;
@@ -251,7 +251,7 @@ class ObjectReferences implements SqlRewriter {
     }
 
     private FunctionCall call(FunctionCall call) {
-        if (!BindContext.SEQUENCE_FUNCTIONS.contains(call.name().toString().replace(Catalog.PG_CATALOG + ".", ""))
+        if (!SEQUENCE_FUNCTIONS.contains(call.name().toString().replace(Catalog.PG_CATALOG + ".", ""))
                 || (coercer != null && coercer.routineOf(call.name()) != null)
                 || call.arguments().isEmpty()
                 || !(withoutCast(call.arguments().get(0)) instanceof Literal.StringLiteral literal)) {

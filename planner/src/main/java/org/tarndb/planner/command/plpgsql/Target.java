@@ -258,8 +258,10 @@ abstract class Target {
 
         private Binding bind(List<SqlType> types) {
             NameResolver names = scope.unit().names();
-            BindContext context =
-                    new BindContext(names, new ParameterTypes(new ArrayList<>(types)), Cancellation.never());
+            BindContext context = new BindContext(
+                    names,
+                    new ParameterTypes(ParameterTypes.declarations(new ArrayList<>(types))),
+                    Cancellation.never());
             Converter declared = variable.type();
             ColumnPart part = new ColumnPart(
                     declared == null

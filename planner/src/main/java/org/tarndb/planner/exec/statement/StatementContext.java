@@ -24,6 +24,7 @@ import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.VersionResolver;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
@@ -68,7 +69,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private @Nullable Profile profile;
     private @Nullable QueryMemory memory;
     private @Nullable Reservation valueMemory;
-    private @Nullable Map<Integer, SqlType> parameterTargets;
+    private @Nullable Map<Integer, ColumnDef> parameterTargets;
     private @Nullable Map<PointInTime, ReadView> versions;
     private @Nullable OpenSnapshots snapshots;
     private @Nullable Reader copyInput;
@@ -245,7 +246,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
     }
 
     /** Returns the map in which planning records the types that parameters are stored in or compared with. */
-    public Map<Integer, SqlType> parameterTargets() {
+    public Map<Integer, ColumnDef> parameterTargets() {
         if (parameterTargets == null) {
             parameterTargets = new HashMap<>();
         }

@@ -71,7 +71,9 @@ record OidCasts(OidAlias alias, PgNames names) {
         try {
             return find(value);
         } catch (TarnException e) {
-            if (e.code() != ErrorCode.UNDEFINED_OBJECT && e.code() != ErrorCode.INVALID_NAME) {
+            if (e.code() != ErrorCode.UNDEFINED_OBJECT
+                    && e.code() != ErrorCode.INVALID_NAME
+                    && e.code() != ErrorCode.INVALID_TEXT_REPRESENTATION) {
                 throw e;
             }
             return Optional.empty();

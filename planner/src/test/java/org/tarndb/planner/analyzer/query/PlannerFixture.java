@@ -83,7 +83,7 @@ final class PlannerFixture implements AutoCloseable {
         Statement statement = new SqlParser().parse(sql);
         BindContext context = new BindContext(
                 new NameResolver(session.view().catalog(), SearchPath.DEFAULT),
-                new ParameterTypes(parameterTypes),
+                new ParameterTypes(ParameterTypes.declarations(parameterTypes)),
                 Cancellation.never());
         QueryPlanner planner = new QueryCompilation(
                 context,
