@@ -95,3 +95,22 @@ FROM unnest('{gmt+3,utc-03:30,+3:00,etc/gmt+3,gmt0,est5edt,<+03>-3,utc,GMT-03:00
 --> gmt0|GMT0
 --> utc-03:30|UTC-03:30
 --> utc|UTC
+
+-- Schemas keep their OIDs when they swap names, and a new schema gets a new one.
+CREATE SCHEMA blue;
+CREATE SCHEMA green;
+CREATE TABLE schema_oids AS SELECT oid::bigint AS id, nspname::text AS old_name FROM pg_namespace
+    WHERE nspname IN ('public', 'blue', 'green');
+--> COUNT 3
+ALTER SCHEMA blue RENAME TO retired;
+ALTER SCHEMA green RENAME TO blue;
+-- @reopen
+CREATE SCHEMA green;
+CHECKPOINT;
+-- @reopen
+SELECT nspname, old_name FROM pg_namespace LEFT JOIN schema_oids ON id = oid::bigint
+    WHERE nspname IN ('public', 'blue', 'green', 'retired');
+--> blue|green
+--> green|NULL
+--> public|public
+--> retired|blue

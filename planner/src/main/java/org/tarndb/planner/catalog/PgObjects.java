@@ -82,6 +82,8 @@ public final class PgObjects {
 
     private static final long BUILT_IN_USER_OID = 10;
     private static final long FIRST_HASHED_OID = 1 << 30;
+    private static final long FIRST_SCHEMA_OID = FIRST_HASHED_OID / 4 * 7;
+    private static final long INITIAL_SCHEMA_OID = 2200;
 
     private static final long FIRST_OWN_VIEW_OID = 13001;
     private static final long FIRST_ROW_TYPE_OID = 14000;
@@ -244,10 +246,11 @@ public final class PgObjects {
     public PgObjects(Catalog catalog, Supplier<BuiltIns> builtIns) {
         this.catalog = catalog;
         this.builtIns = builtIns;
-        Set<Long> hashedOids = new HashSet<>();
+        Set<Long> used = new HashSet<>();
         for (String name : catalog.schemas()) {
-            long oid = name.equals(Catalog.DEFAULT_SCHEMA) ? 2200 : hashedOid(0, name);
-            while (!hashedOids.add(oid)) {
+            long id = catalog.schemaId(name);
+            long oid = id == 0 ? INITIAL_SCHEMA_OID : FIRST_SCHEMA_OID + id;
+            while (!used.add(oid)) { // Both names exist during a rename.
                 oid++;
             }
             schemas.put(name, oid);

@@ -6,11 +6,11 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.StoredAs;
@@ -39,7 +39,7 @@ public final class Catalog {
     /** The schema of the built-in functions and types. */
     public static final String PG_CATALOG = "pg_catalog";
 
-    private final SortedSet<String> schemas;
+    private final NavigableMap<String, Long> schemas;
     private final ObjectGraph graph;
 
     private final boolean hasTemporarySchemas;
@@ -55,7 +55,7 @@ public final class Catalog {
 
     /** Creates a catalog that takes ownership of the collections. */
     Catalog(
-            SortedSet<String> schemas,
+            NavigableMap<String, Long> schemas,
             ObjectGraph graph,
             long lastObjectId,
             SortedMap<String, String> properties,
@@ -64,9 +64,9 @@ public final class Catalog {
             AccessControl access) {
         this.publications = Collections.unmodifiableSortedMap(publications);
         this.properties = Collections.unmodifiableSortedMap(properties);
-        this.schemas = Collections.unmodifiableSortedSet(schemas);
+        this.schemas = schemas;
         this.graph = graph;
-        this.hasTemporarySchemas = schemas.tailSet(SearchPath.TEMPORARY_ALIAS + "_").stream()
+        this.hasTemporarySchemas = schemas.tailMap(SearchPath.TEMPORARY_ALIAS + "_").keySet().stream()
                 .findFirst()
                 .filter(SearchPath::isTemporary)
                 .isPresent();
@@ -83,7 +83,7 @@ public final class Catalog {
     /** Returns the catalog of a new database, which contains only the default schema. */
     public static Catalog empty() {
         return new Catalog(
-                new TreeSet<>(List.of(DEFAULT_SCHEMA)),
+                new TreeMap<>(Map.of(DEFAULT_SCHEMA, 0L)),
                 ObjectGraph.of(List.of()),
                 0,
                 new TreeMap<>(),
@@ -93,7 +93,12 @@ public final class Catalog {
     }
 
     public SortedSet<String> schemas() {
-        return schemas;
+        return Collections.unmodifiableSortedSet(schemas.navigableKeySet());
+    }
+
+    /** Returns the ID of a schema, which a rename preserves. It is 0 for the initial schema and an unknown name. */
+    public long schemaId(String schema) {
+        return schemas.getOrDefault(schema, 0L);
     }
 
     /** Returns all tables in creation order. */
@@ -192,7 +197,7 @@ public final class Catalog {
     /** Returns the objects of all schemas that have a name or a part with that name, in creation order. */
     public List<SchemaObject> objectsWithName(String name) {
         SortedMap<Long, SchemaObject> found = new TreeMap<>();
-        for (String schema : schemas) {
+        for (String schema : schemas.keySet()) {
             for (Namespace namespace : Namespace.values()) {
                 find(namespace, new ObjectName(schema, name))
                         .forEach(address -> found.put(address.id(), containerOf(address)));
@@ -235,7 +240,7 @@ public final class Catalog {
             return access.database().name();
         }
         if (address.id() == 0) {
-            return !address.namesSchema() || schemas.contains(address.name()) ? address.name() : null;
+            return !address.namesSchema() || schemas.containsKey(address.name()) ? address.name() : null;
         }
         Outline outline = graph.outlines().get(address.id());
         return outline == null ? null : outline.parts.get(address);
@@ -444,14 +449,19 @@ public final class Catalog {
         return new Catalog(schemas, graph, lastObjectId, properties, changed, comments, access);
     }
 
+    /** Returns a copy that has a schema, for resolving names. */
     public Catalog withSchema(String schema) {
-        SortedSet<String> changed = new TreeSet<>(schemas);
-        changed.add(schema);
-        return new Catalog(changed, graph, lastObjectId, properties, publications, comments, access);
+        return withSchema(schema, schemaId(schema));
+    }
+
+    public Catalog withSchema(String schema, long id) {
+        NavigableMap<String, Long> changed = new TreeMap<>(schemas);
+        changed.put(schema, id);
+        return new Catalog(changed, graph, Math.max(lastObjectId, id), properties, publications, comments, access);
     }
 
     public Catalog withoutSchema(String schema) {
-        SortedSet<String> changed = new TreeSet<>(schemas);
+        NavigableMap<String, Long> changed = new TreeMap<>(schemas);
         changed.remove(schema);
         return new Catalog(changed, graph, lastObjectId, properties, publications, comments, access).pruned(0);
     }

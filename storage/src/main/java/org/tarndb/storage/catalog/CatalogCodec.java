@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.tarndb.storage.codec.ByteReader;
 import org.tarndb.storage.codec.ByteWriter;
@@ -22,7 +21,8 @@ public final class CatalogCodec {
             @Stored(4) SortedMap<String, String> properties,
             @Stored(5) List<PublicationDef> publications,
             @Stored(6) Map<ObjectAddress, String> comments,
-            @Stored(7) AccessControl access)
+            @Stored(7) AccessControl access,
+            @Stored(8) List<Long> schemaIds)
             implements Supplier<Catalog> {
         StoredCatalog(Catalog catalog) {
             this(
@@ -32,16 +32,20 @@ public final class CatalogCodec {
                     catalog.properties(),
                     List.copyOf(catalog.publications().values()),
                     catalog.comments(),
-                    catalog.access());
+                    catalog.access(),
+                    catalog.schemas().stream().map(catalog::schemaId).toList());
         }
 
         @Override
         public Catalog get() {
-
+            TreeMap<String, Long> ids = new TreeMap<>();
+            for (int i = 0; i < schemas.size(); i++) {
+                ids.put(schemas.get(i), i < schemaIds.size() ? schemaIds.get(i) : 0);
+            }
             SortedMap<String, PublicationDef> byName = new TreeMap<>();
             publications.forEach(publication -> byName.put(publication.name(), publication));
             return new Catalog(
-                    new TreeSet<>(schemas),
+                    ids,
                     ObjectGraph.of(objects),
                     lastObjectId,
                     new TreeMap<>(properties),

@@ -86,10 +86,10 @@ public sealed interface CatalogChange {
     }
 
     @Stored(1)
-    record CreateSchema(@Stored(1) String name) implements CatalogChange {
+    record CreateSchema(@Stored(1) String name, @Stored(2) long id) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            return catalog.withSchema(name);
+            return catalog.withSchema(name, id);
         }
     }
 

@@ -102,13 +102,13 @@ public final class SchemaEditor {
     }
 
     public void createSchema(String name) {
-        if (!tryCreateSchema(name)) {
+        if (!tryCreateSchema(name, nextId())) {
             throw new TarnException(ErrorCode.DUPLICATE_SCHEMA, "schema \"" + name + "\" already exists");
         }
     }
 
-    /** Creates a schema, or returns false if it exists. */
-    public boolean tryCreateSchema(String name) {
+    /** Creates a schema with a new ID or that of the schema that it replaces, or returns false if it exists. */
+    public boolean tryCreateSchema(String name, long id) {
         statement.lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
         if (statement
                 .catalog(candidate -> !candidate.schemas().contains(name))
@@ -116,7 +116,7 @@ public final class SchemaEditor {
                 .contains(name)) {
             return false;
         }
-        statement.changeCatalog(new CatalogChange.CreateSchema(name));
+        statement.changeCatalog(new CatalogChange.CreateSchema(name, id));
         return true;
     }
 

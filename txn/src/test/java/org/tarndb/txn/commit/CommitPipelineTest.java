@@ -65,7 +65,7 @@ class CommitPipelineTest {
     private final CommitPipeline pipeline = new CommitPipeline(DatabaseVersion.empty(), 0, journal);
 
     private PendingCommit createSchema(String name) {
-        return pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema(name)), Durability.DEFAULT, null);
+        return pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateSchema(name, 1)), Durability.DEFAULT, null);
     }
 
     @Test

@@ -86,7 +86,7 @@ class CommitRecordTest {
                 random.nextBoolean(),
                 random.nextInt(3));
         return switch (random.nextInt(21)) {
-            case 0 -> new CatalogChange.CreateSchema("s");
+            case 0 -> new CatalogChange.CreateSchema("s", 1);
             case 1 -> new CatalogChange.DropSchema("s");
             case 2 -> new CatalogChange.CreateTable(table);
             case 3 -> new CatalogChange.DropTable(id);

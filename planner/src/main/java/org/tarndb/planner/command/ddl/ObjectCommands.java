@@ -45,19 +45,19 @@ public final class ObjectCommands {
 
     public static void createSchema(DdlContext ddl, CreateSchema node) {
         long owner = node.owner() == null ? ddl.session().authorizer().userId() : UserCommands.actAs(ddl, node.owner());
-        if (createSchema(ddl, node.name().text(), node.ifNotExists())) {
+        if (createSchema(ddl, node.name().text(), ddl.schema().nextId(), node.ifNotExists())) {
             ddl.schema().access().initialize(ObjectAddress.schema(node.name().text()), "", owner);
         }
     }
 
-    private static boolean createSchema(DdlContext ddl, String name, boolean ifNotExists) {
+    private static boolean createSchema(DdlContext ddl, String name, long id, boolean ifNotExists) {
         if (name.startsWith("pg_")) {
             throw new TarnException(ErrorCode.RESERVED_NAME, "unacceptable schema name \"" + name + "\"")
                     .withDetail("The prefix \"pg_\" is reserved for system schemas.");
         }
         boolean exists = Catalog.isSystemSchema(name)
                 || ddl.names().catalog().schemas().contains(name)
-                || !ddl.schema().tryCreateSchema(name);
+                || !ddl.schema().tryCreateSchema(name, id);
         if (exists && !ifNotExists) {
             throw new TarnException(ErrorCode.DUPLICATE_SCHEMA, "schema \"" + name + "\" already exists");
         }
@@ -191,7 +191,7 @@ public final class ObjectCommands {
 
     private static void renameSchema(DdlContext ddl, String name, String newName) {
         List<SchemaObject> objects = ddl.schema().lockSchema(name);
-        createSchema(ddl, newName, false);
+        createSchema(ddl, newName, ddl.catalog().schemaId(name), false);
         ddl.schema()
                 .access()
                 .update(
