@@ -33,9 +33,13 @@ functionName
     | IDENTIFIER
     | QUOTED_IDENTIFIER
     | ordinaryWord
-    | LEFT
-    | RIGHT
-    | OVERLAPS
+    | functionWord
+    ;
+
+// Reserved words that can name a function, a parameter or a type.
+functionWord
+    : AUTHORIZATION | BINARY | COLLATION | CONCURRENTLY | CROSS | FREEZE | FULL | ILIKE | INNER | IS | ISNULL | JOIN
+    | LEFT | LIKE | NATURAL | NOTNULL | OUTER | OVERLAPS | RIGHT | SIMILAR | TABLESAMPLE | VERBOSE
     ;
 
 reserved

@@ -2,9 +2,9 @@
 parser grammar Routines;
 
 routineStatement
-    : CREATE (OR REPLACE)? (FUNCTION | PROCEDURE) qualifiedName routineParameters routineResult? routineOption*
+    : CREATE (OR REPLACE)? (FUNCTION | PROCEDURE) declaredName routineParameters routineResult? routineOption*
         routineBody?                                                                  # createRoutine
-    | CREATE (OR REPLACE)? AGGREGATE qualifiedName routineParameters
+    | CREATE (OR REPLACE)? AGGREGATE declaredName routineParameters
       LPAREN aggregateOption (COMMA aggregateOption)* RPAREN                          # createAggregate
     | ALTER routineKind routineName
         (routineOption+ RESTRICT? | (RENAME TO | SET SCHEMA) identifier | OWNER TO userName) # alterRoutine
@@ -22,7 +22,11 @@ aggregateOption
     ;
 
 routineName
-    : qualifiedName routineParameters?
+    : declaredName routineParameters?
+    ;
+
+declaredName
+    : qualifiedName | functionWord
     ;
 
 routineParameters
@@ -40,7 +44,7 @@ parameterMode
 
 // Words such as CHARACTER are excluded, because they can start a type name of several words.
 parameterName
-    : IDENTIFIER | QUOTED_IDENTIFIER | ordinaryWord | LEFT | RIGHT
+    : IDENTIFIER | QUOTED_IDENTIFIER | ordinaryWord | functionWord
     ;
 
 parameterType

@@ -1,5 +1,6 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.grammar.TarnParser.DeclaredNameContext;
 import java.util.List;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
@@ -63,6 +64,12 @@ final class NameBuilder {
 
     List<QualifiedName> qualified(List<QualifiedNameContext> contexts) {
         return contexts.stream().map(this::qualified).toList();
+    }
+
+    QualifiedName declared(DeclaredNameContext context) {
+        return context.qualifiedName() == null
+                ? QualifiedName.of(identifier(context.getStart()))
+                : qualified(context.qualifiedName());
     }
 
     /** Builds the name of a function. It keeps a {@code pg_catalog} qualifier, which excludes stored functions. */

@@ -63,7 +63,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
         builders.parameters.reset();
         return new CreateRoutine(
                 context.PROCEDURE() == null ? ObjectType.FUNCTION : ObjectType.PROCEDURE,
-                builders.names.qualified(context.qualifiedName()),
+                builders.names.declared(context.declaredName()),
                 context.REPLACE() != null,
                 List.copyOf(parameters),
                 result == null || table ? null : parameter(Mode.OUT, null, result.parameterType(0), null),
@@ -128,7 +128,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
                 position);
         return new CreateRoutine(
                 ObjectType.AGGREGATE,
-                builders.names.qualified(context.qualifiedName()),
+                builders.names.declared(context.declaredName()),
                 context.REPLACE() != null,
                 List.copyOf(parameters),
                 null,
@@ -308,7 +308,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     private QualifiedName name(TarnParser.RoutineNameContext context) {
-        QualifiedName name = builders.names.qualified(context.qualifiedName());
+        QualifiedName name = builders.names.declared(context.declaredName());
         TarnParser.RoutineParametersContext list = context.routineParameters();
         return list == null
                 ? name
