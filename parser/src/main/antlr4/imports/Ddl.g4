@@ -8,7 +8,7 @@ createTable
 
 createTableAs
     : CREATE (temporary | UNLOGGED)? TABLE ifNotExists? qualifiedName identifierList?
-        (WITH optionList | WITHOUT OIDS)? onCommit? tablespace? AS query (WITH NO? DATA)?
+        (WITH optionList | WITHOUT OIDS)? onCommit? tablespace? AS (query | execution) (WITH NO? DATA)?
     ;
 
 tablespace

@@ -99,7 +99,7 @@ sessionStatement
 
 sessionAction
     : PREPARE identifier (LPAREN typeName (COMMA typeName)* RPAREN)? AS dataStatement         # prepare
-    | EXECUTE identifier (LPAREN expression (COMMA expression)* RPAREN)?                      # execute
+    | execution                                                                               # execute
     | DEALLOCATE PREPARE? (identifier | ALL)                                                  # deallocate
     | DECLARE identifier (INSENSITIVE | NO SCROLL)* CURSOR ((WITH | WITHOUT) HOLD)? FOR query # declareCursor
     | (FETCH | MOVE) (NEXT | FORWARD? (EXACT_NUMBER | ALL)?) (FROM | IN)? identifier          # fetchCursor
@@ -134,4 +134,8 @@ checkTable
 
 shutdown
     : SHUTDOWN
+    ;
+
+execution
+    : EXECUTE identifier (LPAREN expression (COMMA expression)* RPAREN)?
     ;

@@ -54,6 +54,7 @@ import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.ast.statement.RenameTrigger;
 import org.tarndb.parser.ast.statement.SequenceOption;
+import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.TableElement;
@@ -162,6 +163,13 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitCreateTableAs(TarnParser.CreateTableAsContext context) {
         requireDefault(context.tablespace());
+        if (context.execution() != null) {
+            return new SessionStatement.ExecuteInto(
+                    source.between(context, context.execution()),
+                    new SessionStatementBuilder(builders).visitExecution(context.execution()),
+                    context.NO() == null,
+                    source.position(context));
+        }
         return new CreateTableAs(
                 name(context.qualifiedName()),
                 context.temporary() != null,

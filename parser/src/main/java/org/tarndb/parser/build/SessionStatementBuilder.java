@@ -25,6 +25,11 @@ final class SessionStatementBuilder extends TarnParserBaseVisitor<SessionStateme
 
     @Override
     public SessionStatement visitExecute(TarnParser.ExecuteContext context) {
+        return visitExecution(context.execution());
+    }
+
+    @Override
+    public SessionStatement.Execute visitExecution(TarnParser.ExecutionContext context) {
         return new SessionStatement.Execute(
                 builders.names.identifier(context.identifier()),
                 context.expression().stream()

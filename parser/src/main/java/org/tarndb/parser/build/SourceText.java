@@ -45,6 +45,11 @@ public final class SourceText {
         return text.startsWith(prefix, position.offset() - prefix.length());
     }
 
+    /** Returns the text from the start of one node to the start of another. */
+    String between(ParserRuleContext first, ParserRuleContext next) {
+        return text.substring(position(first).offset(), position(next).offset());
+    }
+
     ParseException unsupported(ParserRuleContext context, String feature) {
         return ParseException.unsupported(position(context), feature);
     }

@@ -202,6 +202,7 @@ final class OverloadResolver {
     private static boolean isPreferred(DeclaredType declared) {
         return declared instanceof Concrete concrete
                 && concrete.domainOid() == 0
+                && !concrete.type().equals(SqlType.NAME)
                 && concrete.type().kind() == category(declared);
     }
 
@@ -264,7 +265,7 @@ final class OverloadResolver {
                 && count(i -> Coercions.isAllowed(types.get(i), SqlType.INTERVAL, Coercions.Context.IMPLICIT)) == 2) {
             return List.of(SqlType.INTERVAL, SqlType.INTERVAL);
         }
-        if (common == null && count(i -> types.get(i).compositeDef() != null) == 2) {
+        if (common == null && count(i -> types.get(i).kind() == TypeKind.ROW) == 2) {
             // Rows of different named types are compared as records.
             common = Coercions.findCommonType(
                     types.stream().map(type -> SqlType.row(type.fields())).toList());

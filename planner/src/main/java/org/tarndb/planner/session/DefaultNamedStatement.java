@@ -52,7 +52,7 @@ final class DefaultNamedStatement implements NamedStatement {
         this.parameters = parameters;
     }
 
-    private List<ColumnDef> declarations() {
+    List<ColumnDef> declarations() {
         return parameters == null ? List.of() : parameters.declarations();
     }
 

@@ -146,6 +146,16 @@ final class DefaultPreparedSql implements PreparedSql {
         }
     }
 
+    /** Uses the values that another statement keeps for its literals, unless they are out of date. */
+    void shareLiterals(DefaultPreparedSql source, Cancellation cancellation) {
+        source.forgetLiteralsIfChanged(session.catalog());
+        if (source.parsed.literals().keepsValues()
+                && !source.discarded
+                && source.parsed.path().equals(parsed.path())) {
+            fixLiterals(source.parsed.literals(), cancellation);
+        }
+    }
+
     private void forgetLiteralsIfChanged(Catalog catalog) {
         if (parsed.literals().forgetIfChanged(catalog, parsed.path())) {
             parsed = parsed.withFixedLiterals(parsed.literals()); // A rollback would make the old plan valid again.

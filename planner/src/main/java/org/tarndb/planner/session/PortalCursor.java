@@ -37,7 +37,7 @@ record PortalCursor(SessionObjects objects, String name, DefaultPortal portal, C
             throw new TarnException(
                     ErrorCode.INVALID_CURSOR_STATE, "cursor \"" + name + "\" was closed during its loop");
         }
-        SessionCommands.requireNotNested(portal.statement());
+        SessionCommands.requireFetchable(portal.statement());
         try (Cancellation.Registration link = portal.cancellation().follow(cancellation)) {
             return portal.moveTo(row);
         }

@@ -9,6 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
@@ -186,6 +187,29 @@ final class SessionCommands {
                 commands -> commands.execute(statement, node));
     }
 
+    static CommandPlan planExecuteInto(StatementPlanner planner, SessionStatement.ExecuteInto node) {
+        DefaultNamedStatement query =
+                planner.session().objects().statement(node.source().name().text());
+        checkArguments(planner, node.source(), query.parameterTypes());
+        return new Delegation(null, List.of(), true, commands -> commands.executeInto(query, node));
+    }
+
+    /** Runs CREATE TABLE AS with the query, parameter types and kept literals of a prepared statement. */
+    private Result executeInto(DefaultNamedStatement source, SessionStatement.ExecuteInto node) {
+        if (!(source.syntax() instanceof Query query)) {
+            throw new TarnException(ErrorCode.WRONG_OBJECT_TYPE, "prepared statement is not a SELECT");
+        }
+        Cancellation cancellation = control.cancellation();
+        String sql = node.head() + SqlPrinter.print(query) + (node.withData() ? "" : " WITH NO DATA");
+        DefaultPreparedSql create = DefaultPreparedSql.withFixedTypes(
+                session,
+                session.engine().parse(sql, session.searchPath(), cancellation),
+                new ArrayList<>(source.declarations()),
+                cancellation);
+        create.shareLiterals(Objects.requireNonNull(source.prepared()), cancellation);
+        return execute(new DefaultNamedStatement(create), node.source());
+    }
+
     /** Checks that the arguments of EXECUTE can be assigned to the parameters. */
     private static void checkArguments(StatementPlanner planner, SessionStatement.Execute node, List<SqlType> types) {
         if (types.isEmpty()) {
@@ -274,8 +298,15 @@ final class SessionCommands {
         return statement.execute(values, cancellation, false);
     }
 
+    /** Checks the statement of a cursor. EXECUTE cannot start a cycle, because it checks its own target. */
+    static void requireFetchable(DefaultNamedStatement statement) {
+        if (!(statement.syntax() instanceof SessionStatement.Execute)) {
+            requireNotNested(statement);
+        }
+    }
+
     /** Prevents cycles, which the protocol could create by naming an EXECUTE or FETCH. */
-    static void requireNotNested(DefaultNamedStatement statement) {
+    private static void requireNotNested(DefaultNamedStatement statement) {
         if (statement.syntax() instanceof SessionStatement || statement.syntax() instanceof Copy) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "EXECUTE or FETCH of this utility statement is not supported");
@@ -321,7 +352,7 @@ final class SessionCommands {
     }
 
     private Result fetch(DefaultPortal cursor, SessionStatement.Fetch node) {
-        requireNotNested(cursor.statement());
+        requireFetchable(cursor.statement());
         if (node.count() == 0) {
             throw StatementErrors.unsupported("fetching the current row again", node.name());
         }

@@ -49,6 +49,7 @@ class PrivilegeRulesTest {
             RELEASE p
             PREPARE p AS SELECT 1
             EXECUTE p
+            CREATE TEMP TABLE executed AS EXECUTE p
             DEALLOCATE ALL
             DECLARE c CURSOR FOR SELECT 1
             FETCH c
@@ -298,6 +299,7 @@ class PrivilegeRulesTest {
     void nestedStatementsAreChecked() {
         run(eve, "PREPARE q AS TABLE t");
         assertDenied("EXECUTE q");
+        assertDenied("CREATE TEMP TABLE copied AS EXECUTE q");
         failure("EXPLAIN ANALYZE EXECUTE q");
         assertDenied("DECLARE c CURSOR WITH HOLD FOR TABLE t");
     }

@@ -17,6 +17,13 @@ public sealed interface SessionStatement extends Statement {
     /** {@code EXECUTE name [(arguments)]}. */
     record Execute(Identifier name, List<Expression> arguments, Position position) implements SessionStatement {}
 
+    /**
+     * {@code CREATE TABLE ... AS EXECUTE name [(arguments)] [WITH [NO] DATA]}.
+     *
+     * @param head the text before EXECUTE
+     */
+    record ExecuteInto(String head, Execute source, boolean withData, Position position) implements SessionStatement {}
+
     /** {@code DEALLOCATE name}. A null name stands for ALL. */
     record Deallocate(@Nullable Identifier name, Position position) implements SessionStatement {}
 
