@@ -2,6 +2,8 @@
 CREATE TABLE t (id int PRIMARY KEY, v int);
 INSERT INTO t SELECT i, i FROM generate_series(1, 500) i;
 --> COUNT 500
+SELECT pg_stat_get_live_tuples(relid) = n_live_tup, n_live_tup > 0, pg_stat_get_live_tuples('t_pkey'::regclass) FROM pg_stat_user_tables;
+--> true|true|0
 CREATE INDEX slow ON t (v) ONLINE NOWAIT WITH (max_rows_per_second = 1);
 ALTER JOB slow PAUSE;
 SELECT datname = current_database(), relid::regclass::text, index_relid::regclass::text, command, tuples_done < 500

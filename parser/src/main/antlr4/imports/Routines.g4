@@ -4,7 +4,7 @@ parser grammar Routines;
 routineStatement
     : CREATE (OR REPLACE)? (FUNCTION | PROCEDURE) declaredName routineParameters routineResult? routineOption*
         routineBody?                                                                  # createRoutine
-    | CREATE (OR REPLACE)? AGGREGATE declaredName routineParameters
+    | CREATE (OR REPLACE)? AGGREGATE declaredName routineParameters?
       LPAREN aggregateOption (COMMA aggregateOption)* RPAREN                          # createAggregate
     | ALTER routineKind routineName
         (routineOption+ RESTRICT? | (RENAME TO | SET SCHEMA) identifier | OWNER TO userName) # alterRoutine

@@ -1,6 +1,5 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.grammar.TarnParser.DeclaredNameContext;
 import java.util.List;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
@@ -8,6 +7,7 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
+import org.tarndb.parser.grammar.TarnParser.DeclaredNameContext;
 import org.tarndb.parser.grammar.TarnParser.FunctionNameContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierListContext;

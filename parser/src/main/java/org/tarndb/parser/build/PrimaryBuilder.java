@@ -90,9 +90,8 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     @Override
     public Expression visitSpecialValue(TarnParser.SpecialValueContext context) {
-        SpecialValue.Kind kind = context.USER() != null
-                ? SpecialValue.Kind.CURRENT_USER
-                : SpecialValue.Kind.valueOf(context.getStart().getText().toUpperCase(Locale.ROOT));
+        SpecialValue.Kind kind =
+                SpecialValue.Kind.valueOf(context.getStart().getText().toUpperCase(Locale.ROOT));
         Integer precision = context.EXACT_NUMBER() == null ? null : builders.types.integer(context.EXACT_NUMBER());
         return new SpecialValue(kind, precision, source.position(context));
     }

@@ -89,7 +89,7 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
                                 : (option.MINUS() == null ? "" : "-")
                                         + option.EXACT_NUMBER().getText(),
                         position);
-            } else if (key.matches("sfunc|stype|finalfunc") && option.typeName() != null) {
+            } else if (key.matches("sfunc|stype|finalfunc|basetype") && option.typeName() != null) {
                 names.put(key, builders.types.type(option.typeName()));
             } else if (key.equals("parallel") && option.EQUAL() != null) {
                 String mode = option.STRING() != null
@@ -106,14 +106,20 @@ final class RoutineBuilder extends TarnParserBaseVisitor<Statement> {
         if (state == null || step == null) {
             throw ParseException.of("42P13", position, "aggregate sfunc and stype must be specified");
         }
-        List<RoutineParameter> parameters = parameters(context.routineParameters());
+        TypeName input = names.get("basetype");
+        if ((input == null) == (context.routineParameters() == null)) {
+            throw ParseException.of("42P13", position, "aggregate must have either a parameter list or a basetype");
+        }
+        List<RoutineParameter> parameters = input == null
+                ? parameters(context.routineParameters())
+                : List.of(new RoutineParameter(Mode.IN, null, input, false, null, position));
         List<Expression> arguments = new ArrayList<>(List.of(new Cast(initial, state, position)));
         for (RoutineParameter parameter : parameters) {
             if (parameter.mode() != Mode.IN
                     || parameter.ofColumn()
                     || parameter.defaultValue() != null
                     || parameter.type().builtinName().matches("any(enum|.*range)?|record")) {
-                throw source.unsupported(context.routineParameters(), "this kind of aggregate parameter");
+                throw source.unsupported(context, "this kind of aggregate parameter");
             }
             arguments.add(new Cast(new Literal.NullLiteral(position), parameter.type(), position));
         }

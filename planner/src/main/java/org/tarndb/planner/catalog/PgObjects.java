@@ -77,6 +77,10 @@ public final class PgObjects {
     public static final long PG_REWRITE_OID = 2618;
     public static final long PG_TRIGGER_OID = 2620;
     public static final Location PLPGSQL = new Location(2612, 12000, 0);
+
+    /** The OIDs of the routine languages, by name. */
+    public static final Map<String, Long> LANGUAGES = Collections.unmodifiableMap(
+            new TreeMap<>(Map.of("internal", 12L, RoutineDef.SQL, 14L, "plpgsql", PLPGSQL.oid())));
     /** Has a built-in OID, so that pg_dump omits it. */
     public static final Location PLPGSQL_EXTENSION = new Location(PG_EXTENSION_OID, 11999, 0);
 
@@ -121,7 +125,6 @@ public final class PgObjects {
                     types.add(pseudoType(type.oid(), type.sqlName(), type.isArray() || type.isRange() ? -1 : 4));
                 }
             }
-            types.add(pseudoType(CSTRING_OID, "cstring", -2));
             types.add(pseudoType(INTERNAL_OID, "internal", 8));
             SystemDomains.ALL.forEach(domain -> types.addAll(typesOf(domain)));
             long oid = FIRST_ROW_TYPE_OID;

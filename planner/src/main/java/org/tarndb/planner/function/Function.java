@@ -50,6 +50,7 @@ public sealed interface Function permits Intrinsic, FunctionDefinition {
                 && !isRandom()
                 && switch (sqlName()) {
                     case "clock_timestamp",
+                            "timeofday",
                             "uuidv7",
                             "pg_sleep",
                             "pg_sleep_for",

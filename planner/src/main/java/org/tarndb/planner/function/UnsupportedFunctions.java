@@ -32,7 +32,7 @@ final class UnsupportedFunctions {
             "money|cash_words",
             "this PostgreSQL function",
             "pg_\\w+|txid_\\w+|has_\\w+_privilege|to_reg\\w+|hashtext\\w*"
-                    + "|erfc?|l?gamma|array_(sample|shuffle)|timeofday|to_ascii|current_query|(icu_)?unicode_(version|assigned)"
+                    + "|erfc?|l?gamma|array_(sample|shuffle)|to_ascii|current_query|(icu_)?unicode_(version|assigned)"
                     + "|brin_(de)?summarize_\\w+|gin_clean_pending_list|getpgusername|similar_escape",
             "the comparison of rows by their binary images",
             "\\*(=|<>|<=?|>=?)",

@@ -162,10 +162,10 @@ final class PgTypeViews {
                 };
     }
 
-    /** Returns whether a type is {@code record[]}, or a pseudo-type that only signatures contain. */
+    /** Returns whether a type is {@code record[]}, {@code cstring}, or a pseudo-type that only signatures contain. */
     private static boolean isPseudo(PgType type) {
         return type.definition() == null
-                && (type.name().name().equals("_record")
+                && (type.name().name().matches("_record|cstring")
                         || (type.type().kind() == TypeKind.UNKNOWN
                                 && !type.name().name().equals("unknown")));
     }

@@ -5,10 +5,8 @@ import static org.tarndb.planner.system.ViewBuilder.view;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -50,9 +48,6 @@ import org.tarndb.storage.type.TypeOids;
 /** The system views that describe functions and procedures. */
 final class RoutineViews {
 
-    private static final Map<String, Long> LANGUAGES =
-            new TreeMap<>(Map.of("internal", 12L, RoutineDef.SQL, 14L, "plpgsql", PgObjects.PLPGSQL.oid()));
-
     /** A row of {@code pg_proc}: a built-in or a stored function. */
     private record Proc(
             long oid,
@@ -73,8 +68,8 @@ final class RoutineViews {
         return List.of(
                 procs(),
                 aggregates(),
-                view("pg_language", scan -> LANGUAGES.keySet().stream())
-                        .column("oid", (String name) -> LANGUAGES.get(name))
+                view("pg_language", scan -> PgObjects.LANGUAGES.keySet().stream())
+                        .column("oid", (String name) -> PgObjects.LANGUAGES.get(name))
                         .column("lanname", name -> name)
                         .column("lanispl", name -> name.equals("plpgsql"))
                         // psql lists only the languages that have a handler.
@@ -115,7 +110,11 @@ final class RoutineViews {
                                         .get(Objects.requireNonNull(p.builtIn).schema())
                                 : scan.schemaOid(p.stored.name()))
                 .column("proowner", (p, scan) -> scan.ownerOid(p.stored))
-                .column("prolang", stored(routine -> LANGUAGES.get(language(routine)), LANGUAGES.get("internal")))
+                .column(
+                        "prolang",
+                        stored(
+                                routine -> PgObjects.LANGUAGES.get(language(routine)),
+                                PgObjects.LANGUAGES.get("internal")))
                 .column(
                         "procost",
                         stored(

@@ -22,9 +22,10 @@ public final class SystemType extends TextType {
     public static final SystemType ACLITEM = new SystemType(3, "aclitem", 1033, 1034, 16, ".*=[a-zA-Z*]*/.+");
     public static final SystemType NODE_TREE = new SystemType(4, "pg_node_tree", 194, 0, -1, "(?!)");
     public static final SystemType LSN = new SystemType(5, "pg_lsn", 3220, 3221, 8, "(?!)");
+    public static final SystemType CSTRING = new SystemType(6, "cstring", 2275, 1263, -2, "(?s).*");
 
     /** The types by their scale, which files store. */
-    static final List<SystemType> ALL = List.of(TID, XID, CID, ACLITEM, NODE_TREE, LSN);
+    static final List<SystemType> ALL = List.of(TID, XID, CID, ACLITEM, NODE_TREE, LSN, CSTRING);
 
     private final String name;
     private final String syntax;

@@ -16,6 +16,7 @@ public record SpecialValue(Kind kind, @Nullable Integer precision, Position posi
         CURRENT_TIMESTAMP,
         LOCALTIME,
         LOCALTIMESTAMP,
+        USER,
         CURRENT_USER,
         SESSION_USER,
         CURRENT_ROLE,

@@ -500,6 +500,26 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_database_size(T) -> bigint for text, oid",
                 "Estimated bytes of all tables and indexes.",
                 a -> database(a, a.value(0)).map(database -> size(a, database)));
+        lookup(
+                d,
+                "pg_stat_get_live_tuples(oid) -> bigint",
+                "Estimated committed rows of a table.",
+                a -> Optional.of(relation(a, 0).map(table -> liveRows(a, table)).orElse(0L)));
+        d.scalar("pg_stat_get_dead_tuples(oid) -> bigint", "Always 0.", a -> 0L).stable();
+        lookup(
+                d,
+                "pg_stat_get_last_analyze_time pg_stat_get_last_autoanalyze_time pg_stat_get_last_vacuum_time"
+                        + " pg_stat_get_last_autovacuum_time(oid) -> timestamptz",
+                "Always null, as in `pg_stat_all_tables`.",
+                a -> Optional.empty());
+    }
+
+    private static long liveRows(Arguments a, PgRelation relation) {
+        ReadView data = SystemFunctions.services(a).catalog().confirmed();
+        TableDef table = relation.object() == null || relation.index() != null
+                ? null
+                : data.catalog().table(relation.object().id());
+        return table == null ? 0 : data.table(table).estimate(KeyRange.all());
     }
 
     /** Declares the functions on kinds of objects that a Tarn database never contains. */

@@ -43,7 +43,7 @@ public final class PgFunctions {
             addSupport(kind, pseudoValue("any" + kind.replace("domain", "")));
         }
         TypeOids.entries().forEach(type -> addSupport(type.name(), value(type.type())));
-        Stream.concat(Stream.of(PseudoType.values()).map(PseudoType::sqlName), Stream.of("cstring", "internal"))
+        Stream.concat(Stream.of(PseudoType.values()).map(PseudoType::sqlName), Stream.of("internal"))
                 .forEach(type -> addSupport(type, pseudoValue(type)));
         FunctionInfo.Value internal = pseudoValue("internal");
         Stream.of("array", "raw_array", "jsonb")

@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.Arguments;
@@ -104,7 +105,16 @@ final class PrivilegeFunctions implements FunctionLibrary {
             boolean exists = types.nameOf(types.require(object(a)).oid()).isPresent();
             return user(a).isAdministrator() || exists ? Optional.of(true) : Optional.empty();
         });
-        d.scalar(signatures("has_language_privilege", "text, oid"), "True: every user may use languages.", a -> true);
+        lookup(d, signatures("has_language_privilege", "text, oid"), "True: every user may use languages.", a -> {
+            boolean isAdministrator = user(a).isAdministrator();
+            if (object(a) instanceof String name && !PgObjects.LANGUAGES.containsKey(name)) {
+                throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "language", name);
+            }
+            return Optional.of(true)
+                    .filter(held -> isAdministrator
+                            || object(a) instanceof String
+                            || PgObjects.LANGUAGES.containsValue(object(a)));
+        });
         lookup(
                 d,
                 signatures("has_server_privilege has_foreign_data_wrapper_privilege", "text, oid"),
@@ -115,10 +125,12 @@ final class PrivilegeFunctions implements FunctionLibrary {
                     }
                     return Optional.empty();
                 });
-        d.scalar(
-                        signatures("has_tablespace_privilege", "text, oid"),
-                        "True for an administrator.",
-                        a -> user(a).isAdministrator())
+        d.scalar(signatures("has_tablespace_privilege", "text, oid"), "True for an administrator.", a -> {
+                    if (object(a) instanceof String name && !name.matches("pg_default|pg_global")) {
+                        throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "tablespace", name);
+                    }
+                    return user(a).isAdministrator();
+                })
                 .stable();
         d.scalar(
                         "makeaclitem(grantee oid, grantor oid, privileges text, is_grantable boolean) -> aclitem",

@@ -9,6 +9,7 @@ import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionServices;
+import org.tarndb.planner.function.format.DateTimeTemplate;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
@@ -103,6 +104,11 @@ final class SystemFunctions implements FunctionLibrary {
                         a -> DateTimes.toMicros(a.context().statementTime()))
                 .stable();
         d.scalar("clock_timestamp() -> timestamptz", "Actual current time.", SystemFunctions::clockTime)
+                .volatileResult(Input.LEADER);
+        d.scalar(
+                        "timeofday() -> text",
+                        "Actual current time, as text.",
+                        a -> new DateTimeTemplate("Dy Mon DD HH24:MI:SS.US YYYY TZ").format(clockTime(a), a.zone()))
                 .volatileResult(Input.LEADER);
         d.scalar("pg_sleep(seconds float8) -> void", "Waits.", a -> sleep(a, a.real(0)))
                 .volatileResult();
