@@ -107,6 +107,11 @@ EXECUTE unused(1, 1, 'abc', 'sad', '(1,a)', 't', '{0}');
 PREPARE no_rows AS UPDATE t SET p = $1 WHERE false;
 EXECUTE no_rows(0);
 --> ERROR 23514
+PREPARE elements AS SELECT array_append(ARRAY[p], $1), ARRAY[p] @> $2, lag(p, 1, $3) OVER (), nullif(p, $4), p + $5 FROM t;
+SELECT * FROM types WHERE name = 'elements';
+--> elements|{positive,positive[],positive,integer,integer}|{positive[],boolean,positive,integer,integer}
+EXECUTE elements(0, '{1}', 1, 1, 1);
+--> ERROR 23514
 PREPARE units(days) AS SELECT $1::text;
 EXECUTE units('3');
 --> 3 days

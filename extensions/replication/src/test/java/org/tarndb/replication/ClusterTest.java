@@ -511,6 +511,23 @@ class ClusterTest {
 
     @Test
     @Tag("slow")
+    void followersPrepareQueriesForAcknowledgedDefinitions() throws Exception {
+        String leader = cluster.startAll("ab", PATIENT);
+        String follower = cluster.followers().get(0);
+        for (int i = 0; i < 10; i++) {
+            cluster.run(leader, "CREATE DOMAIN d AS int; CREATE TABLE t AS SELECT 1 AS a");
+            assertEquals("1", cluster.run(follower, "SELECT 1::d"));
+            cluster.run(leader, "ALTER DOMAIN d ADD CHECK (VALUE > 1)");
+            assertFails("23514", "", () -> cluster.run(follower, "SELECT 1::d"));
+            cluster.run(leader, "ALTER TABLE t ALTER a TYPE bigint");
+            cluster.run(follower, "PREPARE p" + i + " AS SELECT a FROM t WHERE a < $1");
+            assertEquals("1", cluster.run(follower, "EXECUTE p" + i + "(5000000000)"));
+            cluster.run(leader, "DROP TABLE t; DROP DOMAIN d");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void peersNeedTrustedCertificate() throws Exception {
         String authority = ";peer_tls_ca=" + directory.resolve("good.crt");
         String leader = cluster.startAll("ab", PATIENT + certificate("good") + authority);

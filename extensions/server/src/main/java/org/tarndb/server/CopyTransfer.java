@@ -108,7 +108,14 @@ final class CopyTransfer {
         public void writeRow(Rows row) throws IOException {
             beginBinaryRow(row.columns().size());
             for (int i = 0; i < row.columns().size(); i++) {
-                ValueWriter.write(out, row.columns().get(i).type(), row.get(i), true, zone, TextStyle.DEFAULT);
+                ValueWriter.write(
+                        out,
+                        row.columns().get(i).type(),
+                        row.columns().get(i).domain(),
+                        row.get(i),
+                        true,
+                        zone,
+                        TextStyle.DEFAULT);
             }
             out.end();
         }

@@ -326,7 +326,8 @@ final class QueryProcessor {
             NamedStatement.Origin origin = statement.origin(column);
             SqlType type = column.type().kind() == TypeKind.UNKNOWN ? SqlType.TEXT : column.type();
             out.string(column.label()).int32(origin.tableOid()).int16(origin.columnNumber());
-            out.int32(TypeOids.of(type)).int16(TypeOids.length(type)).int32(TypeOids.modifier(type));
+            int oid = ValueWriter.typeOid(type, column.domain());
+            out.int32(oid).int16(TypeOids.length(type)).int32(oid == TypeOids.of(type) ? TypeOids.modifier(type) : -1);
             out.int16(binary.test(i) ? 1 : 0);
         }
         out.end();
@@ -365,7 +366,14 @@ final class QueryProcessor {
             List<ResultColumn> columns = row.columns();
             out.begin('D').int16(columns.size());
             for (int i = 0; i < columns.size(); i++) {
-                ValueWriter.write(out, columns.get(i).type(), row.get(i), portal.isBinary(i), zone, session.style());
+                ValueWriter.write(
+                        out,
+                        columns.get(i).type(),
+                        columns.get(i).domain(),
+                        row.get(i),
+                        portal.isBinary(i),
+                        zone,
+                        session.style());
             }
             out.end();
         }

@@ -35,7 +35,7 @@ class BinaryFormatTest {
         MessageMemory memory = new MessageMemory(1 << 20);
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         MessageWriter out = new MessageWriter(bytes::write, memory);
-        ValueWriter.write(out.begin('D'), type, value, true, ZoneOffset.UTC, TextStyle.DEFAULT);
+        ValueWriter.write(out.begin('D'), type, null, value, true, ZoneOffset.UTC, TextStyle.DEFAULT);
         out.end();
         out.flush();
         MessageReader in = new MessageReader(new ByteArrayInputStream(bytes.toByteArray())::read, memory);

@@ -98,6 +98,17 @@ class ProtocolTest {
     }
 
     @Test
+    void describesArrayOfDomainAndRejectsDroppedDomain() throws IOException {
+        client.query("CREATE DOMAIN tenths AS numeric(5, 1); ALTER TABLE t ADD n tenths");
+        String oid = client.query("SELECT 'tenths[]'::regtype::oid").replaceAll(".*D\\((\\d+).*", "$1");
+        assertEquals("T(" + oid + ") C(SELECT 0) Z(I)", client.query("SELECT ARRAY[n] FROM t"));
+        client.parse("insert", "INSERT INTO t (id, n) VALUES (1, $1)").sync();
+        other.query("ALTER TABLE t ALTER n TYPE numeric; DROP DOMAIN tenths");
+        client.bind("", "insert", "1.26").execute("", 0).sync();
+        assertCommittedRows(0);
+    }
+
+    @Test
     void rejectsBinaryArrayOfAnotherElementType() throws IOException {
         byte[] emptyFloats = WireClient.encode(0, 0, 700);
         client.parse("", "SELECT $1::int[]").send('B', "", "", ONE, ONE, ONE, emptyFloats.length, emptyFloats, NONE);

@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
@@ -18,6 +19,7 @@ import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.ScalarSubquery;
 import org.tarndb.parser.ast.expression.Subscript;
@@ -28,8 +30,10 @@ import org.tarndb.planner.analyzer.Scope.BoundSubquery;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -120,6 +124,44 @@ public final class ExpressionBinder {
             operands.add(bindOperand(node));
         }
         return operands;
+    }
+
+    /**
+     * Gives the untyped parameters of a polymorphic array function or operator, or of {@code lag} or {@code lead}, the
+     * domain of the other arguments. Replaces them in {@code bound}.
+     */
+    public void inferDomains(ResolvedCall call, List<Expression> nodes, List<Expr> bound) {
+        if (bound.stream().noneMatch(context.parameters()::awaitsType)
+                || !call.positions().isEmpty()) {
+            return;
+        }
+        List<Integer> polymorphic = IntStream.range(0, nodes.size())
+                .filter(i -> call.definition().parameterType(i).matches("ANY(ELEMENT|COMPATIBLE|(COMPATIBLE)?ARRAY)"))
+                .boxed()
+                .toList();
+        DomainDef.Use domain = ExpressionDomains.common(polymorphic.stream()
+                .filter(i -> !Coercer.isUnknown(bound.get(i)))
+                .map(i -> ExpressionDomains.element(context.domains().of(nodes.get(i)), false)));
+        // Some other functions are polymorphic only in Tarn.
+        if (domain == null
+                || !(call.definition().sqlName().matches("lag|lead")
+                        || polymorphic.stream()
+                                .anyMatch(
+                                        i -> call.definition().parameterType(i).endsWith("ARRAY")))) {
+            return;
+        }
+        SqlType element = domain.definition().value().type();
+        for (int i : polymorphic) {
+            if (nodes.get(i) instanceof Parameter) {
+                boolean array = call.argumentTypes().get(i).kind() == TypeKind.ARRAY;
+                context.parameters()
+                        .inferFrom(
+                                bound.get(i),
+                                ParameterTypes.declaration(array ? SqlType.array(element) : element)
+                                        .withDomain(new DomainDef.Use(domain.definition(), array)));
+                bound.set(i, bindOperand(nodes.get(i)));
+            }
+        }
     }
 
     /** Binds a select list or a RETURNING clause, expanding {@code *}. */

@@ -104,7 +104,13 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     private Expr call(String name, Expression... operands) {
-        return context.call(name, binder.bindOperands(List.of(operands)));
+        List<Expr> bound = binder.bindOperands(List.of(operands));
+        return call(context.resolve(name, bound), List.of(operands), bound);
+    }
+
+    private Expr call(ResolvedCall overload, List<Expression> nodes, List<Expr> bound) {
+        binder.inferDomains(overload, nodes, bound);
+        return context.call(overload, bound);
     }
 
     private Expr condition(Expression node, String construct) {
@@ -381,7 +387,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                 && Casts.exists(bound.get(0).type(), target)) {
             return cast(bound.get(0), target);
         }
-        Expr call = context.call(context.resolve(node.name(), bound, names), bound);
+        Expr call = call(context.resolve(node.name(), bound, names), arguments, bound);
         return function.equals("nullif") ? adjustNullIf(call, bound) : call;
     }
 

@@ -10,11 +10,13 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -108,7 +110,11 @@ public final class ParsedStatement {
     public boolean readsReplicatedData() {
         Boolean result = readsReplicatedData;
         if (result == null) {
-            result = !(statement() instanceof Query) || mentionsReplicatedData(statement());
+            result = !(statement() instanceof Query)
+                    || mentionsReplicatedData(statement())
+                    || parameterTypes.stream()
+                            .anyMatch(type ->
+                                    type != null && !type.typeAddresses().isEmpty());
             readsReplicatedData = result;
         }
         return result;
@@ -152,6 +158,9 @@ public final class ParsedStatement {
     private static boolean mentionsReplicatedData(@Nullable Object tree) {
         if (tree instanceof NamedTable table) {
             return !table.name().toString().startsWith("information_schema.tarn_");
+        }
+        if (tree instanceof TypeName type) {
+            return !BuiltinTypes.names().contains(type.builtinName());
         }
         if (tree instanceof List<?> list) {
             return list.stream().anyMatch(ParsedStatement::mentionsReplicatedData);

@@ -28,6 +28,7 @@ import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
+import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
@@ -42,6 +43,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.Database;
 import org.tarndb.txn.statement.RowTracker;
 
 /**
@@ -97,6 +99,9 @@ final class DefaultPreparedSql implements PreparedSql {
         types.replaceAll(type -> Objects.requireNonNullElse(type, ParameterTypes.UNKNOWN));
         DefaultPreparedSql prepared = session.preparer()
                 .prepare(types.isEmpty() ? parsed : session.engine().withParameterTypes(parsed, types), cancellation);
+        if (prepared.isStaleOnFollower(cancellation)) {
+            prepared = session.preparer().prepare(prepared.parsed, cancellation);
+        }
         prepared.fixed = FixedParameters.of(prepared, declared);
         return prepared;
     }
@@ -106,8 +111,24 @@ final class DefaultPreparedSql implements PreparedSql {
         if (!parameterTypes().isEmpty()) {
             return withFixedTypes(session, parsed, List.of(), cancellation);
         }
+        if (isStaleOnFollower(cancellation)) {
+            replan(cancellation);
+        }
         fixed = FixedParameters.of(this, List.of());
         return this;
+    }
+
+    /** Lets a follower catch up before the types of a query are fixed, and returns whether they may have changed. */
+    private boolean isStaleOnFollower(Cancellation cancellation) {
+        Database database = session.engine().database();
+        if (!database.isReplicated()
+                || database.isLeader()
+                || !(planned.plan() instanceof QueryPlan)
+                || !(parsed.readsReplicatedData() || privileges().callsRoutines())) {
+            return false;
+        }
+        session.transaction().awaitCurrent(cancellation);
+        return isStale();
     }
 
     @Nullable
@@ -290,6 +311,9 @@ final class DefaultPreparedSql implements PreparedSql {
         }
         ParsedStatement reparsed =
                 session.engine().parse(sql(), session.searchPath(), parsed.variables(), cancellation);
+        if (fixed != null) {
+            fixed.requireTypes(session.preparer().planningView(parsed).catalog());
+        }
         DefaultPreparedSql fresh = session.preparer().prepare(withFixedParameters(reparsed), cancellation);
         if (keepsLiterals) {
             fresh.fixLiterals(cancellation);

@@ -18,7 +18,10 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -91,6 +94,20 @@ final class FixedParameters {
         }
     }
 
+    /** Fails if a type has been dropped. Drivers react to the error code by preparing the statement again. */
+    void requireTypes(Catalog current) {
+        for (int i = 0; hasUserTypes && i < declarations.size(); i++) {
+            for (ObjectAddress type : declarations.get(i).typeAddresses()) {
+                if (!current.contains(type)) {
+                    throw new TarnException(
+                                    ErrorCode.RESULT_TYPE_CHANGED,
+                                    "type of parameter $" + (i + 1) + " has been dropped")
+                            .withHint("Prepare the statement again.");
+                }
+            }
+        }
+    }
+
     /** Returns whether the arguments are valid without {@link #convert}. */
     boolean accepts(Parameters arguments) {
         for (int i = 0; i < types.size(); i++) {
@@ -103,6 +120,7 @@ final class FixedParameters {
 
     /** Converts the arguments of an execution in place, and checks their domains. */
     void convert(Catalog current, EvaluationContext context) {
+        requireTypes(current);
         refresh(current);
         BindContext binder = BindContext.of(current, session.searchPath());
         Parameters arguments = context.parameters();

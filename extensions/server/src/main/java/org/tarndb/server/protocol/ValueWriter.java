@@ -5,6 +5,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.Interval;
@@ -41,23 +42,42 @@ public final class ValueWriter {
 
     private ValueWriter() {}
 
+    /** Returns the OID that describes a result. It is that of the base type for a domain, but not for an array of one. */
+    public static int typeOid(SqlType type, DomainDef.@Nullable Use domain) {
+        DomainDef.Use array = arrayOfDomain(domain);
+        return array == null ? TypeOids.of(type) : (int) array.oid();
+    }
+
+    private static DomainDef.@Nullable Use arrayOfDomain(DomainDef.@Nullable Use domain) {
+        return domain == null || domain.array()
+                ? domain
+                : arrayOfDomain(domain.definition().value().domain());
+    }
+
     /** Writes the length and the bytes of a value. */
     public static void write(
-            MessageWriter out, SqlType type, @Nullable Object value, boolean binary, ZoneId zone, TextStyle style) {
+            MessageWriter out,
+            SqlType type,
+            DomainDef.@Nullable Use domain,
+            @Nullable Object value,
+            boolean binary,
+            ZoneId zone,
+            TextStyle style) {
         if (value == null) {
             out.int32(-1);
             return;
         }
         int start = out.beginValue();
         if (binary) {
-            writeBinary(out, type, value, zone);
+            writeBinary(out, type, domain, value, zone);
         } else {
             out.text(type.format(value, zone, style));
         }
         out.endValue(start);
     }
 
-    private static void writeBinary(MessageWriter out, SqlType type, Object value, ZoneId zone) {
+    private static void writeBinary(
+            MessageWriter out, SqlType type, DomainDef.@Nullable Use domain, Object value, ZoneId zone) {
         long number = value instanceof Long boxed ? boxed : 0;
         if (type.equals(SqlType.BYTE_CHAR)) {
             out.bytes(type.send(value));
@@ -87,7 +107,7 @@ public final class ValueWriter {
             }
             case JSONB -> out.int8(JSONB_VERSION).text(type.format(value, zone));
             case OID_ALIAS -> out.int32((int) ((NamedOid) value).oid());
-            case ARRAY -> writeArray(out, type.element(), SqlType.elements(value), zone);
+            case ARRAY -> writeArray(out, type.element(), arrayOfDomain(domain), SqlType.elements(value), zone);
             case ROW -> writeRow(out, type.fields(), SqlType.elements(value), zone);
             case CHAR, VARCHAR, TEXT, JSON, ENUM, UNKNOWN -> out.text(type.format(value, zone));
             default -> {
@@ -104,7 +124,7 @@ public final class ValueWriter {
         if (type.isMultirange()) {
             out.int32(value.size());
             for (int i = 0; i < value.size(); i++) {
-                write(out, type.rangeType(), value.range(i), true, zone, TextStyle.DEFAULT);
+                write(out, type.rangeType(), null, value.range(i), true, zone, TextStyle.DEFAULT);
             }
         } else if (value.isEmpty()) {
             out.int8(RANGE_EMPTY);
@@ -117,7 +137,7 @@ public final class ValueWriter {
                             : value.upper().after() ? UPPER_INCLUSIVE : 0));
             for (Multirange.Cut bound : value.cuts()) {
                 if (bound.value() != null) {
-                    write(out, type.subtype(), bound.value(), true, zone, TextStyle.DEFAULT);
+                    write(out, type.subtype(), null, bound.value(), true, zone, TextStyle.DEFAULT);
                 }
             }
         }
@@ -154,16 +174,24 @@ public final class ValueWriter {
         }
     }
 
-    private static void writeArray(MessageWriter out, SqlType element, List<@Nullable Object> values, ZoneId zone) {
+    private static void writeArray(
+            MessageWriter out,
+            SqlType element,
+            DomainDef.@Nullable Use domain,
+            List<@Nullable Object> values,
+            ZoneId zone) {
         ArrayShape shape = ArrayShape.of(values);
         out.int32(shape.dimensions())
                 .int32(values.stream().anyMatch(Objects::isNull) ? 1 : 0)
-                .int32(TypeOids.of(element));
+                .int32(
+                        domain == null
+                                ? TypeOids.of(element)
+                                : (int) TypeOids.ofObject(domain.definition().id()));
         for (int i = 0; i < shape.dimensions(); i++) {
             out.int32(shape.length(i)).int32(shape.lower(i));
         }
         for (Object value : values) {
-            write(out, element, value, true, zone, TextStyle.DEFAULT);
+            write(out, element, null, value, true, zone, TextStyle.DEFAULT);
         }
     }
 
@@ -172,10 +200,11 @@ public final class ValueWriter {
         out.int32(fields.size());
         for (int i = 0; i < fields.size(); i++) {
             SqlType type = fields.get(i).type();
-            SqlType.Domain domain = fields.get(i).domain();
+            DomainDef.Use domain = (DomainDef.Use) fields.get(i).domain();
             write(
                     out.int32(domain == null ? TypeOids.of(type) : (int) domain.oid()),
                     type,
+                    domain,
                     values.get(i),
                     true,
                     zone,

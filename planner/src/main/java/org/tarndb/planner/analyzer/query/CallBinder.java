@@ -73,6 +73,9 @@ final class CallBinder {
         ResolvedCall function =
                 routine == null ? context.resolve(node.name(), inputs, names) : context.resolve("array_agg", inputs);
         checkClauses(node, function.definition().kind());
+        if (routine == null) {
+            binder.inferDomains(function, RoutineBinder.values(node), arguments);
+        }
         // A hypothetical-set aggregate, such as rank(5) WITHIN GROUP (...), shares its name with a window function.
         boolean hypothetical = directArgumentCount > 0
                 && !node.withinGroup().isEmpty()
