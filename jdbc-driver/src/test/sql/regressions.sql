@@ -322,3 +322,25 @@ SELECT pg_typeof(nullif(1, 2::real)), pg_typeof(nullif(1::real, 2)), pg_typeof(n
 --> double precision|real|double precision
 SELECT nullif(16777217, 16777216::real), nullif(0.1::real, 0.1), nullif(0.1::real, '0.1'), nullif(2, 2::real);
 --> 1.6777217E7|0.1|NULL|NULL
+
+-- REINDEX options, records with different string types, and xid compared with an integer.
+CREATE TABLE reindexed (a text, b varchar);
+REINDEX (VERBOSE) TABLE reindexed;
+REINDEX (CONCURRENTLY false, VERBOSE 0) TABLE reindexed;
+REINDEX (CONCURRENTLY) TABLE reindexed;
+REINDEX (FAST) TABLE reindexed;
+--> ERROR 42601
+SELECT x = y FROM (SELECT 'a'::text) x, (SELECT 'a'::varchar) y;
+--> ERROR 42804
+SELECT x IS DISTINCT FROM y FROM (SELECT 'a'::text) x, (SELECT 'a'::varchar) y;
+--> ERROR 42804
+SELECT ROW('a'::text) = ROW('a'::varchar);
+--> true
+DO $$DECLARE x record; y record; BEGIN SELECT 'a'::text INTO x; SELECT 'a'::varchar INTO y; PERFORM x IS DISTINCT FROM y; END$$;
+--> ERROR 42804
+SELECT '1'::xid = 1, '1'::xid <> 1::smallint, '4294967295'::xid = -1, '1'::xid IN (1, 2);
+--> true|false|true|true
+SELECT 1 = '1'::xid;
+--> ERROR 42883
+SELECT '1'::xid = 1::bigint;
+--> ERROR 42883

@@ -26,7 +26,7 @@ ALTER TABLE lasting ALTER a TYPE brief;
 CREATE SCHEMA movable;
 CREATE VIEW names AS SELECT 'lasting_pkey'::regclass::text;
 --> ERROR 0A000
-CREATE VIEW names AS SELECT 'movable'::regnamespace::text;
+CREATE VIEW names AS SELECT pg_relation_size('lasting_pkey');
 --> ERROR 0A000
 CREATE VIEW names AS SELECT 'lasting_pkey'::text::regclass::text AS i, 'movable'::text::regnamespace::text AS s, 'pg_class'::regclass::text AS c;
 TABLE names;

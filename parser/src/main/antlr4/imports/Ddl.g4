@@ -352,8 +352,10 @@ alterJob
     ;
 
 reindex
-    : REINDEX (INDEX | TABLE) (CONCURRENTLY qualifiedName | qualifiedName onlineClause?)
-    | REINDEX (SCHEMA CONCURRENTLY? identifier | DATABASE CONCURRENTLY? identifier?)
+    : REINDEX (LPAREN explainOption (COMMA explainOption)* RPAREN)?
+      (INDEX | TABLE) (CONCURRENTLY qualifiedName | qualifiedName onlineClause?)
+    | REINDEX (LPAREN explainOption (COMMA explainOption)* RPAREN)?
+      (SCHEMA CONCURRENTLY? identifier | DATABASE CONCURRENTLY? identifier?)
     ;
 
 createExtension

@@ -37,7 +37,7 @@ final class ExplainBuilder {
                 builders.source.position(context));
     }
 
-    private boolean flag(ExplainOptionContext option) {
+    boolean flag(ExplainOptionContext option) {
         return switch (value(option)) {
             case "TRUE", "ON", "1" -> true;
             case "FALSE", "OFF", "0" -> false;

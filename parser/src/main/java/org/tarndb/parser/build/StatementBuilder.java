@@ -137,19 +137,27 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitReindex(TarnParser.ReindexContext context) {
+        ExplainBuilder options = new ExplainBuilder(builders);
+        boolean concurrently = false;
+        for (TarnParser.ExplainOptionContext option : context.explainOption()) {
+            String name = builders.names.identifier(option.getStart()).text();
+            switch (name) {
+                case "concurrently" -> concurrently = options.flag(option);
+                case "verbose" -> options.flag(option);
+                case "tablespace" -> throw source.unsupported(option, "REINDEX option TABLESPACE");
+                default -> throw source.error(option, "unrecognized REINDEX option \"" + name + "\"", null);
+            }
+        }
+        concurrently |= context.CONCURRENTLY() != null;
         if (context.qualifiedName() == null) {
             Identifier name = context.identifier() == null ? null : builders.names.identifier(context.identifier());
             boolean schema = context.SCHEMA() != null;
-            return new ReindexAll(
-                    schema ? name : null,
-                    schema ? null : name,
-                    context.CONCURRENTLY() != null,
-                    source.position(context));
+            return new ReindexAll(schema ? name : null, schema ? null : name, concurrently, source.position(context));
         }
         return new Reindex(
                 context.INDEX() != null ? Reindex.Target.INDEX : Reindex.Target.TABLE,
                 builders.names.qualified(context.qualifiedName()),
-                context.CONCURRENTLY() == null
+                !concurrently || context.onlineClause() != null
                         ? online(context.onlineClause())
                         : new OnlineClause(false, List.of(), source.position(context)),
                 source.position(context));

@@ -214,6 +214,13 @@ public final class BindContext {
         return bound;
     }
 
+    /** Treats the whole statement as stored SQL. Unlike {@link #inStoredSql}, it still records the references. */
+    public BindContext forStoredSql() {
+        names = names.forStoredSql();
+        storedCalls = routine -> true;
+        return this;
+    }
+
     public BindContext withoutInlining() {
         inlinedBodies = MAX_INLINED_BODIES;
         return this;
@@ -335,9 +342,7 @@ public final class BindContext {
         storedCalls = calls;
         NameResolver outerNames = names;
         References outerReferences = references;
-        names = new NameResolver(
-                names.catalog(),
-                new SearchPath(List.of(Catalog.DEFAULT_SCHEMA), names.path().temporarySchema()));
+        names = names.forStoredSql();
         references = new References();
         try {
             return withVariables(null, analysis);

@@ -42,6 +42,7 @@ import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TimeZones;
 import org.tarndb.storage.type.TypeKind;
@@ -113,6 +114,9 @@ public final class Coercer {
             TypeKind from = expr.type().baseType().kind();
             SqlType source = from.isInteger() || from == TypeKind.OID_ALIAS ? SqlType.OID : SqlType.TEXT;
             Expr name = coerce(expr, type.kind() == TypeKind.ARRAY ? SqlType.array(source) : source);
+            if (isUnknown(expr) && expr instanceof Literal literal && literal.value() instanceof String text) {
+                literalTypes.put(text, type);
+            }
             boolean checked = isUnknown(expr) && checkNames(name) && context.hasCheckedNames();
             return Call.of((checked ? "$" : "") + type.shortName(), name);
         }
@@ -171,6 +175,13 @@ public final class Coercer {
      * that negative ones wrap around.
      */
     List<Expr> matchOids(List<Expr> values) {
+        if (values.get(0).type().equals(SystemType.XID)) { // An integer has no direct cast to xid.
+            return values.stream()
+                    .map(value -> value.type().kind().isInteger()
+                            ? coerce(coerce(value, SqlType.TEXT), SystemType.XID)
+                            : value)
+                    .toList();
+        }
         if (values.stream()
                         .map(Expr::type)
                         .filter(type -> type.kind().isNamedOid())

@@ -101,8 +101,7 @@ final class ComparisonBinder {
         for (int i = 0; i < Math.min(left.fields().size(), right.fields().size()); i++) {
             SqlType a = left.fields().get(i).type();
             SqlType b = right.fields().get(i).type();
-            boolean maybeUntyped = a.equals(SqlType.TEXT) || b.equals(SqlType.TEXT);
-            if (a.baseType().kind() != b.baseType().kind() && !maybeUntyped) {
+            if (a.baseType().kind() != b.baseType().kind()) {
                 throw new TarnException(
                         ErrorCode.DATATYPE_MISMATCH,
                         "cannot compare dissimilar column types " + a.unconstrained() + " and " + b.unconstrained()

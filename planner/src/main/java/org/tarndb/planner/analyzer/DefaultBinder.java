@@ -1,11 +1,15 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.List;
 import java.util.Objects;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.Literal.StringLiteral;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.type.SqlType;
 
 /** Binder for column default expressions, which the catalog stores as SQL text. */
 public final class DefaultBinder {
@@ -18,6 +22,11 @@ public final class DefaultBinder {
             return Literal.ofNull(column.type());
         }
         Expression node = new SqlParser().parseExpression(sql);
+        if (column.isIdentity()
+                && node instanceof FunctionCall call
+                && call.arguments().get(0) instanceof StringLiteral sequence) {
+            return context.call("$next_identity", List.of(new Literal(SqlType.TEXT, sequence.value())));
+        }
         ColumnDef source = column.expression() != null
                 ? column
                 : Objects.requireNonNull(column.scalarDomain()).value();

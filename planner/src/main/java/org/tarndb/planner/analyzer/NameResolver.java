@@ -48,6 +48,12 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         }
         return new NameResolver(types, new SearchPath(List.copyOf(types.schemas()), null));
     }
+
+    /** Returns the resolver for stored SQL, whose names need no USAGE on their schemas. */
+    public NameResolver forStoredSql() {
+        return new NameResolver(catalog, new SearchPath(List.of(Catalog.DEFAULT_SCHEMA), path.temporarySchema()));
+    }
+
     /** Parses a name that is given as a string, as in {@code nextval('app."Ids"')}. Throws INVALID_NAME. */
     public static QualifiedName parse(String text) {
         List<String> parts = Identifiers.split(text, '.');

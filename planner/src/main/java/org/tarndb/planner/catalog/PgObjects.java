@@ -427,7 +427,12 @@ public final class PgObjects {
         long oid = TypeOids.ofObject(address.id());
         long indexOid = PgRelation.indexOid(address.id(), address.part());
         return switch (address.kind()) {
-            case SCHEMA -> new Location(PG_NAMESPACE_OID, schemas.getOrDefault(address.name(), 0L), 0);
+            case SCHEMA -> {
+                String name = address.name().isEmpty()
+                        ? catalog.schemasAt(address).stream().findFirst().orElse("")
+                        : address.name();
+                yield new Location(PG_NAMESPACE_OID, schemas.getOrDefault(name, 0L), 0);
+            }
             case EXTENSION ->
                 address.name().equals("plpgsql")
                         ? PLPGSQL_EXTENSION

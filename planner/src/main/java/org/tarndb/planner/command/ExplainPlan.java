@@ -34,7 +34,7 @@ import org.tarndb.txn.memory.QueryMemory;
  * @param name the text to show for a statement that has no operators
  */
 public record ExplainPlan(Explain options, StatementPlan explained, String name) implements CommandPlan {
-    private static final List<ResultColumn> COLUMNS = List.of(ListRows.text("plan"));
+    private static final List<ResultColumn> COLUMNS = List.of(ListRows.text("QUERY PLAN"));
 
     @Override
     public List<ResultColumn> columns() {

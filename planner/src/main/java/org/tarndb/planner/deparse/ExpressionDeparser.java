@@ -78,6 +78,7 @@ import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
@@ -548,7 +549,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     ? List.of(convert(left, a), convert(right, SqlType.TEXT))
                     : arguments(operator.replace("!~~", "~~"), List.of(left, right));
         }
-        if ((a.kind().isDateTime() && b.kind().isDateTime()) || a.kind() == TypeKind.ROW) {
+        if ((a.kind().isDateTime() && b.kind().isDateTime()) || a.kind() == TypeKind.ROW || a.equals(SystemType.XID)) {
             return List.of(convert(left, a), convert(right, b));
         }
         if (a.kind() == TypeKind.OID_ALIAS || b.kind() == TypeKind.OID_ALIAS) {
@@ -1289,7 +1290,6 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private List<Term> builtInArguments(FunctionCall node, List<Term> given) {
-        String name = node.name().last().text();
         List<String> labels = node.arguments().stream()
                 .flatMap(argument ->
                         argument instanceof NamedArgument named ? Stream.ofNullable(named.name()) : Stream.empty())

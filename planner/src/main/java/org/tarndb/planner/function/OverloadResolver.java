@@ -275,6 +275,11 @@ final class OverloadResolver {
                         "cannot compare dissimilar row types " + types.get(0) + " and " + types.get(1));
             }
         }
+        if (types.get(0).equals(SystemType.XID)
+                && List.of(SqlType.INTEGER, SqlType.SMALLINT).contains(types.get(1))
+                && name.matches("=|<>")) {
+            return List.of(SystemType.XID, SystemType.XID);
+        }
         boolean unordered = types.contains(SystemType.XID) || types.contains(SystemType.CID);
         if (common == null || !common.isComparable() || (unordered && name.matches("[<>]=?"))) {
             throw undefined();

@@ -39,6 +39,9 @@ public interface SessionCatalog {
 
     long nextValue(String sequence, Cancellation cancellation);
 
+    /** Advances the sequence of an identity column, which needs no privilege. */
+    long nextIdentity(String sequence, Cancellation cancellation);
+
     /**
      * Returns the value that this session last obtained from a sequence. A null name selects the most recently used
      * sequence.

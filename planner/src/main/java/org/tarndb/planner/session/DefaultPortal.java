@@ -150,6 +150,7 @@ final class DefaultPortal implements Portal {
             rememberQuery();
             rows = result.rows();
             updateCount = Math.max(0, result.updateCount());
+            command = Objects.requireNonNullElse(result.tag(), command);
         }
     }
 

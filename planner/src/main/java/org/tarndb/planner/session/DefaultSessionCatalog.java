@@ -36,7 +36,6 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -202,7 +201,18 @@ final class DefaultSessionCatalog implements SessionCatalog {
     @Override
     public long nextValue(String name, Cancellation cancellation) {
         SequenceDef sequence = writable(name, "nextval", cancellation);
-        authorizeNextValue(sequence);
+        if (!session.identity().isAdministrator()) {
+            authorize(sequence, Privilege.USAGE, Privilege.UPDATE);
+        }
+        return advance(sequence, cancellation);
+    }
+
+    @Override
+    public long nextIdentity(String name, Cancellation cancellation) {
+        return advance(writable(name, "nextval", cancellation), cancellation);
+    }
+
+    private long advance(SequenceDef sequence, Cancellation cancellation) {
         long value = counters().next(sequence, cancellation);
         currentValues.put(sequence.id(), value);
         lastSequenceId = sequence.id();
@@ -249,22 +259,6 @@ final class DefaultSessionCatalog implements SessionCatalog {
         counters().set(sequence, position, cancellation);
         if (position.called()) {
             currentValues.put(sequence.id(), position.value());
-        }
-    }
-
-    /** Lets the writers of a table use its identity columns without a privilege on their sequences. */
-    private void authorizeNextValue(SequenceDef sequence) {
-        if (session.identity().isAdministrator()) {
-            return;
-        }
-        Authorizer user = session.identity().authorizer();
-        TableDef table = sequence.owner() == null
-                ? null
-                : user.catalog().table(sequence.owner().id());
-        if (table == null
-                || !sequence.isIdentityIn(user.catalog())
-                || !(user.has(table, Privilege.INSERT) || user.has(table, Privilege.UPDATE))) {
-            authorize(sequence, Privilege.USAGE, Privilege.UPDATE);
         }
     }
 

@@ -278,7 +278,10 @@ final class PgConstraintViews {
             ObjectAddress source = dependency.dependent();
             ObjectAddress target = dependency.referenced();
             boolean isRule = object.query() != null && !source.kind().isPart();
-            Location from = isRule && target.kind() != ObjectKind.SCHEMA ? ruleOf(object) : objects.locate(source);
+            Location from =
+                    isRule && !target.equals(ObjectAddress.schema(object.name().schema()))
+                            ? ruleOf(object)
+                            : objects.locate(source);
             Location to = source.kind() == ObjectKind.COLUMN
                     ? new Location(
                             PgObjects.PG_TYPE_OID,

@@ -101,6 +101,18 @@ public final class Catalog {
         return schemas.getOrDefault(schema, 0L);
     }
 
+    /** Returns the address on which a {@code regnamespace} literal depends. A rename does not change it. */
+    public ObjectAddress schemaLiteral(String schema) {
+        return ObjectAddress.of(ObjectKind.SCHEMA, 0, schemaId(schema));
+    }
+
+    /** Returns the names of the schema with a {@link #schemaLiteral} address. There are two during a rename. */
+    public List<String> schemasAt(ObjectAddress literal) {
+        return schemas.keySet().stream()
+                .filter(schema -> schemaLiteral(schema).equals(literal))
+                .toList();
+    }
+
     /** Returns all tables in creation order. */
     public Collection<TableDef> tables() {
         List<TableDef> all = tables;
@@ -274,6 +286,10 @@ public final class Catalog {
     public List<Dependency> dependentsOf(ObjectAddress address) {
         List<Dependency> found = new ArrayList<>();
         graph.dependents().get(address).forEach(found::addAll);
+        if (address.kind() == ObjectKind.SCHEMA
+                && schemasAt(schemaLiteral(address.name())).equals(List.of(address.name()))) {
+            graph.dependents().get(schemaLiteral(address.name())).forEach(found::addAll);
+        }
         for (PublicationDef publication : publications.values()) {
             // A publication depends on the table itself, and not on the uses of its row type.
             if (address.kind() == ObjectKind.TABLE

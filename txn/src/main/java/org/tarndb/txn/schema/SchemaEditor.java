@@ -120,6 +120,12 @@ public final class SchemaEditor {
         return true;
     }
 
+    /** Keeps a schema from being dropped or renamed concurrently. */
+    public void useSchema(String name) {
+        statement.lock(CatalogLocks.ofSchema(name), LockMode.SHARE);
+        requireSchema(statement.catalog(candidate -> candidate.schemas().contains(name)), name);
+    }
+
     /** Prevents other transactions from creating objects in a schema, and returns its objects. */
     public List<SchemaObject> lockSchema(String name) {
         statement.lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);

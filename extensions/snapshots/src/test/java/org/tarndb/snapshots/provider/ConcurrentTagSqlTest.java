@@ -379,7 +379,7 @@ class ConcurrentTagSqlTest {
         change();
         String missing = sql.fails("42704", "DROP TAG x ON " + location);
         assertTrue(missing.contains("file://" + path), missing);
-        String plan = String.join(" ", sql.column("plan", "EXPLAIN SELECT * FROM snapshot(" + location + ")"));
+        String plan = String.join(" ", sql.column("QUERY PLAN", "EXPLAIN SELECT * FROM snapshot(" + location + ")"));
         assertTrue(plan.contains("file://" + path), plan);
     }
 

@@ -74,6 +74,7 @@ final class AlterTableExecutor {
     private final DdlContext ddl;
     private final TableDef table;
     private final ColumnDefinitions columns;
+    private final ColumnDefinitions storedColumns;
 
     /** The statement's remaining actions. The foreign keys of a new column are appended. */
     private final Queue<AlterTableAction> pending;
@@ -88,6 +89,7 @@ final class AlterTableExecutor {
         this.ddl = ddl;
         this.table = table;
         this.columns = new ColumnDefinitions(ddl, table.name());
+        this.storedColumns = new ColumnDefinitions(ddl.forStoredSql(), table.name());
     }
 
     /** Runs all actions of a statement. */
@@ -321,7 +323,7 @@ final class AlterTableExecutor {
     }
 
     /** Converts a column to its new type or, if {@code value} is not null, computes it for every row. */
-    private void convert(ColumnDef column, @Nullable Expression value) {
+    private void convert(ColumnDef column, @Nullable Expression value, DdlContext origin) {
         TableDef current = ddl.current(table);
         StatementContext context = ddl.session().context();
         TableAlteration.Using using = null;
@@ -332,7 +334,7 @@ final class AlterTableExecutor {
                         && !column.domain().equals(before.domain()))) {
             Expression source =
                     value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
-            BindContext names = ddl.newBindContext();
+            BindContext names = origin.newBindContext();
             ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
             Set<String> sequences =
                     lockSequences(ObjectReferences.inRowExpression(source, current, names.names(), names.coercer()));
@@ -422,11 +424,11 @@ final class AlterTableExecutor {
             column = columns.withExpression(
                     column, node.generatedAs(), TableAlterations.withColumn(table, column, null));
         }
-        Expr value =
-                columns.bind(defaultOf(column), column.isGenerated() ? table : null, column, "DEFAULT expressions");
+        Expr value = storedColumns.bind(
+                defaultOf(column), column.isGenerated() ? table : null, column, "DEFAULT expressions");
         if (column.isGenerated() || Exprs.isVolatile(value) || !addWithConstant(column, value)) {
             alter(new TableAlteration.AddColumn(column.withNullable(true), null));
-            convert(column, defaultOf(column));
+            convert(column, defaultOf(column), ddl.forStoredSql());
             change(column);
         }
         ddl.renames().updateViews(table);
@@ -483,7 +485,10 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.SetExpression set) {
             require(column.isGenerated(), action, ErrorCode.OBJECT_NOT_IN_STATE, "is not a generated column");
             ColumnDef changed = columns.withExpression(column, set.value(), table);
-            ddl.schema().runAsOwner(table, () -> convert(column, defaultOf(changed))); // It checks the domain.
+            ddl.schema()
+                    .runAsOwner(
+                            table,
+                            () -> convert(column, defaultOf(changed), ddl.forStoredSql())); // It checks the domain.
             change(changed);
         }
     }
@@ -605,8 +610,8 @@ final class AlterTableExecutor {
                     ColumnTypeDependents.cast(defaultOf(before), before.type().unconstrained());
             change(
                     before.isGenerated()
-                            ? columns.withExpression(before, typed, table)
-                            : columns.withDefault(before, typed));
+                            ? storedColumns.withExpression(before, typed, table)
+                            : storedColumns.withDefault(before, typed));
         }
         TableDef current = ddl.current(table);
         int ordinal = current.ordinalOf(column.name());
@@ -619,9 +624,9 @@ final class AlterTableExecutor {
         StoredExpressions.validateIndexes(current, ordinal, column.type());
         if (column.generation() == Generation.VIRTUAL) {
             Expression generated = using;
-            ddl.schema().runAsOwner(table, () -> convert(column, generated));
+            ddl.schema().runAsOwner(table, () -> convert(column, generated, ddl.forStoredSql()));
         } else {
-            convert(column, using);
+            convert(column, using, ddl);
         }
         change(ddl.current(table)
                 .columns()
@@ -644,7 +649,7 @@ final class AlterTableExecutor {
     private Expression requireAssignable(String sql, ColumnDef column, AlterTableAction.SetDataType action) {
         Expression expression = new SqlParser().parseExpression(sql);
         try {
-            columns.bind(expression, table, column, "DEFAULT expressions");
+            storedColumns.bind(expression, table, column, "DEFAULT expressions");
             return expression;
         } catch (TarnException e) {
             require(

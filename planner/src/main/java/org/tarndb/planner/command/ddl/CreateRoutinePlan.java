@@ -398,6 +398,7 @@ public record CreateRoutinePlan(
                 .flatMap(used -> Stream.ofNullable(ddl.names().catalog().object(used.id())))
                 .distinct()
                 .forEach(used -> ddl.lockUsed(used, routine.name()));
+        ddl.lockSchemas(uses);
         return new StoredSql(String.join(";\n", texts), uses);
     }
 

@@ -29,6 +29,9 @@ import org.tarndb.txn.ddl.TableSpec;
  * inserts the query's rows.
  */
 public final class CreateTableAsPlan implements CommandPlan {
+    /** The row count of a statement that does not run its query. */
+    static final long NOT_FILLED = -1;
+
     private final CreateTableAs node;
 
     private final StatementPlan source;
@@ -81,9 +84,9 @@ public final class CreateTableAsPlan implements CommandPlan {
         AtomicLong count = new AtomicLong();
         DdlContext.run(session, ddl -> {
             ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
-            count.set(ddl.reserve(name, node.ifNotExists()) ? create(name, ddl) : 0);
+            count.set(ddl.reserve(name, node.ifNotExists()) ? create(name, ddl) : NOT_FILLED);
         });
-        return Result.ofCount(count.get());
+        return count.get() == NOT_FILLED ? Result.ofTag("CREATE TABLE AS") : Result.ofCount(count.get());
     }
 
     private long create(ObjectName name, DdlContext ddl) {
@@ -108,7 +111,7 @@ public final class CreateTableAsPlan implements CommandPlan {
                 return insertRows(table, rows, scope, context);
             }
         }
-        return 0;
+        return NOT_FILLED;
     }
 
     private static long insertRows(TableDef table, Rows rows, StatementScope scope, StatementContext context) {

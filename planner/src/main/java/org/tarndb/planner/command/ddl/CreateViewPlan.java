@@ -86,6 +86,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
                         .toList());
         Set<SchemaObject> used = new HashSet<>();
         lockTransitively(ddl, stored, used);
+        ddl.lockSchemas(stored.uses());
         return new Definition(columns, stored, used);
     }
 

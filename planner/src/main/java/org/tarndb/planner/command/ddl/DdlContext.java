@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -31,8 +32,21 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.SchemaEditor;
 
-/** One attempt to run a DDL statement inside a transaction. */
-public record DdlContext(SessionControl session, StatementScope scope) {
+/**
+ * One attempt to run a DDL statement inside a transaction.
+ *
+ * @param checksUsage whether qualified names need USAGE on their schemas
+ */
+public record DdlContext(SessionControl session, StatementScope scope, boolean checksUsage) {
+    public DdlContext(SessionControl session, StatementScope scope) {
+        this(session, scope, true);
+    }
+
+    /** Returns the context for SQL from the catalog, whose names were checked when it was defined. */
+    DdlContext forStoredSql() {
+        return new DdlContext(session, scope, false);
+    }
+
     /** Runs {@code body} in the session's transaction, and again if a concurrent change restarts the statement. */
     static void run(SessionControl session, Consumer<DdlContext> body) {
         session.write(scope -> body.accept(new DdlContext(session, scope)));
@@ -45,7 +59,8 @@ public record DdlContext(SessionControl session, StatementScope scope) {
 
     /** Returns the resolver for the catalog as it was when the statement started. */
     NameResolver names() {
-        return new NameResolver(scope.view().catalog(), session.searchPath());
+        NameResolver names = new NameResolver(scope.view().catalog(), session.searchPath());
+        return checksUsage ? names : names.forStoredSql();
     }
 
     /** Returns the resolver for the newest catalog, which includes the changes of this statement. */
@@ -57,7 +72,7 @@ public record DdlContext(SessionControl session, StatementScope scope) {
     BindContext newBindContext() {
         BindContext context = new BindContext(latestNames(), null, session.cancellation());
         context.coercer().fixLiterals(session.context());
-        return context;
+        return checksUsage ? context : context.forStoredSql();
     }
 
     Catalog catalog() {
@@ -167,7 +182,7 @@ public record DdlContext(SessionControl session, StatementScope scope) {
 
     /** Reports that IF EXISTS found no object. */
     void skipMissing(ObjectType type, String name) {
-        skip(missing(type, name));
+        notice(missing(type, name) + ", skipping");
     }
 
     /** Returns the message of DROP for a missing object. */
@@ -175,8 +190,15 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         return type.toString().toLowerCase(Locale.ROOT).replace('_', ' ') + " \"" + name + "\" does not exist";
     }
 
-    private void skip(String reason) {
-        notice(reason + ", skipping");
+    /** Reports that IF NOT EXISTS found an object. */
+    void skipExisting(ErrorCode code, String object) {
+        if (!schema().explains()) {
+            String message = object + " already exists, skipping";
+            session.context()
+                    .session()
+                    .services()
+                    .notice(new Notice(Notice.Severity.NOTICE, code.sqlState(), message, null, null));
+        }
     }
 
     void notice(String message) {
@@ -190,7 +212,7 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         if (ifNotExists) {
             boolean reserved = !names().catalog().isNameInUse(name) && schema().tryReserveName(name);
             if (!reserved) {
-                skip("relation \"" + name.name() + "\" already exists");
+                skipExisting(ErrorCode.DUPLICATE_TABLE, "relation \"" + name.name() + "\"");
             }
             return reserved;
         }
@@ -211,6 +233,7 @@ public record DdlContext(SessionControl session, StatementScope scope) {
                 .toList()) {
             lockUsed(object, table);
         }
+        lockSchemas(sql.uses());
         return sql;
     }
 
@@ -234,6 +257,14 @@ public record DdlContext(SessionControl session, StatementScope scope) {
         names().catalog().extensions().stream()
                 .filter(extension -> uses.contains(ObjectAddress.of(extension)))
                 .forEach(extension -> schema().lock(extension, LockMode.ACCESS_SHARE));
+    }
+
+    /** Keeps the schemas among some objects from being dropped or renamed concurrently. */
+    void lockSchemas(List<ObjectAddress> uses) {
+        uses.stream()
+                .filter(used -> used.kind() == ObjectKind.SCHEMA)
+                .flatMap(used -> names().catalog().schemasAt(used).stream())
+                .forEach(schema()::useSchema);
     }
 
     void lockUsed(SchemaObject used, ObjectName user) {

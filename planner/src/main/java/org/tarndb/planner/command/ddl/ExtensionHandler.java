@@ -41,7 +41,7 @@ public final class ExtensionHandler extends ObjectHandler<ExtensionDef> {
         if (!isInstalled(ddl, name)) {
             install(ddl, node, name, node.version(), List.of());
         } else if (node.ifNotExists()) {
-            ddl.notice("extension \"" + name + "\" already exists, skipping");
+            ddl.skipExisting(ErrorCode.DUPLICATE_OBJECT, "extension \"" + name + "\"");
         } else {
             throw new TarnException(ErrorCode.DUPLICATE_OBJECT, "extension \"" + name + "\" already exists");
         }

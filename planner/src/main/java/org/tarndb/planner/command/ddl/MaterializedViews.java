@@ -76,7 +76,9 @@ public final class MaterializedViews {
             public Result execute(SessionControl session) {
                 MaterializedViews execution = new MaterializedViews(session, sources);
                 DdlContext.run(session, ddl -> execution.create(ddl, node, views));
-                return Result.ofCount(execution.count);
+                return execution.count == CreateTableAsPlan.NOT_FILLED
+                        ? Result.ofTag("CREATE MATERIALIZED VIEW")
+                        : Result.ofCount(execution.count);
             }
         };
     }
@@ -85,6 +87,7 @@ public final class MaterializedViews {
         count = 0;
         ObjectName name = ddl.nameForCreate(node.name(), false);
         if (!ddl.reserve(name, node.ifNotExists())) {
+            count = CreateTableAsPlan.NOT_FILLED;
             return;
         }
         CreateViewPlan.Definition definition = views.define(ddl, node.query(), node.columns(), node);

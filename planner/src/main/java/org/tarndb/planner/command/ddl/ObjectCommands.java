@@ -207,6 +207,7 @@ public final class ObjectCommands {
             }
         }
         objects.forEach(object -> moveIfNeeded(ddl, object, newName));
+        ddl.renames().updateSchemaLiterals(name, newName);
         ddl.schema().setComment(ObjectAddress.schema(newName), ddl.catalog().comment(ObjectAddress.schema(name)));
         ddl.drop(List.of(ObjectAddress.schema(name)), false);
     }

@@ -1,10 +1,16 @@
 package org.tarndb.planner.command.ddl;
 
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -22,9 +28,12 @@ import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
+import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.AvailableExtension;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -38,9 +47,12 @@ import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * A rewriter that collects the objects that expressions refer to, and writes their names with the schema. Stored
@@ -48,10 +60,14 @@ import org.tarndb.storage.type.SqlType;
  */
 class ObjectReferences implements SqlRewriter {
     private static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
+    private static final String OID_ALIASES = "reg(class|type|namespace|role|proc|procedure|oper|operator|collation)";
+    /** Captures a name, and the parameter list or array bounds that follow it. */
+    private static final Pattern NAME_AND_SUFFIX = Pattern.compile("(?s)((?:[^(\\[\"]++|\"[^\"]*+\")*+)(.*)");
 
     private final NameResolver names;
     private final @Nullable Coercer coercer;
     private final Set<Expression> withCast = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Set<Expression> resolved = Collections.newSetFromMap(new IdentityHashMap<>());
     final List<ObjectAddress> uses = new ArrayList<>();
 
     /** Creates a rewriter. {@code coercer} is the one that bound the SQL, or null to leave literals unchanged. */
@@ -207,44 +223,114 @@ class ObjectReferences implements SqlRewriter {
                 && coercer.references().expand(expression) instanceof ColumnReference column) {
             return column;
         }
+        // A rename does not bind the SQL, so it needs a cast to recognize a literal that names an object.
+        if (coercer != null && expression instanceof Literal.StringLiteral literal) {
+            SqlType type = coercer.typeOf(literal.value());
+            if (type != null && type.baseType().kind() == TypeKind.OID_ALIAS && !resolved.contains(literal)) {
+                expression = ColumnTypeDependents.cast(literal, type);
+            }
+        }
+        if (coercer != null
+                && expression instanceof FunctionCall call
+                && call.name().last().text().matches(OID_ALIASES)
+                && coercer.routineOf(call.name()) == null
+                && call.arguments().get(0) instanceof Literal.StringLiteral literal) {
+            expression = new Cast(literal, TypeName.of(call.name().last().text(), call.position()), call.position());
+        }
         if (expression instanceof Cast cast
-                && !cast.type().array()
-                && cast.type().builtinName().matches("regclass|regtype|regnamespace")
+                && cast.type().builtinName().matches(OID_ALIASES)
                 && cast.operand() instanceof Literal.StringLiteral literal) {
-            return new Cast(objectName(literal, cast.type()), cast.type(), cast.position());
+            Expression operand = new Literal.StringLiteral(objectNames(literal.value(), cast.type()), Position.NONE);
+            resolved.add(operand);
+            return new Cast(operand, cast.type(), cast.position());
         }
         return expression instanceof FunctionCall call ? call(call) : expression;
     }
 
-    /** Qualifies a literal of an OID alias type if it names a user's object. */
-    private Expression objectName(Literal.StringLiteral literal, TypeName type) {
-        boolean isType = type.builtinName().equals("regtype");
-        String suffix = isType && literal.value().endsWith("[]") ? "[]" : "";
-        String text = literal.value().substring(0, literal.value().length() - suffix.length());
-        QualifiedName name;
-        SchemaObject object;
-        try {
-            name = NameResolver.parse(text);
-            object = isType && BuiltinTypes.parse(text) != null ? null : find(name);
-        } catch (TarnException e) {
-            return literal; // An OID, or a type name such as "double precision".
+    /** Qualifies the names of users' objects in a literal of an OID alias type, or of an array of one. */
+    private String objectNames(String text, TypeName type) {
+        if (!type.array()) {
+            return objectName(text, type.builtinName());
         }
-        if (type.builtinName().equals("regnamespace")) {
-            String schema = name.last().text();
-            return requireTrackable(
-                    literal, !Catalog.isSystemSchema(schema) && !schema.equals(Catalog.DEFAULT_SCHEMA), type);
-        }
-        if (object == null || (isType != TypeNames.definesType(object) && !object.hasRowType())) {
-            return requireTrackable(literal, !isType && names.catalog().isNameInUse(names.resolveIndex(name)), type);
-        }
-        uses.add(ObjectAddress.of(object));
-        return new Literal.StringLiteral(NameResolver.print(typeName(object, name)) + suffix, Position.NONE);
+        SqlType texts = SqlType.array(SqlType.TEXT);
+        List<?> array = (List<?>) texts.parse(text, ZoneOffset.UTC);
+        List<@Nullable String> elements = new ArrayList<>();
+        array.forEach(name -> elements.add(name == null ? null : objectName((String) name, type.builtinName())));
+        return texts.format(ArrayShape.of(array).apply(elements), ZoneOffset.UTC);
     }
 
-    /** Rejects the name of an index or schema, because the stored text would not follow a rename. */
-    private Expression requireTrackable(Literal.StringLiteral literal, boolean canBeRenamed, TypeName type) {
+    private String objectName(String literal, String type) {
+        Matcher parts = NAME_AND_SUFFIX.matcher(literal.strip());
+        List<String> words = parts.matches() ? Identifiers.split(parts.group(1), '.') : null;
+        if (words == null || words.isEmpty() || literal.matches("\\d+|-")) {
+            return literal; // An OID, or a type name such as "double precision".
+        }
+        QualifiedName name = Identifiers.qualified(words);
+        return switch (type) {
+            case "regclass", "regtype" -> {
+                boolean isType = type.equals("regtype");
+                SchemaObject object = isType && BuiltinTypes.parse(parts.group(1)) != null ? null : find(name);
+                if (object == null || (isType != TypeNames.definesType(object) && !object.hasRowType())) {
+                    yield requireTrackable(
+                            literal, !isType && names.catalog().isNameInUse(names.resolveIndex(name)), type);
+                }
+                uses.add(ObjectAddress.of(object));
+                yield NameResolver.print(typeName(object, name)) + parts.group(2);
+            }
+            case "regproc", "regprocedure" -> routineName(literal, name, parts.group(2), type);
+            case "regnamespace" ->
+                name.isSimple() ? Identifiers.quote(schemaName(name.last().text())) : literal;
+            default -> requireTrackable(literal, type.equals("regrole"), type);
+        };
+    }
+
+    /** Records the use of a schema, and returns the name to print for it. */
+    String schemaName(String schema) {
+        requireTrackable(schema, SearchPath.isTemporary(schema), "regnamespace");
+        if (coercer != null && !Catalog.isSystemSchema(schema)) {
+            names.requireSchema(schema);
+            uses.add(names.catalog().schemaLiteral(schema));
+        }
+        return schema;
+    }
+
+    /** Qualifies a routine and its signature, which is empty or a list of types in parentheses. */
+    private String routineName(String literal, QualifiedName name, String signature, String type) {
+        Catalog catalog = names.catalog();
+        List<RoutineDef> found = catalog.routines(
+                names.resolve(name, candidate -> !catalog.routines(candidate).isEmpty()));
+        if (found.isEmpty()) {
+            return literal;
+        }
+        List<String> types = Stream.of(signature.replaceAll("^\\(|\\)$", "").split(",(?![^(]*\\))"))
+                .filter(text -> !text.isBlank())
+                .toList();
+        PgNames lookup = new PgNames(new PgObjects(catalog, () -> new PgObjects.BuiltIns(Map.of())), names.path());
+        List<Long> oids = types.stream()
+                .map(text -> Optional.ofNullable(lookup.findType(text.strip()))
+                        .map(PgType::oid)
+                        .orElse(0L))
+                .toList();
+        found = found.stream()
+                .filter(routine -> signature.isEmpty() || routine.inputOids().equals(oids))
+                .toList();
+        if (found.size() != 1
+                || (name.isSimple()
+                        && BuiltinFunctions.REGISTRY.contains(name.last().text()))) {
+            return requireTrackable(literal, true, type);
+        }
+        uses.add(ObjectAddress.of(found.get(0)));
+        String inputs =
+                types.stream().map(text -> objectName(text, "regtype")).collect(Collectors.joining(",", "(", ")"));
+        return NameResolver.print(nameOf(found.get(0))) + (signature.isEmpty() ? "" : inputs);
+    }
+
+    /** Rejects a name, such as that of an index, whose stored text would not follow a rename. */
+    private String requireTrackable(String literal, boolean canBeRenamed, String type) {
         if (canBeRenamed && coercer != null) {
-            throw StatementErrors.unsupported("storing this " + type.builtinName() + " literal", literal)
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "storing the " + type + " literal \"" + literal + "\" is not supported")
                     .withHint("Cast it to text first, so that the name is looked up each time.");
         }
         return literal;

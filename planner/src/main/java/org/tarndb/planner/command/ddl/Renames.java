@@ -50,6 +50,23 @@ record Renames(DdlContext ddl) {
         }
     }
 
+    /** Rewrites the {@code regnamespace} literals that name a locked schema. */
+    void updateSchemaLiterals(String name, String newName) {
+        for (SchemaObject user : ddl.catalog().usersOf(ddl.catalog().schemaLiteral(name))) {
+            ddl.schema().lock(user);
+            ObjectHandler.of(user)
+                    .rewrite(
+                            ddl,
+                            ddl.current(user),
+                            new ObjectReferences(ddl.latestNames().forStoredSql(), null) {
+                                @Override
+                                String schemaName(String schema) {
+                                    return schema.equals(name) ? newName : schema;
+                                }
+                            });
+        }
+    }
+
     /** Renames a column of a locked table or view. */
     void renameColumn(SchemaObject relation, int ordinal, String newName) {
         ColumnDef column = relation.columns().get(ordinal);

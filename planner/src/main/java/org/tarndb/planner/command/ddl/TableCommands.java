@@ -3,11 +3,14 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -62,6 +65,7 @@ public final class TableCommands {
         List<TableConstraint> constraints = new ArrayList<>();
         List<ColumnDefinition> nodes = new ArrayList<>();
         List<TableTemplate> templates = new ArrayList<>();
+        Set<Object> copied = Collections.newSetFromMap(new IdentityHashMap<>());
         for (TableElement element : node.columns()) {
             if (element instanceof ColumnDefinition column) {
                 nodes.add(column);
@@ -71,6 +75,8 @@ public final class TableCommands {
                 CreateTable copy = template.expand();
                 copy.columns().forEach(column -> nodes.add((ColumnDefinition) column));
                 constraints.addAll(copy.constraints());
+                copied.addAll(copy.columns());
+                copied.addAll(copy.constraints());
                 templates.add(template);
             }
         }
@@ -79,11 +85,13 @@ public final class TableCommands {
         ConstraintSpecs.requireDistinct(
                 nodes.stream().map(ColumnDefinition::name).toList(), null);
         ColumnDefinitions definitions = new ColumnDefinitions(ddl, name);
+        ColumnDefinitions copies = new ColumnDefinitions(ddl.forStoredSql(), name);
         List<TableConstraint.NotNull> notNulls = ofType(TableConstraint.NotNull.class, constraints);
         List<Identifier> required = new ArrayList<>(key == null ? List.of() : key.columns());
         notNulls.forEach(notNull -> required.add(notNull.column()));
         List<ColumnDef> columns = nodes.stream()
-                .map(column -> definitions.define(column, required.stream().anyMatch(column.name()::sameName)))
+                .map(column -> (copied.contains(column) ? copies : definitions)
+                        .define(column, required.stream().anyMatch(column.name()::sameName)))
                 // As in PostgreSQL, LIKE does not copy the declared dimensions of an array.
                 .map(column -> templates.stream()
                                 .anyMatch(template -> template.source().ordinalOf(column.name()) >= 0)
@@ -96,7 +104,8 @@ public final class TableCommands {
         for (int i = 0; i < columns.size(); i++) {
             Expression generated = nodes.get(i).generatedAs();
             if (generated != null) {
-                columns.set(i, definitions.withExpression(columns.get(i), generated, row));
+                ColumnDefinitions source = copied.contains(nodes.get(i)) ? copies : definitions;
+                columns.set(i, source.withExpression(columns.get(i), generated, row));
             }
         }
         ConstraintSpecs specs = new ConstraintSpecs(row, ddl.catalog());
@@ -119,7 +128,8 @@ public final class TableCommands {
                         indexes,
                         Stream.concat(
                                         ofType(TableConstraint.Check.class, constraints).stream()
-                                                .map(check -> specs.check(check, ddl)),
+                                                .map(check -> specs.check(
+                                                        check, copied.contains(check) ? ddl.forStoredSql() : ddl)),
                                         specs.notNulls(notNulls).stream())
                                 .toList(),
                         List.of(),
@@ -129,6 +139,7 @@ public final class TableCommands {
         }
         ddl.own(table);
         definitions.assignSequences(table);
+        copies.assignSequences(table);
 
         templates.forEach(template -> template.complete(table));
         for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {

@@ -226,6 +226,7 @@ public final class TriggerCommands {
             }
         };
         StoredSql sql = new StoredSql(SqlPrinter.rewrite(condition, references), references.uses);
+        ddl.lockSchemas(sql.uses());
         sql.uses().stream()
                 .filter(address -> address.id() != relation.id())
                 .forEach(address -> ddl.lockUsed(ddl.catalog().containerOf(address), relation.name()));

@@ -27,6 +27,11 @@ final class CatalogFunctions implements FunctionLibrary {
                                 .nextValue(a.print(0), a.context().cancellation()))
                 .volatileResult(Input.LEADER);
         d.scalar(
+                        "$next_identity(sequence text) -> bigint",
+                        "Implements the default of an identity column.",
+                        a -> session(a).nextIdentity(a.print(0), a.context().cancellation()))
+                .volatileResult(Input.LEADER);
+        d.scalar(
                         "currval(sequence T) -> bigint for text, regclass",
                         "The session's latest value of a sequence.",
                         a -> session(a).currentValue(a.print(0)))

@@ -1,0 +1,49 @@
+-- Literals of the OID alias types in stored SQL follow renames and prevent drops, with or without a cast.
+CREATE TABLE r ();
+CREATE FUNCTION df(x regclass DEFAULT 'r') RETURNS text LANGUAGE sql AS 'SELECT x::text';
+DROP TABLE r;
+--> ERROR 2BP01
+CREATE TYPE e AS ENUM ('a');
+CREATE FUNCTION f(e, int) RETURNS int RETURN 1;
+CREATE FUNCTION others(a regclass[] DEFAULT '{r,NULL}', t regtype DEFAULT 'e[]', p regproc DEFAULT 'f', s regprocedure DEFAULT 'f(e, int)') RETURNS text RETURN concat_ws(' ', a, t, p, s);
+CREATE VIEW v AS SELECT pg_relation_size('r') >= 0 a, df('r') b, (ARRAY['r']::regclass[])::text c, (regclass 'r')::text d, coalesce(NULL::regclass, 'r')::text e, regclass('r')::text f;
+CREATE TABLE t (a bool DEFAULT pg_relation_size('r') >= 0 CHECK (a = (pg_relation_size('r') >= 0)));
+CREATE FUNCTION body() RETURNS bool RETURN pg_relation_size('r') >= 0;
+CREATE FUNCTION returned() RETURNS regclass RETURN 'r'::regclass;
+ALTER TABLE r RENAME TO r2;
+ALTER TYPE e RENAME TO e2;
+ALTER FUNCTION f RENAME TO f2;
+-- @reopen
+SELECT df(), others(), body(), returned()::text;
+--> r2|{r2,NULL} e2[] f2 f2(e2,integer)|true|r2
+TABLE v;
+--> true|r2|{r2}|r2|r2|r2
+INSERT INTO t DEFAULT VALUES;
+--> COUNT 1
+SELECT pg_get_function_arguments('df'::regproc);
+--> x regclass DEFAULT 'r2'::regclass
+DROP FUNCTION f2;
+--> ERROR 2BP01
+CREATE VIEW roles AS SELECT 'pg_monitor'::regrole::text;
+--> ERROR 0A000
+CREATE SCHEMA s;
+CREATE VIEW schemas AS SELECT 'public'::regnamespace::text a, 's'::regnamespace::text b;
+CREATE TABLE placed (a text DEFAULT 's'::regnamespace::text);
+ALTER SCHEMA s RENAME TO "S 2";
+ALTER SCHEMA public RENAME TO moved;
+TABLE moved.schemas;
+--> moved|"S 2"
+ALTER SCHEMA moved RENAME TO public;
+-- @reopen
+INSERT INTO placed DEFAULT VALUES;
+--> COUNT 1
+TABLE placed;
+--> "S 2"
+SELECT classid::regclass::text FROM pg_depend WHERE refobjid = '"S 2"'::regnamespace ORDER BY 1;
+--> pg_attrdef
+--> pg_rewrite
+DROP SCHEMA "S 2";
+--> ERROR 2BP01
+DROP SCHEMA "S 2" CASCADE;
+TABLE schemas;
+--> ERROR 42P01
