@@ -47,3 +47,11 @@ DROP SCHEMA "S 2";
 DROP SCHEMA "S 2" CASCADE;
 TABLE schemas;
 --> ERROR 42P01
+CREATE VIEW dangling AS SELECT pg_relation_size('missing');
+--> ERROR 42P01
+CREATE TABLE own (a text DEFAULT 'own'::regclass::text CHECK (pg_relation_size('own') >= 0));
+ALTER TABLE own RENAME TO own2;
+INSERT INTO own2 DEFAULT VALUES;
+--> COUNT 1
+TABLE own2;
+--> own2

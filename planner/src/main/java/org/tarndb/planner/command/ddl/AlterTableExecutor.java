@@ -336,8 +336,8 @@ final class AlterTableExecutor {
                     value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
             BindContext names = origin.newBindContext();
             ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
-            Set<String> sequences =
-                    lockSequences(ObjectReferences.inRowExpression(source, current, names.names(), names.coercer()));
+            Set<String> sequences = lockSequences(
+                    ObjectReferences.inRowExpression(source, table.name(), current, names.names(), names.coercer()));
             boolean fill = conversion.isFill(sequences)
                     && !context.session().services().isSeeded();
             using = new TableAlteration.Using(

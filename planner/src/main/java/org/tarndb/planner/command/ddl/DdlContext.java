@@ -227,7 +227,7 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
      * @param bound the context in which the expression has been bound
      */
     StoredSql store(Expression expression, ObjectName table, @Nullable TableDef row, BindContext bound) {
-        StoredSql sql = ObjectReferences.inRowExpression(expression, row, bound.names(), bound.coercer());
+        StoredSql sql = ObjectReferences.inRowExpression(expression, table, row, bound.names(), bound.coercer());
         for (SchemaObject object : sql.uses().stream()
                 .flatMap(used -> Stream.ofNullable(bound.names().catalog().object(used.id())))
                 .toList()) {

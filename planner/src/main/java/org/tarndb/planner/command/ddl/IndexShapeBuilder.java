@@ -222,9 +222,9 @@ final class IndexShapeBuilder {
             binder.coercer().fixLiterals(statement);
             check.accept(binder);
             sql = ObjectReferences.inRowExpression(
-                    node, table, NameResolver.ofTypes(table.columns()), binder.coercer());
+                    node, table.name(), table, NameResolver.ofTypes(table.columns()), binder.coercer());
         } else {
-            sql = ObjectReferences.inRowExpression(node, table, whole.names(), whole.coercer());
+            sql = ObjectReferences.inRowExpression(node, table.name(), table, whole.names(), whole.coercer());
             whole.coercer().routines().forEach(routine -> add(routine, sql.text(), node));
             check.accept(
                     new RowExpressionBinder(table, description, new SqlParser().parseExpression(sql.text()), routines));

@@ -70,6 +70,9 @@ class ObjectReferences implements SqlRewriter {
     private final Set<Expression> resolved = Collections.newSetFromMap(new IdentityHashMap<>());
     final List<ObjectAddress> uses = new ArrayList<>();
 
+    /** The table that contains the expression. It is not yet in the catalog during CREATE TABLE. */
+    private @Nullable ObjectName container;
+
     /** Creates a rewriter. {@code coercer} is the one that bound the SQL, or null to leave literals unchanged. */
     ObjectReferences(NameResolver names, @Nullable Coercer coercer) {
         this.names = names;
@@ -119,7 +122,7 @@ class ObjectReferences implements SqlRewriter {
 
     /** Returns the stored form of an expression. Its columns lose their qualifiers, so that the table can be renamed. */
     static StoredSql inRowExpression(
-            Expression expression, @Nullable TableDef row, NameResolver names, Coercer coercer) {
+            Expression expression, ObjectName table, @Nullable TableDef row, NameResolver names, Coercer coercer) {
         ObjectReferences references = new ObjectReferences(names, coercer) {
             @Override
             public QualifiedName column(QualifiedName name) {
@@ -130,6 +133,7 @@ class ObjectReferences implements SqlRewriter {
                 return QualifiedName.of(Identifiers.of(name.last().text()));
             }
         };
+        references.container = table;
         return new StoredSql(SqlPrinter.rewrite(expression, references), references.uses);
     }
 
@@ -270,6 +274,19 @@ class ObjectReferences implements SqlRewriter {
             case "regclass", "regtype" -> {
                 boolean isType = type.equals("regtype");
                 SchemaObject object = isType && BuiltinTypes.parse(parts.group(1)) != null ? null : find(name);
+                if (object == null && !isType && coercer != null) {
+                    ObjectName relation = names.resolve(
+                            name,
+                            candidate -> candidate.equals(container)
+                                    || names.catalog().isNameInUse(candidate));
+                    if (relation.equals(container)) {
+                        yield NameResolver.print(relation);
+                    }
+                    if (!Catalog.isSystemSchema(relation.schema())
+                            && !names.catalog().isNameInUse(relation)) {
+                        throw names.undefined(name, ObjectKind.TABLE);
+                    }
+                }
                 if (object == null || (isType != TypeNames.definesType(object) && !object.hasRowType())) {
                     yield requireTrackable(
                             literal, !isType && names.catalog().isNameInUse(names.resolveIndex(name)), type);

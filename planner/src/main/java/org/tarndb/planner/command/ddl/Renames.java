@@ -8,7 +8,9 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -31,8 +33,20 @@ record Renames(DdlContext ddl) {
         Stream.ofNullable(ddl.catalog().ownerOf(ObjectAddress.of(object)))
                 .map(ddl.catalog()::containerOf)
                 .forEach(users::add);
+        if (object instanceof TableDef table && namesItself(table)) {
+            users.add(table);
+        }
         users.forEach(ddl.schema()::lock);
         return users.stream().distinct().map(ddl::current).toList();
+    }
+
+    /** Returns whether a literal may name its own table. CREATE TABLE cannot record that dependency. */
+    private static boolean namesItself(TableDef table) {
+        String name = SqlPrinter.print(ObjectReferences.literal(table.name()));
+        return Stream.concat(
+                        table.columns().stream().flatMap(column -> Stream.ofNullable(column.defaultSql())),
+                        table.checks().stream().map(CheckDef::sql))
+                .anyMatch(sql -> sql.contains(name));
     }
 
     /** Renames an object or moves it, with its sequences, to another schema. */
