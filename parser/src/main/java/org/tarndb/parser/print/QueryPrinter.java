@@ -252,6 +252,9 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
                     .add(")");
         }
         out.addIf(node.withOrdinality(), " WITH ORDINALITY");
+        if (value == null && node.alias() == null && out.renamesFunction(node.name())) {
+            return out.add(" AS ").name(node.name().last()); // The query refers to the item by its old name.
+        }
         return node.columnTypes().isEmpty() ? alias(node.alias()) : columnDefinitions(node, true);
     }
 

@@ -72,6 +72,10 @@ final class SqlBuffer {
         return name(rewriter.column(name));
     }
 
+    boolean renamesFunction(QualifiedName name) {
+        return !rewriter.function(name).last().text().equals(name.last().text());
+    }
+
     SqlBuffer function(QualifiedName name) {
         return name(rewriter.function(name));
     }

@@ -530,7 +530,7 @@ public final class BindContext {
     private NameResolver namesFor(TypeName type) {
         if (!BuiltinTypes.names().contains(type.builtinName())) {
             SearchPath path = names.path();
-            boolean builtIn = TypeNames.find(type, names) == null;
+            boolean builtIn = TypeNames.find(TypeNames.expandArrayName(type, names), names) == null;
             privileges.addBuiltIn(catalog -> builtIn && new NameResolver(catalog, path).find(type.name()) == null);
         }
         return names;

@@ -2,7 +2,9 @@ package org.tarndb.planner.analyzer;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
 import org.tarndb.parser.ast.expression.ArraySubquery;
 import org.tarndb.parser.ast.expression.CaseExpression;
@@ -15,32 +17,61 @@ import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.expression.ScalarSubquery;
 import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.print.SqlRewriter;
 
 /** PostgreSQL's rules for naming a select item that has no alias. */
 public final class ColumnLabels {
-    private ColumnLabels() {}
+    private static final SqlRewriter UNCHANGED = new SqlRewriter() {};
+
+    private final Function<Expression, @Nullable String> subqueries;
+    private final SqlRewriter rewriter;
+
+    private ColumnLabels(Function<Expression, @Nullable String> subqueries, SqlRewriter rewriter) {
+        this.subqueries = subqueries;
+        this.rewriter = rewriter;
+    }
 
     /** Returns the label of an expression. {@code subqueries} holds the column labels of its scalar subqueries. */
     public static String of(Expression node, Map<Expression, String> subqueries) {
-        String name = name(node, subqueries);
+        return new ColumnLabels(subqueries::get, UNCHANGED).of(node);
+    }
+
+    /** Adds an alias to an item whose label is the name of a type or function that a rewriter changes. */
+    public static SelectItem preserve(SelectItem item, SqlRewriter rewriter) {
+        if (!(item instanceof SelectItem.SelectExpression selected) || selected.alias() != null) {
+            return item;
+        }
+        // A subquery's label never changes, because its own item is preserved.
+        Function<Expression, @Nullable String> subqueries = node -> node instanceof ScalarSubquery ? "" : null;
+        String label = new ColumnLabels(subqueries, UNCHANGED).of(selected.expression());
+        return label.equals(new ColumnLabels(subqueries, rewriter).of(selected.expression()))
+                ? item
+                : new SelectItem.SelectExpression(
+                        selected.expression(), new Identifier(label, true, item.position()), item.position());
+    }
+
+    private String of(Expression node) {
+        String name = name(node);
         if (name != null) {
             return name;
         }
         if (node instanceof Subscript subscript) {
-            return of(subscript.operand(), subqueries);
+            return of(subscript.operand());
         }
         if (node instanceof Slice slice) {
-            return of(slice.operand(), subqueries);
+            return of(slice.operand());
         }
         if (node instanceof Collate collate) {
-            return of(collate.operand(), subqueries);
+            return of(collate.operand());
         }
         if (node instanceof Cast cast && !isBitString(cast)) {
-            return cast.type().name().last().text();
+            return rewriter.type(cast.type()).name().last().text();
         }
         return node instanceof CaseExpression ? "case" : "?column?";
     }
@@ -52,18 +83,18 @@ public final class ColumnLabels {
     }
 
     /** Returns a name that an enclosing cast or CASE keeps, or null if there is none. */
-    private static @Nullable String name(@Nullable Expression node, Map<Expression, String> subqueries) {
+    private @Nullable String name(@Nullable Expression node) {
         if (node instanceof ColumnReference column) {
             return column.name().last().text();
         }
         if (node instanceof FunctionCall call) {
-            return call.name().last().text();
+            return rewriter.function(call.name()).last().text();
         }
         if (node instanceof JsonExpression.PathQuery query) {
             return query.function().name().toLowerCase(Locale.ROOT);
         }
         if (node instanceof JsonExpression.Constructor constructor) {
-            return name(constructor.call(), subqueries);
+            return name(constructor.call());
         }
         if (node instanceof FieldSelection selection && selection.field() != null) {
             return selection.field().text();
@@ -75,19 +106,19 @@ public final class ColumnLabels {
             return value.kind().name().toLowerCase(Locale.ROOT);
         }
         if (node instanceof Collate collate) {
-            return name(collate.operand(), subqueries);
+            return name(collate.operand());
         }
         if (node instanceof Cast cast) {
-            return name(cast.operand(), subqueries);
+            return name(cast.operand());
         }
         if (node instanceof Subscript subscript) {
-            return name(subscript.operand(), subqueries);
+            return name(subscript.operand());
         }
         if (node instanceof Slice slice) {
-            return name(slice.operand(), subqueries);
+            return name(slice.operand());
         }
         if (node instanceof CaseExpression choice) {
-            return name(choice.otherwise(), subqueries);
+            return name(choice.otherwise());
         }
         if (node instanceof ArrayConstructor || node instanceof ArraySubquery) {
             return "array";
@@ -95,6 +126,6 @@ public final class ColumnLabels {
         if (node instanceof RowConstructor) {
             return "row";
         }
-        return node instanceof Exists ? "exists" : subqueries.get(node);
+        return node instanceof Exists ? "exists" : node == null ? null : subqueries.apply(node);
     }
 }

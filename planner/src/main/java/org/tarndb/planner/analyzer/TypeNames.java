@@ -2,7 +2,11 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.catalog.SystemRelation;
@@ -38,7 +42,8 @@ public final class TypeNames {
      *
      * @throws TarnException UNDEFINED_OBJECT if the type does not exist, or an error of {@link BuiltinTypes#find}
      */
-    public static ColumnDef declare(TypeName name, NameResolver names) {
+    public static ColumnDef declare(TypeName written, NameResolver names) {
+        TypeName name = expandArrayName(written, names);
         SchemaObject found = find(name, names);
         SqlType type;
         if (found != null && definesType(found)) {
@@ -70,6 +75,26 @@ public final class TypeNames {
         type = collation.isDefault() ? type : collate(type, collation);
         return new ColumnDef("value", name.array() ? SqlType.array(type) : type, true, null)
                 .withDomain(found instanceof DomainDef domain ? new DomainDef.Use(domain, name.array()) : null);
+    }
+
+    /** Rewrites {@code _t}, the catalog name of an array of a user-defined type, as {@code t[]}. */
+    public static TypeName expandArrayName(TypeName name, NameResolver names) {
+        String last = name.name().last().text();
+        if (name.array() || last.length() < 2 || !last.startsWith("_") || find(name, names) != null) {
+            return name;
+        }
+        List<Identifier> parts = new ArrayList<>(name.name().parts());
+        parts.set(parts.size() - 1, new Identifier(last.substring(1), true, name.position()));
+        TypeName array = new TypeName(
+                new QualifiedName(parts, name.position()),
+                name.modifiers(),
+                null,
+                true,
+                name.collation(),
+                0,
+                name.position());
+        SchemaObject element = find(array, names);
+        return element != null && definesType(element) ? array : name;
     }
 
     /** Returns the object that a type name denotes, or null if the name is built in or undefined. */

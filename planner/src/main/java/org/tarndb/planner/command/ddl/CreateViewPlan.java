@@ -23,6 +23,7 @@ import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ColumnLabels;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.References;
@@ -207,7 +208,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
 
         @Override
         public List<SelectItem> selectItem(SelectItem item) {
-            return references.expand(item);
+            return references.expand(ColumnLabels.preserve(item, this));
         }
 
         /** Removes the schema, which would no longer match once the table is moved or gets an alias. */

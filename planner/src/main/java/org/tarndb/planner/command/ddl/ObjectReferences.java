@@ -23,10 +23,12 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.ColumnLabels;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.catalog.PgNames;
@@ -194,7 +196,8 @@ class ObjectReferences implements SqlRewriter {
             object = TypeNames.find(type, names);
         }
         if (object == null || !TypeNames.definesType(object)) {
-            return type;
+            TypeName array = TypeNames.expandArrayName(type, names);
+            return array == type ? type : type(array);
         }
         if (!SystemDomains.contains(object)) {
             uses.add(ObjectAddress.of(object));
@@ -205,6 +208,11 @@ class ObjectReferences implements SqlRewriter {
                 type.interval(),
                 type.array(),
                 type.position());
+    }
+
+    @Override
+    public List<SelectItem> selectItem(SelectItem item) {
+        return List.of(ColumnLabels.preserve(item, this));
     }
 
     private ObjectName typeName(SchemaObject object, QualifiedName written) {
