@@ -160,3 +160,12 @@ ROLLBACK TO before_chain;
 ABORT AND NO CHAIN;
 SELECT current_setting('transaction_isolation'), current_setting('transaction_read_only'), current_setting('transaction_deferrable');
 --> read committed|off|off
+-- SESSION and LOCAL before TRANSACTION do not change the defaults.
+BEGIN;
+SET SESSION TRANSACTION ISOLATION LEVEL SERIALIZABLE;
+SET LOCAL TRANSACTION READ ONLY;
+SELECT current_setting('transaction_isolation'), current_setting('transaction_read_only');
+--> serializable|on
+COMMIT;
+SELECT current_setting('transaction_isolation'), current_setting('transaction_read_only');
+--> read committed|off

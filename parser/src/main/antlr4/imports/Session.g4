@@ -40,7 +40,7 @@ releaseSavepoint
     ;
 
 setTransaction
-    : SET (SESSION CHARACTERISTICS AS)? TRANSACTION transactionModes
+    : SET (SESSION CHARACTERISTICS AS | SESSION | LOCAL)? TRANSACTION transactionModes
     ;
 
 setConstraints

@@ -129,6 +129,12 @@ class ProtocolTest {
     }
 
     @Test
+    void showsClientEncoding() throws IOException {
+        client.query("SET client_encoding = sql_ascii");
+        assertEquals("T(25) D(SQL_ASCII) C(SELECT 1) Z(I)", client.query("SELECT pg_client_encoding()::text"));
+    }
+
+    @Test
     void describesRowsWithoutColumns() throws IOException {
         assertEquals("T() D() C(SELECT 1) Z(I)", client.query("SELECT"));
         assertEquals("T() C(SELECT 0) Z(I)", client.query("SELECT FROM t"));

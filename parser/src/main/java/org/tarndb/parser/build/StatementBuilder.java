@@ -225,7 +225,8 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitSetTransaction(TarnParser.SetTransactionContext context) {
         Position position = source.position(context);
-        return new SetTransaction(context.SESSION() != null, modes(context.transactionModes(), position), position);
+        return new SetTransaction(
+                context.CHARACTERISTICS() != null, modes(context.transactionModes(), position), position);
     }
 
     @Override

@@ -123,6 +123,7 @@ final class SessionSettings {
     private final Set<String> restricted = new HashSet<>();
 
     private volatile String applicationName = "";
+    private String clientEncoding = "UTF8";
     private int version;
     private long reservedBytes;
     private SessionInfo info;
@@ -255,11 +256,10 @@ final class SessionSettings {
     /** Defines the parameters that pg_dump and client libraries set, with the values that match Tarn's behavior. */
     private void defineCompatibilityParameters() {
         define(APPLICATION_NAME, "", this::applicationName, text -> applicationName = text);
-        define(
-                "client_encoding",
-                "UTF8",
-                () -> "UTF8",
-                text -> StoredSettings.requireSupported("client_encoding", text, "'?(utf[-_]?8|unicode|sql_ascii)'?"));
+        define("client_encoding", "UTF8", () -> clientEncoding, text -> {
+            StoredSettings.requireSupported("client_encoding", text, "'?(utf[-_]?8|unicode|sql_ascii)'?");
+            clientEncoding = text.toLowerCase(Locale.ROOT).contains("ascii") ? "SQL_ASCII" : "UTF8";
+        });
         defineStyleParameters();
         define(
                 "plpgsql.variable_conflict",

@@ -168,7 +168,12 @@ final class SystemFunctions implements FunctionLibrary {
                         "The PostgreSQL version whose dialect Tarn follows.",
                         a -> "PostgreSQL 18.0 (Tarn)")
                 .stable();
-        d.scalar("pg_client_encoding getdatabaseencoding() -> text", "Always `UTF8`.", a -> "UTF8");
+        d.scalar(
+                        "pg_client_encoding() -> text",
+                        "`UTF8` or `SQL_ASCII`.",
+                        a -> services(a).requireSetting("client_encoding"))
+                .stable();
+        d.scalar("getdatabaseencoding() -> text", "Always `UTF8`.", a -> "UTF8");
         d.scalar(
                         "current_setting(name text, missing_ok boolean = false) -> text",
                         "Value of a setting, like `SHOW`.",
