@@ -467,7 +467,8 @@ public final class ExpressionBinder {
     }
 
     /** Classifies a call. Returns null for a scalar or unknown function. */
-    public @Nullable CallKind kindOf(FunctionCall node) {
+    public @Nullable CallKind kindOf(FunctionCall call) {
+        FunctionCall node = context.parameters().withoutVoid(call);
         RoutineBinder stored = node.over() == null ? RoutineBinder.of(context, node) : null;
         return stored == null ? CallKind.of(node, context.functions(node.name())) : stored.kind(this);
     }

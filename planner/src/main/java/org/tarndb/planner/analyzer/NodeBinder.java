@@ -307,6 +307,11 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitFunctionCall(FunctionCall node) {
+        FunctionCall reduced = context.parameters().withoutVoid(node);
+        if (reduced != node) {
+            Expr call = visitFunctionCall(reduced);
+            return domains.set(node, domains.of(reduced), call);
+        }
         CallKind kind = binder.kindOf(node);
         if (kind != null) {
             List<Expression> arguments = new ArrayList<>(node.arguments());

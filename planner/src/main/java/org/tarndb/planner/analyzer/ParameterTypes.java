@@ -5,6 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.Coercions;
@@ -19,6 +22,9 @@ import org.tarndb.storage.type.TypeKind;
 public final class ParameterTypes {
     /** The declaration of a parameter whose type is inferred by PostgreSQL's rules. */
     public static final ColumnDef UNKNOWN = declaration(SqlType.UNKNOWN);
+
+    /** The declaration of a placeholder for an OUT parameter. */
+    public static final ColumnDef VOID = declaration(SqlType.VOID);
 
     private final List<@Nullable ColumnDef> declared;
     private final List<SqlType> types = new ArrayList<>();
@@ -67,6 +73,24 @@ public final class ParameterTypes {
 
     private @Nullable ColumnDef declared(int index) {
         return index < declared.size() ? declared.get(index) : null;
+    }
+
+    /**
+     * Removes the arguments that are parameters of type void, which drivers send in place of OUT parameters. Returns the
+     * same node if there are none.
+     */
+    public FunctionCall withoutVoid(FunctionCall call) {
+        return call.withinGroup().isEmpty()
+                        && call.arguments().stream().anyMatch(this::isVoid)
+                        && !RoutineBinder.isConstruct(call.name())
+                ? call.withArguments(call.arguments().stream()
+                        .filter(argument -> !isVoid(argument))
+                        .toList())
+                : call;
+    }
+
+    private boolean isVoid(Expression argument) {
+        return argument instanceof Parameter parameter && VOID.equals(declared(parameter.index()));
     }
 
     /** Returns whether an expression is a parameter that has no type yet, and gets one by PostgreSQL's rules. */

@@ -98,7 +98,7 @@ public final class RoutineBinder {
     public static @Nullable RoutineBinder of(BindContext context, FunctionCall node) {
         QualifiedName name = node.name();
         String last = name.last().text();
-        if (name.isSimple() && (context.isStoredSql() || (!name.last().quoted() && CONSTRUCTS.contains(last)))) {
+        if (name.isSimple() && (context.isStoredSql() || isConstruct(name))) {
             return null;
         }
         NameResolver names = context.names();
@@ -136,6 +136,12 @@ public final class RoutineBinder {
             path.remove(null); // The functions of an extension take the position of its schema.
         }
         return found ? new RoutineBinder(context, node, path) : null;
+    }
+
+    static boolean isConstruct(QualifiedName name) {
+        return name.isSimple()
+                && !name.last().quoted()
+                && CONSTRUCTS.contains(name.last().text());
     }
 
     /** Binds the call of a CALL statement like {@link #bind}. */

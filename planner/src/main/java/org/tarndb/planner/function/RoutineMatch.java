@@ -115,7 +115,7 @@ public final class RoutineMatch {
         boolean variadic = false;
         for (int i = 0; i < routine.parameters().size(); i++) {
             Parameter parameter = routine.parameters().get(i);
-            if (parameter.mode().isInput() || (call.procedure && routine.procedure())) {
+            if (parameter.mode().isInput() || call.procedure) {
                 variadic = parameter.mode() == RoutineDef.Mode.VARIADIC
                         && !call.variadic
                         && call.values.size() > parameters.size();

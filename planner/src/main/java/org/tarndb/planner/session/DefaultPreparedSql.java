@@ -10,6 +10,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
@@ -97,12 +98,16 @@ final class DefaultPreparedSql implements PreparedSql {
         List<@Nullable ColumnDef> types = new ArrayList<>(declared);
         types.addAll(Collections.nCopies(Math.max(0, parsed.parameterCount() - types.size()), ParameterTypes.UNKNOWN));
         types.replaceAll(type -> Objects.requireNonNullElse(type, ParameterTypes.UNKNOWN));
+        if (parsed.statement() instanceof CallProcedure) {
+            // Unlike a function, a procedure takes arguments for its OUT parameters.
+            Collections.replaceAll(types, ParameterTypes.VOID, ParameterTypes.UNKNOWN);
+        }
         DefaultPreparedSql prepared = session.preparer()
                 .prepare(types.isEmpty() ? parsed : session.engine().withParameterTypes(parsed, types), cancellation);
         if (prepared.isStaleOnFollower(cancellation)) {
             prepared = session.preparer().prepare(prepared.parsed, cancellation);
         }
-        prepared.fixed = FixedParameters.of(prepared, declared);
+        prepared.fixed = FixedParameters.of(prepared, types.subList(0, declared.size()));
         return prepared;
     }
 

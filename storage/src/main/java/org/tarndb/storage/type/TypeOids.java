@@ -71,7 +71,7 @@ public final class TypeOids {
     private static void add(Entry entry) {
         ENTRIES.add(entry);
         BY_TYPE.putIfAbsent(entry.type, entry);
-        if (entry.type.isVector()) {
+        if (entry.type.isVector() || entry.type.kind() == TypeKind.VOID) {
             BY_OID.put(entry.oid, entry.type);
         } else if (entry.arrayOid != 0 && entry.type.kind() != TypeKind.ROW) {
             BY_OID.put(entry.oid, entry.type);

@@ -59,6 +59,11 @@ public record FunctionCall(
                 name.position());
     }
 
+    public FunctionCall withArguments(List<Expression> values) {
+        return new FunctionCall(
+                name, values, star, distinct, orderBy, withinGroup, filter, nullTreatment, over, syntax, position);
+    }
+
     public FunctionCall withSyntax(String template) {
         return new FunctionCall(
                 name, arguments, star, distinct, orderBy, withinGroup, filter, nullTreatment, over, template, position);

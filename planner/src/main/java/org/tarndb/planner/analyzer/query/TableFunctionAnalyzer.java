@@ -59,7 +59,7 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         if (SnapshotArguments.isSnapshot(node)) {
             return snapshot();
         }
-        FunctionCall call = node.call();
+        FunctionCall call = callOf(node);
         ExpressionBinder binder = environment.binder(new RowScope(), CLAUSE);
         return binder.kindOf(call) == CallKind.SET_RETURNING || binder.callsStoredFunction(call)
                 ? setReturning()
@@ -72,6 +72,10 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         return value == null
                 ? node.name()
                 : QualifiedName.of(new Identifier(ColumnLabels.of(value, Map.of()), true, node.position()));
+    }
+
+    private FunctionCall callOf(TableFunction item) {
+        return environment.context().parameters().withoutVoid(item.call());
     }
 
     private String alias() {
@@ -129,7 +133,7 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         boolean anyCorrelated = false;
         boolean anyRunsOnce = false;
         for (TableFunction item : items) {
-            FunctionCall call = item.call();
+            FunctionCall call = callOf(item);
             String name = call.name().last().text();
             if (!node.rowsFrom().isEmpty()) {
                 requireFunction(call);
@@ -214,16 +218,16 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     /** Analyzes a call with a column definition list. */
     private AnalyzedQuery records() {
         BoundCall bound = new CallBinder(new QueryScope(environment, new RowScope(), CLAUSE))
-                .bind(node.call(), CallKind.SET_RETURNING);
+                .bind(callOf(node), CallKind.SET_RETURNING);
         if (node.withOrdinality()) {
             throw invalidDefinitions("cannot be used with WITH ORDINALITY");
         }
         SqlType row = definedRow(node, bound);
         if (bound.overload().definition().kind() == FunctionDefinition.Kind.SCALAR) {
             Expr value = Call.of(bound.overload().withResultType(row), bound.arguments());
-            return expand(List.of(OutputColumn.of(alias(), checkResult(node.call(), value))));
+            return expand(List.of(OutputColumn.of(alias(), checkResult(callOf(node), value))));
         }
-        List<OutputColumn> columns = OutputColumn.fieldsOf(checkResult(node.call(), new ColumnRef(0, row, true)));
+        List<OutputColumn> columns = OutputColumn.fieldsOf(checkResult(callOf(node), new ColumnRef(0, row, true)));
         FunctionScan.SetCall call = new FunctionScan.SetCall(bound.overload().withResultType(row), bound.arguments());
         return new AnalyzedQuery(scan(environment.compilation().cluster(), List.of(call), false, false), columns);
     }
