@@ -143,6 +143,11 @@ ROLLBACK;
 SELECT * FROM u;
 --> 2
 
+PREPARE listed(known) AS SELECT $1 FROM pg_am LIMIT 1;
+ALTER DOMAIN known DROP CONSTRAINT known_check;
+EXECUTE listed(9);
+--> 9
+
 -- Names and relative times
 PREPARE names AS SELECT $1::regclass::text, $2::regtype[]::text, nextval($3);
 EXECUTE names('t', '{int4,mood}', 'ids');

@@ -34,3 +34,13 @@ a: SELECT f(), g()
 b: ALTER TABLE t ADD m int
 a: SELECT f(), g()
 --> a: [[2, 1]]
+
+-- The sequence functions need USAGE on the schema even if it is revoked after the read snapshot.
+a: CREATE USER sequence_user; CREATE SCHEMA "s(1)"; CREATE SEQUENCE "s(1)".q
+a: GRANT USAGE ON SCHEMA "s(1)" TO sequence_user; GRANT ALL ON "s(1)".q TO sequence_user
+b: SET ROLE sequence_user; BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1
+--> b: [[1]]
+a: REVOKE USAGE ON SCHEMA "s(1)" FROM sequence_user
+b: SELECT setval('s(1).q', 5)
+--> b: error 42501
+b: ROLLBACK; RESET ROLE

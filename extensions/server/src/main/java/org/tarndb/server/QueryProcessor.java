@@ -259,7 +259,7 @@ final class QueryProcessor {
         }
         Parameters values = new Parameters(count);
         for (int i = 0; i < count; i++) {
-            ValueReader.read(in, types.get(i), binary.test(i), session.zone(), session.style(), values, i);
+            ValueReader.readArgument(in, types.get(i), binary.test(i), session.zone(), session.style(), values, i);
         }
         IntPredicate binaryColumns = readFormats(statement.columns().size());
         in.requireEnd();

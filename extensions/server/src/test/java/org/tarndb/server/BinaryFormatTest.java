@@ -41,7 +41,7 @@ class BinaryFormatTest {
         MessageReader in = new MessageReader(new ByteArrayInputStream(bytes.toByteArray())::read, memory);
         in.next("D");
         Parameters values = new Parameters(1);
-        ValueReader.read(in, type, true, ZoneOffset.UTC, TextStyle.DEFAULT, values, 0);
+        ValueReader.readArgument(in, type, true, ZoneOffset.UTC, TextStyle.DEFAULT, values, 0);
         Object read = Objects.requireNonNull(values.value(0));
         assertEquals(type.format(value, ZoneOffset.UTC), type.format(read, ZoneOffset.UTC));
     }

@@ -164,7 +164,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     public Statement visitCreateTableAs(TarnParser.CreateTableAsContext context) {
         requireDefault(context.tablespace());
         if (context.execution() != null) {
-            return new SessionStatement.ExecuteInto(
+            return new SessionStatement.CreateTableAsExecute(
                     source.between(context, context.execution()),
                     new SessionStatementBuilder(builders).visitExecution(context.execution()),
                     context.NO() == null,

@@ -399,6 +399,15 @@ public final class BindContext {
         return isStoredSql() || isPartial;
     }
 
+    /** Requires USAGE on the schema that qualifies a name in a literal, both now and in each execution. */
+    void requireSchemaUsage(String name) {
+        List<String> parts = Identifiers.split(name, '.');
+        if (parts != null && parts.size() > 1) {
+            names.path().requireUsage(parts, names.catalog());
+            root.privileges.addSchema(names.path().expand(parts.get(parts.size() - 2)));
+        }
+    }
+
     boolean mayCall(RoutineDef routine) {
         return storedCalls == null || storedCalls.test(routine);
     }
@@ -489,6 +498,9 @@ public final class BindContext {
         }
         ParameterRef parameter = parameters.use(node.index());
         ColumnDef declared = parameters.declarationOf(parameter);
+        if (declared.domain() != null) {
+            privileges.addBuiltIn(catalog -> false); // The plan embeds the constraints.
+        }
         // A constraint may be added after the session has checked the argument, while the statement waits for a lock.
         Expr value = declared.domain() == null ? parameter : coercer.coerce(parameter, declared.type());
         return domains.set(node, declared.domain(), DomainBinder.check(value, declared, this));

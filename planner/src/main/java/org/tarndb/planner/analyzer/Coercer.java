@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
@@ -116,9 +115,22 @@ public final class Coercer {
             Expr name = coerce(expr, type.kind() == TypeKind.ARRAY ? SqlType.array(source) : source);
             if (isUnknown(expr) && expr instanceof Literal literal && literal.value() instanceof String text) {
                 literalTypes.put(text, type);
+                if (context.hasCheckedNames()) {
+                    return Call.of("$" + type.shortName(), name); // This variant needs no USAGE on the schema.
+                }
+                boolean isRelation = type.baseType().equals(OidAlias.REGCLASS.type());
+                for (Object element : name instanceof Literal parsed && parsed.value() instanceof List<?> array
+                        ? array
+                        : List.of(text)) {
+                    if (element instanceof String written) {
+                        context.requireSchemaUsage(
+                                isRelation
+                                        ? written
+                                        : LEADING_NAME.matcher(written).replaceFirst("$1"));
+                    }
+                }
             }
-            boolean checked = isUnknown(expr) && checkNames(name) && context.hasCheckedNames();
-            return Call.of((checked ? "$" : "") + type.shortName(), name);
+            return Call.of(type.shortName(), name);
         }
         if (isUnknown(expr) && expr instanceof ParameterRef parameter) {
             return coerce(parameters.infer(parameter.index(), type), type);
@@ -140,34 +152,16 @@ public final class Coercer {
         return relative != null ? relative : NormalForm.foldCast(new CastExpr(expr, type));
     }
 
-    /**
-     * Requires USAGE on the schemas in a literal that names objects. Stored SQL passed this check when it was defined,
-     * and works for every user. Returns false if the expression is not a literal.
-     */
-    private boolean checkNames(Expr expr) {
-        if (!(expr instanceof Literal literal)) {
-            return false;
-        }
-        for (Object name : literal.value() instanceof List<?> array ? array : Collections.singleton(literal.value())) {
-            if (name instanceof String text && !context.hasCheckedNames()) {
-                List<String> parts =
-                        Identifiers.split(LEADING_NAME.matcher(text).replaceFirst("$1"), '.');
-                context.names()
-                        .path()
-                        .requireUsage(
-                                parts == null ? List.of() : parts,
-                                context.names().catalog());
-            }
-        }
-        return true;
-    }
-
     /** Converts the name of a sequence to text, and checks the privilege on its schema as {@code regclass} does. */
     Expr sequenceName(Expr name) {
         Expr text = coerce(name, SqlType.TEXT);
-        return isUnknown(name) && checkNames(text)
-                ? text
-                : coerce(coerce(text, OidAlias.REGCLASS.type()), SqlType.TEXT);
+        if (!isUnknown(name) || !(text instanceof Literal literal)) {
+            return coerce(coerce(text, OidAlias.REGCLASS.type()), SqlType.TEXT);
+        }
+        if (literal.value() instanceof String written && !context.hasCheckedNames()) {
+            context.requireSchemaUsage(written);
+        }
+        return text;
     }
 
     /**

@@ -93,10 +93,14 @@ public final class ParameterTypes {
         return argument instanceof Parameter parameter && VOID.equals(declared(parameter.index()));
     }
 
+    private boolean usesPostgresRules(int index) {
+        return declared(index) != null;
+    }
+
     /** Returns whether an expression is a parameter that has no type yet, and gets one by PostgreSQL's rules. */
     public boolean awaitsType(Expr expr) {
         return expr instanceof ParameterRef parameter
-                && declared(parameter.index()) != null
+                && usesPostgresRules(parameter.index())
                 && parameter.index() < types.size()
                 && types.get(parameter.index()).kind() == TypeKind.UNKNOWN;
     }
@@ -117,12 +121,12 @@ public final class ParameterTypes {
     }
 
     /**
-     * Types an untyped reference to a parameter to which PostgreSQL's rules apply. Returns any other value unchanged.
+     * Assigns a type to an untyped parameter reference by PostgreSQL's rules. Returns any other value unchanged.
      *
      * @throws TarnException AMBIGUOUS_PARAMETER if another reference has received a type that does not convert
      */
     Expr resolve(Expr untyped, SqlType type) {
-        if (!(untyped instanceof ParameterRef parameter) || declared(parameter.index()) == null) {
+        if (!(untyped instanceof ParameterRef parameter) || !usesPostgresRules(parameter.index())) {
             return untyped;
         }
         Expr typed = infer(parameter.index(), type);
@@ -166,7 +170,7 @@ public final class ParameterTypes {
         }
         if (types.get(index).kind() == TypeKind.UNKNOWN && type.kind() != TypeKind.UNKNOWN) {
             types.set(index, withoutModifiers(type));
-            if (declared(index) != null) {
+            if (usesPostgresRules(index)) {
                 setTarget(index, types.get(index));
             }
         }

@@ -1,7 +1,9 @@
 package org.tarndb.planner.analyzer;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +21,7 @@ import org.tarndb.storage.catalog.ViewDef;
 public final class PrivilegeCollector {
     private final List<Requirement> requirements = new ArrayList<>(2);
     private final List<Predicate<Catalog>> builtIns = new ArrayList<>(0);
+    private final Set<String> schemas = new HashSet<>(0);
     private @Nullable SchemaObject view;
 
     public void add(SchemaObject object, Privilege privilege) {
@@ -28,6 +31,10 @@ public final class PrivilegeCollector {
             }
         }
         requirements.add(new Requirement(object, privilege, view));
+    }
+
+    void addSchema(String schema) {
+        schemas.add(schema);
     }
 
     /** Records the call of a routine. Even in a view, it is the current user who needs the privilege. */
@@ -64,6 +71,8 @@ public final class PrivilegeCollector {
 
     public RequiredPrivileges result() {
         return new RequiredPrivileges(
-                List.copyOf(requirements), requirements.isEmpty() ? List.copyOf(builtIns) : List.of());
+                List.copyOf(requirements),
+                List.copyOf(schemas),
+                requirements.isEmpty() ? List.copyOf(builtIns) : List.of());
     }
 }

@@ -8,14 +8,17 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SearchPath;
 
 /**
  * The privileges that a plan needs. Plans are shared between users, so each execution checks them. Immutable.
  *
+ * @param schemas the schemas that literals name, on which the user needs USAGE if they exist
  * @param builtIns if the statement names no user-defined relation, a test for each name that a catalog does not hide it
  */
-public record RequiredPrivileges(List<Requirement> requirements, List<Predicate<Catalog>> builtIns) {
-    public static final RequiredPrivileges NONE = new RequiredPrivileges(List.of(), List.of());
+public record RequiredPrivileges(
+        List<Requirement> requirements, List<String> schemas, List<Predicate<Catalog>> builtIns) {
+    public static final RequiredPrivileges NONE = new RequiredPrivileges(List.of(), List.of(), List.of());
 
     /**
      * One privilege on one object.
@@ -29,6 +32,11 @@ public record RequiredPrivileges(List<Requirement> requirements, List<Predicate<
 
     /** Throws INSUFFICIENT_PRIVILEGE unless a user may run the plan. */
     public void check(Authorizer user) {
+        for (String schema : schemas) {
+            if (user.catalog().schemas().contains(schema) && !SearchPath.isTemporary(schema)) {
+                user.requireOnSchema(schema, Privilege.USAGE);
+            }
+        }
         for (Requirement required : requirements) {
             if (required.privilege == Privilege.EXECUTE) {
                 user.require(ObjectAddress.of(required.object), Privilege.EXECUTE); // Binding has checked the schema.

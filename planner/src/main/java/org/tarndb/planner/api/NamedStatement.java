@@ -14,7 +14,7 @@ public interface NamedStatement {
     /** Returns whether the statement returns rows. Those of {@code SELECT FROM t} have no columns. */
     boolean returnsRows();
 
-    /** Returns the parameter types. A domain appears as its base type, which alone can have modifiers. */
+    /** Returns the parameter types. A domain appears as its base type with modifiers; other types have none. */
     List<SqlType> parameterTypes();
 
     /** Returns the declared or inferred type OID of a 0-based parameter. */

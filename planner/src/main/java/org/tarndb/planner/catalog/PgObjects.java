@@ -53,8 +53,8 @@ import org.tarndb.storage.type.TypeOids;
  * The objects of one catalog with their OIDs. They are derived on demand, so a schema change costs nothing here.
  * Thread-safe.
  *
- * <p>An OID is derived from the object ID where there is one. The OID of a schema is a hash of its name, so it
- * changes with a rename. Those of enum labels follow their positions.
+ * <p>An OID is derived from the object ID where there is one. That of a default is derived from its table and
+ * column number.
  */
 public final class PgObjects {
     /** The pseudo-types that only the signatures of input and output functions contain. */
@@ -86,7 +86,7 @@ public final class PgObjects {
 
     private static final long BUILT_IN_USER_OID = 10;
     private static final long FIRST_HASHED_OID = 1 << 30;
-    private static final long FIRST_SCHEMA_OID = FIRST_HASHED_OID / 4 * 7;
+    private static final long FIRST_SCHEMA_OID = 0x7000_0000L; // Above all hashed OIDs
     private static final long INITIAL_SCHEMA_OID = 2200;
 
     private static final long FIRST_OWN_VIEW_OID = 13001;

@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
@@ -39,7 +40,7 @@ final class FixedParameters {
     /** The catalog whose enum labels, composite fields and domain constraints the declarations have. */
     private @Nullable Catalog catalog;
 
-    private final List<CompiledExpr> checks = new ArrayList<>();
+    private List<CompiledExpr> checks = List.of();
     /** The search path and user for which the checks were compiled, or null if the checks are stale. */
     private @Nullable SearchPath checksPath;
 
@@ -122,17 +123,20 @@ final class FixedParameters {
     void convert(Catalog current, EvaluationContext context) {
         requireTypes(current);
         refresh(current);
-        BindContext binder = BindContext.of(current, session.searchPath());
         Parameters arguments = context.parameters();
         for (int i = 0; i < types.size(); i++) {
             SqlType type = types.get(i);
             SqlType given = Objects.requireNonNull(arguments.type(i));
             Object value = arguments.value(i);
-            if (!given.equals(type)) {
+            if (type.kind() == TypeKind.ENUM) {
+                value = Casts.cast(value, given, type);
+            } else if (!given.equals(type)) {
                 // Text is read like an untyped literal. The fields of an interval type give the unit of a number.
                 Expr literal = new Literal(given.equals(SqlType.TEXT) ? SqlType.UNKNOWN : given, value);
                 SqlType target = type.kind() == TypeKind.INTERVAL ? type : type.unconstrained();
-                value = ExprCompiler.compile(binder.coercer().coerce(literal, target))
+                value = ExprCompiler.compile(BindContext.of(current, session.searchPath())
+                                .coercer()
+                                .coerce(literal, target))
                         .value(context);
             }
             if (declarations.get(i).domain() != null) {
@@ -141,15 +145,14 @@ final class FixedParameters {
             arguments.set(i, type, value);
         }
         if (!session.searchPath().equals(checksPath)) {
-            checks.clear();
-            for (int i = 0; i < types.size(); i++) {
-                Expr check = DomainBinder.check(new ParameterRef(i, types.get(i)), declarations.get(i), binder);
-                if (!(check instanceof ParameterRef)) {
-                    checks.add(ExprCompiler.compile(check));
-                }
-            }
+            BindContext binder = BindContext.of(current, session.searchPath());
+            checks = IntStream.range(0, types.size())
+                    .mapToObj(i -> DomainBinder.check(new ParameterRef(i, types.get(i)), declarations.get(i), binder))
+                    .filter(check -> !(check instanceof ParameterRef))
+                    .map(ExprCompiler::compile)
+                    .toList();
             checksPath = session.searchPath();
         }
-        List.copyOf(checks).forEach(check -> check.value(context)); // A check can call a function that reenters.
+        checks.forEach(check -> check.value(context));
     }
 }

@@ -187,20 +187,20 @@ final class SessionCommands {
                 commands -> commands.execute(statement, node));
     }
 
-    static CommandPlan planExecuteInto(StatementPlanner planner, SessionStatement.ExecuteInto node) {
+    static CommandPlan planCreateTableAsExecute(StatementPlanner planner, SessionStatement.CreateTableAsExecute node) {
         DefaultNamedStatement query =
                 planner.session().objects().statement(node.source().name().text());
         checkArguments(planner, node.source(), query.parameterTypes());
-        return new Delegation(null, List.of(), true, commands -> commands.executeInto(query, node));
+        return new Delegation(null, List.of(), true, commands -> commands.createTableAs(query, node));
     }
 
     /** Runs CREATE TABLE AS with the query, parameter types and kept literals of a prepared statement. */
-    private Result executeInto(DefaultNamedStatement source, SessionStatement.ExecuteInto node) {
+    private Result createTableAs(DefaultNamedStatement source, SessionStatement.CreateTableAsExecute node) {
         if (!(source.syntax() instanceof Query query)) {
             throw new TarnException(ErrorCode.WRONG_OBJECT_TYPE, "prepared statement is not a SELECT");
         }
         Cancellation cancellation = control.cancellation();
-        String sql = node.head() + SqlPrinter.print(query) + (node.withData() ? "" : " WITH NO DATA");
+        String sql = node.createClause() + SqlPrinter.print(query) + (node.withData() ? "" : " WITH NO DATA");
         DefaultPreparedSql create = DefaultPreparedSql.withFixedTypes(
                 session,
                 session.engine().parse(sql, session.searchPath(), cancellation),
@@ -289,8 +289,8 @@ final class SessionCommands {
             }
             try (Rows row = Objects.requireNonNull(
                     arguments.execute(new Parameters(0), cancellation, false).rows())) {
-                boolean found = row.next();
-                for (int i = 0; found && i < types.size(); i++) {
+                row.next();
+                for (int i = 0; i < types.size(); i++) {
                     values.set(i, row.columns().get(i).type(), row.get(i));
                 }
             }

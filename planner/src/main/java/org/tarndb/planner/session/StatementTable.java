@@ -219,7 +219,11 @@ final class StatementTable {
         define(ShowVariable.class, "SHOW", ANY_USER, plan(CommandPlanner::show));
         define(Prepare.class, "PREPARE", ANY_USER, SessionCommands::planPrepare);
         define(Execute.class, "EXECUTE", CHECKED_WHEN_RUN, SessionCommands::planExecute);
-        define(SessionStatement.ExecuteInto.class, "SELECT", CHECKED_WHEN_RUN, SessionCommands::planExecuteInto);
+        define(
+                SessionStatement.CreateTableAsExecute.class,
+                "SELECT",
+                CHECKED_WHEN_RUN,
+                SessionCommands::planCreateTableAsExecute);
         Function<Deallocate, String> deallocate = node -> node.name() == null ? "DEALLOCATE ALL" : "DEALLOCATE";
         define(Deallocate.class, deallocate, ANY_USER, run(SessionCommands::deallocate));
         define(Declare.class, "DECLARE CURSOR", CHECKED_WHEN_RUN, SessionCommands::planDeclare);

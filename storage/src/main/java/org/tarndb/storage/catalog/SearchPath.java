@@ -91,7 +91,7 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
 
     /** Throws INSUFFICIENT_PRIVILEGE if a name is qualified with an existing schema that the user may not use. */
     public void requireUsage(List<String> name, Catalog catalog) {
-        String schema = name.size() < 2 ? null : name.get(name.size() - 2);
+        String schema = name.size() < 2 ? null : expand(name.get(name.size() - 2));
         if (schema != null && catalog.schemas().contains(schema) && !hasUsage(schema, catalog)) {
             throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for schema " + schema);
         }

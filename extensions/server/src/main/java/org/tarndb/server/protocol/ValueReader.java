@@ -35,7 +35,7 @@ public final class ValueReader {
      * Reads the length and the bytes of an argument. A value that depends on the catalog or the transaction, such as an
      * enum label or {@code now}, remains text or an OID, which the execution converts.
      */
-    public static void read(
+    public static void readArgument(
             MessageReader in,
             SqlType type,
             boolean binary,

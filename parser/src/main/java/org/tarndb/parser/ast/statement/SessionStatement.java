@@ -20,9 +20,10 @@ public sealed interface SessionStatement extends Statement {
     /**
      * {@code CREATE TABLE ... AS EXECUTE name [(arguments)] [WITH [NO] DATA]}.
      *
-     * @param head the text before EXECUTE
+     * @param createClause the text before EXECUTE
      */
-    record ExecuteInto(String head, Execute source, boolean withData, Position position) implements SessionStatement {}
+    record CreateTableAsExecute(String createClause, Execute source, boolean withData, Position position)
+            implements SessionStatement {}
 
     /** {@code DEALLOCATE name}. A null name stands for ALL. */
     record Deallocate(@Nullable Identifier name, Position position) implements SessionStatement {}

@@ -3,11 +3,12 @@ package org.tarndb.planner.command.ddl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.ReindexAll;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.exec.statement.Command;
+import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
@@ -48,14 +49,22 @@ public final class ReindexPlan extends DdlCommand {
         if (node.concurrently()) {
             throw StatementErrors.unsupported("reindexing a schema or database concurrently", node);
         }
-        return Command.of(session -> {
-            if (session.inTransaction()) {
-                throw new TarnException(
-                        ErrorCode.ACTIVE_TRANSACTION,
-                        "REINDEX SCHEMA or DATABASE cannot run inside a transaction block");
+        return new DdlCommand(null) {
+            @Override
+            public @Nullable Rows run(SessionControl session) {
+                if (session.inTransaction()) {
+                    throw new TarnException(
+                            ErrorCode.ACTIVE_TRANSACTION,
+                            "REINDEX SCHEMA or DATABASE cannot run inside a transaction block");
+                }
+                return super.run(session);
             }
-            DdlCommand.of(ddl -> applyToAll(ddl, node)).run(session);
-        });
+
+            @Override
+            void apply(DdlContext ddl) {
+                applyToAll(ddl, node);
+            }
+        };
     }
 
     private static void applyToAll(DdlContext ddl, ReindexAll node) {

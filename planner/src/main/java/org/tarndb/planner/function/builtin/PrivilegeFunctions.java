@@ -110,10 +110,8 @@ final class PrivilegeFunctions implements FunctionLibrary {
             if (object(a) instanceof String name && !PgObjects.LANGUAGES.containsKey(name)) {
                 throw OidCasts.undefined(ErrorCode.UNDEFINED_OBJECT, "language", name);
             }
-            return Optional.of(true)
-                    .filter(held -> isAdministrator
-                            || object(a) instanceof String
-                            || PgObjects.LANGUAGES.containsValue(object(a)));
+            boolean exists = object(a) instanceof String || PgObjects.LANGUAGES.containsValue(object(a));
+            return isAdministrator || exists ? Optional.of(true) : Optional.empty();
         });
         lookup(
                 d,
