@@ -144,3 +144,11 @@ SELECT current_schema;
 CREATE OR REPLACE FUNCTION authored.observe(text, anyelement) RETURNS boolean LANGUAGE sql AS 'CREATE TEMP TABLE decoy (a int); SELECT true';
 ALTER TABLE authored.t ALTER a TYPE numeric;
 --> ERROR 42501
+
+-- The rename would change a column name that the view relies on.
+CREATE FUNCTION zipped() RETURNS int RETURN 1;
+CREATE VIEW zipped_rows AS SELECT * FROM ROWS FROM (generate_series(2, 2), zipped());
+ALTER FUNCTION zipped RENAME TO unzipped;
+--> ERROR 0A000
+SELECT * FROM zipped_rows;
+--> 2|1

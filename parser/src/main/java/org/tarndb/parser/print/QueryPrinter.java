@@ -246,6 +246,9 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
         } else {
             out.add("ROWS FROM (")
                     .list(node.rowsFrom(), item -> {
+                        if (node.rowsFrom().size() > 1 && item.columnTypes().isEmpty()) {
+                            out.columnFunction(item.name());
+                        }
                         call(item);
                         columnDefinitions(item, false);
                     })

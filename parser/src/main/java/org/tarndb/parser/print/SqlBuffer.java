@@ -72,6 +72,10 @@ final class SqlBuffer {
         return name(rewriter.column(name));
     }
 
+    void columnFunction(QualifiedName name) {
+        rewriter.columnFunction(name);
+    }
+
     boolean renamesFunction(QualifiedName name) {
         return !rewriter.function(name).last().text().equals(name.last().text());
     }

@@ -17,6 +17,9 @@ public interface SqlRewriter {
         return name;
     }
 
+    /** Visits a function that can give its name to a column of {@code ROWS FROM}, which no table alias replaces. */
+    default void columnFunction(QualifiedName name) {}
+
     /** Returns the schema to print in {@code OPERATOR(schema.symbol)}. */
     default String operatorSchema(String schema, String symbol) {
         return schema;

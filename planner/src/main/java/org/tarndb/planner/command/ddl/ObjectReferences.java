@@ -119,6 +119,15 @@ class ObjectReferences implements SqlRewriter {
                         ? qualified(newName)
                         : name;
             }
+
+            @Override
+            public void columnFunction(QualifiedName name) {
+                if (!function(name).last().text().equals(name.last().text())) {
+                    throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot rename a function that a view or routine uses beside others in ROWS FROM");
+                }
+            }
         };
     }
 
