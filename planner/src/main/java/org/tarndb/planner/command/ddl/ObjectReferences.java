@@ -122,7 +122,12 @@ class ObjectReferences implements SqlRewriter {
 
             @Override
             public void columnFunction(QualifiedName name) {
-                if (!function(name).last().text().equals(name.last().text())) {
+                if (renamed instanceof RoutineDef routine
+                        && routine.result().value().type().kind() != TypeKind.ROW
+                        && routine.outputs().size() <= 1
+                        && routine.outputs().stream()
+                                .allMatch(output -> output.name().isEmpty())
+                        && !function(name).last().text().equals(name.last().text())) {
                     throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             "cannot rename a function that a view or routine uses beside others in ROWS FROM");
