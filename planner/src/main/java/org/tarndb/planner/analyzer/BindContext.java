@@ -185,6 +185,11 @@ public final class BindContext {
         return context;
     }
 
+    /** Returns whether the catalog has only the objects that a table's constraint or index can name. */
+    boolean isPartial() {
+        return isPartial;
+    }
+
     /** Returns whether a column reference may stand for an aggregate or a set, so that inlining must not drop it. */
     boolean hasVirtualColumns() {
         return root == this && !isIndex;
@@ -501,7 +506,7 @@ public final class BindContext {
         if (declared.domain() != null) {
             privileges.addBuiltIn(catalog -> false); // The plan embeds the constraints.
         }
-        // A constraint may be added after the session has checked the argument, while the statement waits for a lock.
+        // The check runs only if the constraints change after the session has checked the argument, during a lock wait.
         Expr value = declared.domain() == null ? parameter : coercer.coerce(parameter, declared.type());
         return domains.set(node, declared.domain(), DomainBinder.check(value, declared, this));
     }

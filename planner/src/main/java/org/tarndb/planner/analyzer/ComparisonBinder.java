@@ -2,6 +2,9 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.parser.ast.expression.Collate;
+import java.util.stream.Stream;
+import java.util.Arrays;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
@@ -59,32 +62,46 @@ final class ComparisonBinder {
     }
 
     /** Binds the values of a row constructor, or any other expression as a single value. */
-    private List<Expr> fields(Expression node) {
-        return node instanceof RowConstructor row
-                ? OutputColumn.exprs(binder.values(row))
-                : List.of(binder.bindComparand(node));
+    private List<OutputColumn> fields(Expression node) {
+        return node instanceof RowConstructor row ? binder.values(row) : List.of(comparand(node));
+    }
+
+    private OutputColumn comparand(Expression node) {
+        return OutputColumn.of("", binder.bindComparand(node)).withDomain(context.domains().of(Collate.strip(node)));
+    }
+
+    private static List<OutputColumn> withoutDomains(List<Expr> values) {
+        return values.stream().map(value -> OutputColumn.of("", value)).toList();
+    }
+
+    /** Converts the untyped values beside an array of a domain. The result is mutable. */
+    List<Expr> withDomain(List<Expression> nodes, List<Expr> bound) {
+        List<Expr> values = new ArrayList<>(bound);
+        DomainBinder.unify(values, binder.domainsOf(nodes), context);
+        return values;
     }
 
     Expr compare(String operator, Expression left, Expression right) {
         if (left instanceof RowConstructor && right instanceof ScalarSubquery query) {
             BoundSubquery subquery = binder.subquery(query.query());
             List<Expr> operands = operands(operator, left, subquery);
-            return reuse(subquery.row(), row -> compareRows(operator, operands, RowField.all(row)));
+            return reuse(subquery.row(), row -> compareRows(operator, withoutDomains(operands), withoutDomains(RowField.all(row))));
         }
         return areRows(left, right)
                 ? compareRows(operator, fields(left), fields(right))
-                : apply(operator, binder.bindComparand(left), binder.bindComparand(right));
+                : apply(operator, comparand(left), comparand(right));
     }
 
     private static boolean areRows(Expression left, Expression right) {
         return left instanceof RowConstructor && right instanceof RowConstructor;
     }
 
-    private Call apply(String operator, Expr left, Expr right) {
-        Call result = context.call(
-                operator,
-                List.of(context.parameters().refresh(left), context.parameters().refresh(right)));
-        requireSimilar(left.type(), right.type());
+    private Call apply(String operator, OutputColumn left, OutputColumn right) {
+        List<Expr> operands = Arrays.asList(left.expr(), right.expr());
+        operands.replaceAll(context.parameters()::refresh);
+        DomainBinder.unify(operands, Arrays.asList(left.domain(), right.domain()), context);
+        Call result = context.call(operator, operands);
+        requireSimilar(left.expr().type(), right.expr().type());
         if (result.type().kind() != TypeKind.BOOLEAN) {
             throw new TarnException(
                     ErrorCode.WRONG_OBJECT_TYPE,
@@ -111,7 +128,7 @@ final class ComparisonBinder {
         }
     }
 
-    private List<Call> pairwise(String operator, List<Expr> left, List<Expr> right) {
+    private List<Call> pairwise(String operator, List<OutputColumn> left, List<OutputColumn> right) {
         if (left.size() != right.size()) {
             throw new TarnException(ErrorCode.SYNTAX_ERROR, "unequal number of entries in row expressions");
         }
@@ -123,7 +140,7 @@ final class ComparisonBinder {
                 .toList();
     }
 
-    private Expr compareRows(String operator, List<Expr> left, List<Expr> right) {
+    private Expr compareRows(String operator, List<OutputColumn> left, List<OutputColumn> right) {
         List<Call> pairs = pairwise(operator, left, right);
         if (pairs.size() == 1) {
             return pairs.get(0);
@@ -160,7 +177,7 @@ final class ComparisonBinder {
         }
         List<Call> pairs = areRows(left, right)
                 ? pairwise("=", fields(left), fields(right))
-                : List.of(apply("=", binder.bindOperand(left), binder.bindOperand(right)));
+                : List.of(apply("=", binder.bindItem(left, null), binder.bindItem(right, null)));
         return Logical.and(pairs.stream()
                 .map(pair -> Call.of(Intrinsic.IS_NOT_DISTINCT_FROM, SqlType.BOOLEAN, pair.arguments()))
                 .toList());
@@ -171,10 +188,10 @@ final class ComparisonBinder {
         if (!byField && (areRows(node.operand(), node.low()) || areRows(node.operand(), node.high()))) {
             throw StatementErrors.unsupported("BETWEEN with a row constructor as only one of its bounds", node);
         }
-        Function<Expression, List<Expr>> bind = byField ? this::fields : row -> List.of(binder.bindComparand(row));
-        List<Expr> operand = bind.apply(node.operand());
-        List<Expr> low = bind.apply(node.low());
-        List<Expr> high = bind.apply(node.high());
+        Function<Expression, List<OutputColumn>> bind = byField ? this::fields : row -> List.of(comparand(row));
+        List<OutputColumn> operand = bind.apply(node.operand());
+        List<OutputColumn> low = bind.apply(node.low());
+        List<OutputColumn> high = bind.apply(node.high());
         Expr result = node.symmetric()
                 ? Logical.or(List.of(within(operand, low, high), within(operand, high, low)))
                 : within(operand, low, high);
@@ -182,7 +199,7 @@ final class ComparisonBinder {
         return result;
     }
 
-    private Expr within(List<Expr> operand, List<Expr> low, List<Expr> high) {
+    private Expr within(List<OutputColumn> operand, List<OutputColumn> low, List<OutputColumn> high) {
         return Logical.and(List.of(compareRows(">=", operand, low), compareRows("<=", operand, high)));
     }
 
@@ -201,8 +218,8 @@ final class ComparisonBinder {
             BindContext.checkLimit(Exprs.size(any), BindContext.MAX_EXPANSION, "terms in IN");
             return any;
         }
-        List<Expr> all = new ArrayList<>(List.of(binder.bindOperand(node.operand())));
-        all.addAll(binder.bindOperands(node.values()));
+        List<Expression> nodes = Stream.concat(Stream.of(node.operand()), node.values().stream()).toList();
+        List<Expr> all = withDomain(nodes, binder.bindOperands(nodes));
         List<Expr> typed =
                 all.stream().filter(value -> !Coercer.isUnknown(value)).toList();
         Exprs.types(typed).stream().distinct().forEach(type -> {
@@ -234,13 +251,14 @@ final class ComparisonBinder {
      * to test.
      */
     private Expr rowIn(InList node) {
-        List<Expr> operand = fields(node.operand());
+        List<OutputColumn> fields = fields(node.operand());
+        List<Expr> operand = OutputColumn.exprs(fields);
         BindContext.checkLimit(
                 operand.stream().mapToInt(Exprs::size).sum(), MAX_COPIED_NODES, "terms in a row before IN");
         List<Expr> alternatives = new ArrayList<>();
         List<Expr> leading = new ArrayList<>();
         for (Expression value : node.values()) {
-            List<Call> pairs = pairwise("=", operand, fields(value));
+            List<Call> pairs = pairwise("=", fields, fields(value));
             alternatives.add(Logical.and(pairs));
             leading.add(pairs.get(0).arguments().get(1));
         }
@@ -288,7 +306,7 @@ final class ComparisonBinder {
 
     /** Binds the left side of a comparison with a subquery. */
     private List<Expr> operands(String operator, Expression left, BoundSubquery subquery) {
-        List<Expr> fields = new ArrayList<>(fields(left));
+        List<Expr> fields = new ArrayList<>(OutputColumn.exprs(fields(left)));
         List<SqlType> columns = types(subquery);
         if (fields.size() != columns.size()) {
             throw errorAt(
@@ -300,7 +318,9 @@ final class ComparisonBinder {
             SqlType type = context.overload(operator, List.of(fields.get(i).type(), columns.get(i)))
                     .argumentTypes()
                     .get(0);
-            fields.set(i, context.coercer().resolveComparand(fields.get(i), type));
+            List<Expr> pair = Arrays.asList(fields.get(i), Literal.ofNull(columns.get(i)));
+            DomainBinder.unify(pair, Arrays.asList(null, subquery.columns().get(i).domain()), context);
+            fields.set(i, context.coercer().resolveComparand(pair.get(0), type));
         }
         return fields;
     }
@@ -311,6 +331,6 @@ final class ComparisonBinder {
      */
     private Expr test(String operator, List<Expr> operands, List<SqlType> candidate) {
         return compareRows(
-                operator, Exprs.columns(Exprs.types(operands), 0), Exprs.columns(candidate, operands.size()));
+                operator, withoutDomains(Exprs.columns(Exprs.types(operands), 0)), withoutDomains(Exprs.columns(candidate, operands.size())));
     }
 }

@@ -1,5 +1,16 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.planner.function.ConstantContext;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.NormalForm;
+import org.jspecify.annotations.Nullable;
+import java.util.stream.IntStream;
+import java.util.Objects;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -40,6 +51,46 @@ public final class DomainBinder {
         return domain == null || !domain.hasConstraints() ? checked : check(checked, domain, context);
     }
 
+    /**
+     * Returns the domain of some alternatives or compared values, or null. If it is an array of a domain, converts the
+     * untyped values to it in place.
+     */
+    public static DomainDef.@Nullable Use unify(
+            List<Expr> values, List<DomainDef.@Nullable Use> domains, BindContext context) {
+        if (domains.stream().allMatch(Objects::isNull)) {
+            return null;
+        }
+        ColumnDef array = ExpressionDomains.commonArray(declarations(values, domains));
+        if (array == null || values.stream().noneMatch(Coercer::isUnknown)) {
+            return ExpressionDomains.common(domains.stream());
+        }
+        values.replaceAll(value -> Coercer.isUnknown(value) ? input(value, array, context) : value);
+        return array.domain();
+    }
+
+    static List<ColumnDef> declarations(List<Expr> values, List<DomainDef.@Nullable Use> domains) {
+        return IntStream.range(0, domains.size())
+                .mapToObj(i -> ParameterTypes.declaration(values.get(i).type()).withDomain(domains.get(i)))
+                .toList();
+    }
+
+    /** Converts an untyped literal or parameter to a domain. The result has the base type without modifiers. */
+    static Expr input(Expr untyped, ColumnDef target, BindContext context) {
+        SqlType base = target.type().unconstrained();
+        Expr value = context.coercer().coerce(context.parameters().inferFrom(untyped, target), base);
+        Expr fitted = NormalForm.foldCast(new CastExpr(value, target.type(), true));
+        return context.coercer().coerce(check(fitted, Objects.requireNonNull(target.domain()), context), base);
+    }
+
+    /** Runs the checks of the constants in a new table constraint or index, which is later evaluated without them. */
+    public static void checkConstants(Expr expr, EvaluationContext statement) {
+        Exprs.forEach(expr, part -> {
+            if (part instanceof DomainCheck check && check.operand() instanceof Literal) {
+                ExprCompiler.compile(check).value(statement);
+            }
+        });
+    }
+
     /** Checks the result of a call if the function builds rows from JSON, which only the binder can check. */
     public static Expr checkResult(String function, List<Expression> arguments, Expr result, BindContext context) {
         if (result instanceof Call call
@@ -78,11 +129,28 @@ public final class DomainBinder {
 
     /** Orders the constraints as PostgreSQL does: NOT NULL first, then those of base domains, then by name. */
     static Expr check(Expr operand, DomainDef.Use use, BindContext context) {
+        if (context.isPartial() && operand instanceof Literal) {
+            return operand; // See checkConstants.
+        }
         List<DomainCheck.Constraint> constraints = new ArrayList<>();
         collect(use.definition(), context, constraints);
         constraints.sort(Comparator.comparing(constraint ->
                 constraint.check() == null || !constraint.check().condition().equals(DomainDef.NOT_NULL)));
-        return new DomainCheck(operand, use, constraints);
+        DomainCheck check = new DomainCheck(operand, use, constraints);
+        return operand instanceof Literal && alwaysPasses(check) ? operand : check;
+    }
+
+    /** Returns whether a check of a literal is needless. Without it, the literal can match that of an index. */
+    private static boolean alwaysPasses(DomainCheck check) {
+        if (Exprs.dependsOnSession(check)) {
+            return false;
+        }
+        try {
+            ExprCompiler.compile(check).value(ConstantContext.INSTANCE);
+            return true;
+        } catch (TarnException e) {
+            return false; // The error is raised if a row needs the value.
+        }
     }
 
     private static void collect(DomainDef domain, BindContext context, List<DomainCheck.Constraint> constraints) {

@@ -126,42 +126,24 @@ public final class ExpressionBinder {
         return operands;
     }
 
-    /**
-     * Gives the untyped parameters of a polymorphic array function or operator, or of {@code lag} or {@code lead}, the
-     * domain of the other arguments. Replaces them in {@code bound}.
-     */
+    /** Gives the untyped arguments of a polymorphic built-in function the domain of the others, in {@code bound}. */
     public void inferDomains(ResolvedCall call, List<Expression> nodes, List<Expr> bound) {
-        if (bound.stream().noneMatch(context.parameters()::awaitsType)
-                || !call.positions().isEmpty()) {
+        List<DomainDef.@Nullable Use> domains = domainsOf(nodes);
+        if (domains.stream().allMatch(Objects::isNull)) {
             return;
         }
-        List<Integer> polymorphic = IntStream.range(0, nodes.size())
-                .filter(i -> call.definition().parameterType(i).matches("ANY(ELEMENT|COMPATIBLE|(COMPATIBLE)?ARRAY)"))
-                .boxed()
-                .toList();
-        DomainDef.Use domain = ExpressionDomains.common(polymorphic.stream()
-                .filter(i -> !Coercer.isUnknown(bound.get(i)))
-                .map(i -> ExpressionDomains.element(context.domains().of(nodes.get(i)), false)));
-        // Some other functions are polymorphic only in Tarn.
-        if (domain == null
-                || !(call.definition().sqlName().matches("lag|lead")
-                        || polymorphic.stream()
-                                .anyMatch(
-                                        i -> call.definition().parameterType(i).endsWith("ARRAY")))) {
-            return;
-        }
-        SqlType element = domain.definition().value().type();
-        for (int i : polymorphic) {
-            if (nodes.get(i) instanceof Parameter) {
-                boolean array = call.argumentTypes().get(i).kind() == TypeKind.ARRAY;
-                context.parameters()
-                        .inferFrom(
-                                bound.get(i),
-                                ParameterTypes.declaration(array ? SqlType.array(element) : element)
-                                        .withDomain(new DomainDef.Use(domain.definition(), array)));
-                bound.set(i, bindOperand(nodes.get(i)));
+        List<ColumnDef> types = DomainBinder.declarations(bound, domains);
+        for (int i = 0; i < nodes.size(); i++) {
+            ColumnDef type = Coercer.isUnknown(bound.get(i)) ? ExpressionDomains.ofParameter(call, i, types) : null;
+            if (type != null) {
+                bound.set(i, DomainBinder.input(bound.get(i), type, context));
+                context.domains().set(nodes.get(i), type.domain());
             }
         }
+    }
+
+    List<DomainDef.@Nullable Use> domainsOf(List<Expression> nodes) {
+        return nodes.stream().<DomainDef.@Nullable Use>map(context.domains()::of).toList();
     }
 
     /** Binds a select list or a RETURNING clause, expanding {@code *}. */

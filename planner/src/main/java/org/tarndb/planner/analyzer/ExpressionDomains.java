@@ -1,5 +1,11 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.planner.function.ResolvedCall;
+import java.util.stream.IntStream;
+import java.util.function.IntPredicate;
+import java.util.Set;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +18,9 @@ import org.tarndb.storage.type.TypeKind;
 
 /** The domains of a statement's bound expressions, whose own types are always base types. Not thread-safe. */
 public final class ExpressionDomains {
+    private static final Set<String> POLYMORPHIC =
+            Set.of("ANYELEMENT", "ANYARRAY", "ANYCOMPATIBLE", "ANYCOMPATIBLEARRAY");
+
     private final Map<Expression, @Nullable Use> domains = new IdentityHashMap<>(2);
 
     /** Returns the domain of an expression that has been bound, or null. */
@@ -45,16 +54,60 @@ public final class ExpressionDomains {
         return distinct.size() == 1 ? distinct.get(0) : null;
     }
 
+    /**
+     * Returns the type that untyped values get beside some others, if that is an array of a domain. Otherwise returns
+     * null, because they get a base type.
+     */
+    public static @Nullable ColumnDef commonArray(List<ColumnDef> types) {
+        return types.stream().anyMatch(type -> type.type().kind() == TypeKind.ARRAY)
+                ? commonElement(types.stream(), true)
+                : null;
+    }
+
+    /** Returns the type of a built-in function's polymorphic parameter if the arguments give it a domain, or null. */
+    public static @Nullable ColumnDef ofParameter(ResolvedCall call, int index, List<ColumnDef> arguments) {
+        List<Integer> polymorphic = IntStream.range(0, arguments.size())
+                .filter(i -> POLYMORPHIC.contains(call.definition().parameterType(i)))
+                .boxed()
+                .toList();
+        IntPredicate isArray = i -> call.argumentTypes().get(i).kind() == TypeKind.ARRAY;
+        if (!call.positions().isEmpty() || !polymorphic.contains(index)) {
+            return null;
+        }
+        Stream<ColumnDef> types = polymorphic.stream().map(arguments::get);
+        if (call.definition().sqlName().matches("lag|lead")) {
+            return declare(common(typedDomains(types)));
+        }
+        // The other functions of scalars are polymorphic only in Tarn.
+        return polymorphic.stream().anyMatch(isArray::test) ? commonElement(types, isArray.test(index)) : null;
+    }
+
+    private static @Nullable ColumnDef commonElement(Stream<ColumnDef> types, boolean array) {
+        return declare(common(typedDomains(types).map(domain -> element(domain, array))));
+    }
+
+    private static Stream<@Nullable Use> typedDomains(Stream<ColumnDef> types) {
+        return types.filter(type -> type.type().kind() != TypeKind.UNKNOWN).map(ColumnDef::domain);
+    }
+
+    private static @Nullable ColumnDef declare(@Nullable Use domain) {
+        if (domain == null) {
+            return null;
+        }
+        SqlType base = domain.definition().value().type();
+        return ParameterTypes.declaration(domain.array() ? SqlType.array(base) : base).withDomain(domain);
+    }
+
     /** Returns the domain of a call's result. Only functions that return their arguments or elements have one. */
     public @Nullable Use ofCall(String function, List<Expression> arguments, TypeKind result) {
         Stream<Expression> all = arguments.stream();
         return switch (function) {
-            case "coalesce", "greatest", "least", "any_value", "mode" -> common(all.map(this::of));
+            case "greatest", "least", "any_value", "mode" -> common(all.map(this::of));
             case "first_value", "last_value", "nth_value", "json_populate_record", "jsonb_populate_record" ->
                 common(all.limit(1).map(this::of));
             case "lag", "lead" ->
                 common(Stream.concat(all.limit(1), arguments.stream().skip(2)).map(this::of));
-            case "array", "array_agg", "array_append", "array_prepend", "array_cat", "array_remove", "array_replace" ->
+            case "array_agg", "array_append", "array_prepend", "array_cat", "array_remove", "array_replace" ->
                 ofElements(all, true);
             case "||", "min", "max" -> result == TypeKind.ARRAY ? ofElements(all, true) : null;
             case "nullif" -> result == TypeKind.ARRAY ? ofElements(all.limit(1), true) : null;

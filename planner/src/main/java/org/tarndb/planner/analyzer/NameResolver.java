@@ -2,6 +2,8 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.catalog.DomainDef;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -45,6 +47,12 @@ public record NameResolver(Catalog catalog, SearchPath path) {
                 .flatMap(type -> Stream.ofNullable(type.compositeDef()))
                 .toList()) {
             types = types.withSchema(row.schema()).withObject(CompositeTypeDef.of(row));
+        }
+        for (ColumnDef column : columns) {
+            DomainDef.Use element = ExpressionDomains.element(column.domain(), true);
+            if (element != null && column.type().kind() == TypeKind.ARRAY) {
+                types = types.withSchema(element.definition().name().schema()).withObject(element.definition());
+            }
         }
         return new NameResolver(types, new SearchPath(List.copyOf(types.schemas()), null));
     }

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.expr.Let;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -221,6 +222,9 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         inferDomain(node.operand(), declared);
         Expr value = domain == null ? cast(node, declared.type()) : castToDomain(node, declared.type());
         boolean checked = Objects.equals(domain, domains.of(node.operand()));
+        if (domain != null && !checked && context.isPartial() && !(value instanceof Literal)) {
+            throw StatementErrors.unsupported("a cast to a domain in a table's check constraint or index", node);
+        }
         return domains.set(
                 node, domain, domain == null || checked ? value : DomainBinder.check(value, domain, context));
     }
@@ -322,9 +326,10 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (name.equals("merge_action") && node.arguments().isEmpty()) {
             return binder.mergeAction(node);
         }
-        Expr result = name.equals("coalesce") && !node.arguments().isEmpty() ? coalesce(node) : scalarCall(name, node);
+        boolean isCoalesce = name.equals("coalesce") && !node.arguments().isEmpty();
+        Expr result = isCoalesce ? coalesce(node) : scalarCall(name, node);
         CallKind.rejectAggregateClauses(node);
-        return withDomain(node, name, node.arguments(), result);
+        return isCoalesce ? result : withDomain(node, name, node.arguments(), result);
     }
 
     private Expr scalarCall(String function, FunctionCall node) {
@@ -352,7 +357,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         DomainDef.Use domain = function.equals("pg_typeof") && bound.size() == 1 ? domains.of(arguments.get(0)) : null;
         if (domain != null) {
-            return Call.of("regtype", new Literal(SqlType.BIGINT, domain.oid()));
+            return new Let(bound.get(0), Call.of("regtype", new Literal(SqlType.BIGINT, domain.oid())));
         }
         if (bound.size() == 1 && bound.get(0).type().kind() == TypeKind.ROW && names.isEmpty()) {
             QualifiedName relation = binder.relationOf(arguments.get(0), bound.get(0));
@@ -460,6 +465,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         for (Expression argument : node.arguments()) {
             operands.add(binder.bindConditional(argument, "COALESCE"));
         }
+        domains.set(node, DomainBinder.unify(operands, binder.domainsOf(node.arguments()), context));
         List<Expr> unified = coercer.unify("COALESCE", operands);
         return new Coalesce(unified, unified.get(0).type());
     }
@@ -481,7 +487,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             conditions.add(
                     operand == null
                             ? coercer.require(when, SqlType.BOOLEAN, "CASE/WHEN", branch.when())
-                            : context.call("=", List.of(operand, when)));
+                            : context.call("=", comparisons.withDomain(
+                                    List.of(Objects.requireNonNull(node.operand()), branch.when()), List.of(operand, when))));
             results.add(binder.bindConditional(branch.then(), "CASE"));
         }
         // PostgreSQL considers the type of ELSE first.
@@ -490,16 +497,14 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                 node.otherwise() == null
                         ? Literal.ofNull(SqlType.UNKNOWN)
                         : binder.bindConditional(node.otherwise(), "CASE"));
+        List<DomainDef.@Nullable Use> alternatives = new ArrayList<>();
+        alternatives.add(node.otherwise() == null ? null : domains.of(node.otherwise()));
+        node.branches().forEach(branch -> alternatives.add(domains.of(branch.then())));
+        DomainDef.Use domain = DomainBinder.unify(results, alternatives, context);
         List<Expr> unified = coercer.unify("CASE", results);
         List<Case.When> branches = IntStream.range(0, conditions.size())
                 .mapToObj(i -> new Case.When(conditions.get(i), unified.get(i + 1)))
                 .toList();
-        DomainDef.Use domain = node.otherwise() == null
-                ? null
-                : ExpressionDomains.common(Stream.concat(
-                                Stream.of(node.otherwise()),
-                                node.branches().stream().map(CaseExpression.WhenClause::then))
-                        .map(domains::of));
         return domains.set(
                 node, domain, new Case(branches, unified.get(0), unified.get(0).type()));
     }
@@ -630,9 +635,11 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             throw errorAt(node, ErrorCode.INDETERMINATE_DATATYPE, "cannot determine type of empty array")
                     .withHint("Cast it to the desired type, as in ARRAY[]::integer[].");
         }
-        List<Expr> items = coercer.unify("ARRAY", binder.bindOperands(node.values()));
-        rejectArrayDomain(ExpressionDomains.common(node.values().stream().map(domains::of)), node);
-        return withDomain(node, "array", node.values(), context.call("array", items));
+        List<Expr> items = binder.bindOperands(node.values());
+        DomainDef.Use domain = DomainBinder.unify(items, binder.domainsOf(node.values()), context);
+        Expr array = context.call("array", coercer.unify("ARRAY", items));
+        rejectArrayDomain(domain, node);
+        return domains.set(node, ExpressionDomains.element(domain, true), array);
     }
 
     /** Rejects items that PostgreSQL would keep as elements of their own, instead of adding a dimension. */

@@ -1,5 +1,6 @@
 package org.tarndb.planner.api;
 
+import org.tarndb.storage.catalog.ColumnDef;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ public final class Parameters {
     private final @Nullable SqlType[] types;
 
     private List<Parameters> batch = List.of();
+    private List<ColumnDef> checked = List.of();
 
     public Parameters(int count) {
         this.values = new @Nullable Object[count];
@@ -45,6 +47,17 @@ public final class Parameters {
     public void set(int index, SqlType type, @Nullable Object value) {
         types[index] = type;
         values[index] = value;
+        checked = List.of();
+    }
+
+    /** Records that the current values satisfy the domains in their declarations. */
+    public void setChecked(List<ColumnDef> declarations) {
+        checked = declarations;
+    }
+
+    /** Returns the declaration whose domains a value is known to satisfy, or null. */
+    public @Nullable ColumnDef checkedAs(int index) {
+        return index < checked.size() && !isBatch() ? checked.get(index) : null;
     }
 
     /** Returns the type of a parameter's value, or null if the parameter is not set. */

@@ -60,8 +60,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     /** A cache key: the SQL text, and the names and types of the table columns that it references. */
     private record Key(
             String sql,
-            List<String> names,
-            List<SqlType> types,
+            List<ColumnDef> columns,
             List<TypeDef> definitions,
             List<RoutineDef> routines) {}
 
@@ -80,22 +79,21 @@ public final class RowExpressionService implements RowExpressionCompiler {
 
     @Override
     public RowExpression compile(TableDef table, String sql, List<RoutineDef> routines) {
-        List<String> names = new ArrayList<>();
-        List<SqlType> types = new ArrayList<>();
+        List<ColumnDef> columns = new ArrayList<>();
         List<Integer> ordinals = new ArrayList<>();
         for (String name : parseCached(sql).names) {
             int ordinal = table.ordinalOf(name);
             if (ordinal >= 0) {
-                names.add(name);
-                types.add(table.columns().get(ordinal).type());
+                ColumnDef column = table.columns().get(ordinal);
+                columns.add(new ColumnDef(name, column.type(), true, null).withDomain(column.domain()));
                 ordinals.add(ordinal);
             }
         }
-        List<SqlType> used = new ArrayList<>(types);
+        List<SqlType> used = new ArrayList<>(columns.stream().map(ColumnDef::type).toList());
         routines.forEach(routine -> routine.parameters()
                 .forEach(parameter -> used.add(parameter.value().type())));
         CompiledRowExpression compiled =
-                compileCached(table, new Key(sql, names, types, TypeDef.usedBy(used), routines));
+                compileCached(table, new Key(sql, columns, TypeDef.usedBy(used), routines));
         return compiled.withColumns(
                 compiled.columns().stream().map(ordinals::get).toList());
     }
@@ -223,10 +221,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
 
     /** Creates a table definition that contains only the key's columns. */
     private static TableDef tableOf(TableDef table, Key key) {
-        List<ColumnDef> columns = new ArrayList<>();
-        for (int i = 0; i < key.names.size(); i++) {
-            columns.add(new ColumnDef(key.names.get(i), key.types.get(i), true, null));
-        }
+        List<ColumnDef> columns = new ArrayList<>(key.columns);
         if (columns.isEmpty()) {
             columns.add(new ColumnDef("placeholder", SqlType.BOOLEAN, true, null));
         }

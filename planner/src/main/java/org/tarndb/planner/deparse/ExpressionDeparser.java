@@ -2,6 +2,7 @@ package org.tarndb.planner.deparse;
 
 import static org.tarndb.parser.Identifiers.quote;
 
+import org.tarndb.planner.analyzer.ExpressionDomains;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -153,7 +154,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         }
         Term term = term(node);
         if (term.isUnknown() && term.form == Form.CONSTANT) {
-            return constant(term.literal, target == null ? SqlType.TEXT : literalType(target.type())).printer;
+            ColumnDef array = target == null ? null : ExpressionDomains.commonArray(List.of(target));
+            return convert(term, array != null ? array : target == null ? TEXT : of(target.type())).printer;
         }
         if (target == null
                 || target.type().isPseudoType()
@@ -453,9 +455,14 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         && term.type.typeOid() == terms.get(0).type.typeOid())) {
             return terms;
         }
+        ColumnDef array = ExpressionDomains.commonArray(typesOf(terms));
         SqlType common =
                 Coercions.commonType("CASE", terms.stream().map(Term::base).toList());
-        return terms.stream().map(term -> convert(term, common)).toList();
+        return terms.stream().map(term -> array != null ? convert(term, array) : convert(term, common)).toList();
+    }
+
+    private static List<ColumnDef> typesOf(List<Term> terms) {
+        return terms.stream().map(Term::type).toList();
     }
 
     /** Converts arguments to the parameter types of a built-in function or operator. */
@@ -502,7 +509,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             String declared = call.definition().parameterType(converted.size());
             SqlType type = call.argumentTypes().get(converted.size());
             SqlType ofName = call.nameType(converted.size());
-            if (type.kind() == TypeKind.TEXT
+            ColumnDef domain = ExpressionDomains.ofParameter(call, converted.size(), typesOf(terms));
+            if (domain != null && (term.isUnknown() || !declared.equals("ANYELEMENT"))) {
+                converted.add(convert(term, domain));
+            } else if (type.kind() == TypeKind.TEXT
                     && term.base().kind() == TypeKind.CHAR
                     && name.matches("(char_|character_|octet_)?length")) {
                 converted.add(convert(term, SqlType.BPCHAR));
@@ -548,6 +558,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             return like
                     ? List.of(convert(left, a), convert(right, SqlType.TEXT))
                     : arguments(operator.replace("!~~", "~~"), List.of(left, right));
+        }
+        ColumnDef array = ExpressionDomains.commonArray(List.of(left.type, right.type));
+        if (array != null) {
+            return List.of(convert(left, array), convert(right, array));
         }
         if ((a.kind().isDateTime() && b.kind().isDateTime()) || a.kind() == TypeKind.ROW || a.equals(SystemType.XID)) {
             return List.of(convert(left, a), convert(right, b));
@@ -813,9 +827,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         String operator = node.negated() ? "<>" : "=";
         List<Expression> rest = new ArrayList<>();
         List<Term> all = new ArrayList<>(List.of(term(node.operand())));
+        boolean comparesArrays = Stream.concat(Stream.of(node.operand()), node.values().stream())
+                .anyMatch(value -> typeOf(value).type().kind() == TypeKind.ARRAY);
         for (Expression value : node.values()) {
             Expr bound = bindings.expressions().get(value);
-            if (bound == null || Exprs.usesColumns(bound)) {
+            if (bound == null || Exprs.usesColumns(bound) || comparesArrays) {
                 rest.add(value);
             } else {
                 all.add(term(value));

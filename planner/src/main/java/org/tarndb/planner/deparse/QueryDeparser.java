@@ -684,7 +684,7 @@ final class QueryDeparser {
     private static @Nullable ColumnDef typeOf(List<OutputColumn> columns, int position) {
         return position < columns.size()
                         && !Coercer.isUnknown(columns.get(position).expr())
-                ? ExpressionDeparser.of(columns.get(position).expr().type().unconstrained())
+                ? ExpressionDeparser.of(columns.get(position).expr().type().unconstrained()).withDomain(columns.get(position).domain())
                 : null;
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.storage.catalog.ColumnDef;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
@@ -58,7 +59,11 @@ public record DomainCheck(Expr operand, DomainDef.Use domain, List<Constraint> c
             @Override
             public ColumnVector evaluate(Batch input, EvaluationContext context) {
                 ColumnVector values = compiled.evaluate(input, context);
-                for (int row = 0; row < input.size() && !conditions.isEmpty(); row++) {
+                ColumnDef checked = checkedAs(operand, context);
+                if (conditions.isEmpty() || (checked != null && domain.equals(checked.domain()))) {
+                    return values;
+                }
+                for (int row = 0; row < input.size(); row++) {
                     Object value = values.get(input.position(row));
                     if (!domain.array()) {
                         check(value, conditions, context);
@@ -69,6 +74,13 @@ public record DomainCheck(Expr operand, DomainDef.Use domain, List<Constraint> c
                 return values;
             }
         };
+    }
+
+    /** Returns the declaration against which the session has checked an argument, or null for any other value. */
+    static @Nullable ColumnDef checkedAs(Expr value, EvaluationContext context) {
+        return (value instanceof FieldChecks row ? row.operand() : value) instanceof ParameterRef parameter
+                ? context.parameters().checkedAs(parameter.index())
+                : null;
     }
 
     private void check(@Nullable Object value, List<CompiledExpr> conditions, EvaluationContext context) {

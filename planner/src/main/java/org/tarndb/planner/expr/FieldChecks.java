@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.tarndb.storage.catalog.ColumnDef;
 import java.util.Collections;
 import java.util.List;
 import org.tarndb.planner.function.EvaluationContext;
@@ -42,6 +43,10 @@ public record FieldChecks(Expr operand, List<Expr> checks) implements CompositeE
         boolean array = type().kind() == TypeKind.ARRAY;
         return new RowWiseEvaluator(this, (values, context) -> {
             Object value = values[0];
+            ColumnDef checked = DomainCheck.checkedAs(operand, context);
+            if (checked != null && checked.type().baseType().version().equals(type().baseType().version())) {
+                return value;
+            }
             for (Object row : array && value != null ? SqlType.elements(value) : Collections.singletonList(value)) {
                 if (row != null) {
                     check(row, compiled, context);

@@ -107,7 +107,13 @@ final class DefaultPreparedSql implements PreparedSql {
         if (prepared.isStaleOnFollower(cancellation)) {
             prepared = session.preparer().prepare(prepared.parsed, cancellation);
         }
-        prepared.fixed = FixedParameters.of(prepared, types.subList(0, declared.size()));
+        FixedParameters fixed = FixedParameters.of(prepared, types.subList(0, declared.size()));
+        prepared.fixed = fixed;
+        if (fixed.declarations().stream().anyMatch(type -> type.domain() != null)) {
+            // The first plan learned the domains too late to omit the checks of its assignments.
+            prepared = session.preparer().prepare(prepared.withFixedParameters(prepared.parsed), cancellation);
+            prepared.fixed = fixed;
+        }
         return prepared;
     }
 

@@ -154,5 +154,8 @@ final class FixedParameters {
             checksPath = session.searchPath();
         }
         checks.forEach(check -> check.value(context));
+        if (!checks.isEmpty()) {
+            arguments.setChecked(List.copyOf(declarations));
+        }
     }
 }

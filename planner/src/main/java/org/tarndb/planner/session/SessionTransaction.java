@@ -64,7 +64,7 @@ final class SessionTransaction {
     private final Runnable onAbort;
     private final SessionLocks locks;
     private final SessionActivity activity;
-    private final NewestRoutines newestRoutines = new NewestRoutines();
+    private final NewestDefinitions newestDefinitions = new NewestDefinitions();
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
 
     private ReadConsistency consistency = ReadConsistency.LINEARIZABLE;
@@ -492,9 +492,9 @@ final class SessionTransaction {
         return transaction == null ? database.confirmed() : transaction.view();
     }
 
-    /** Returns the view with which to plan a statement that reads another one. See {@link NewestRoutines}. */
+    /** Returns the view with which to plan a statement that reads another one. See {@link NewestDefinitions}. */
     ReadView forPlanning(ReadView view) {
-        return open != null && usesSnapshot() ? newestRoutines.addTo(view, open.catalog()) : view;
+        return open != null && usesSnapshot() ? newestDefinitions.addTo(view, open.catalog()) : view;
     }
 
     /** Waits until the catalog of {@link #view} is confirmed, and throws DEPENDENCY_ROLLED_BACK if it never will be. */

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer.query;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.analyzer.DomainBinder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -161,15 +162,16 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         while (columns.size() < rows.get(0).size()) {
             environment.context().cancellation().throwIfCancelled();
             int column = columns.size();
-            List<Expr> values = coercer.unify(
-                    construct, rows.stream().map(row -> row.get(column)).toList());
+            List<Expr> given = new ArrayList<>(rows.stream().map(row -> row.get(column)).toList());
+            DomainDef.Use domain = DomainBinder.unify(given, domains.apply(column).toList(), environment.context());
+            List<Expr> values = coercer.unify(construct, given);
             for (int i = 0; i < rows.size(); i++) {
                 rows.get(i).set(column, values.get(i));
             }
             String label = labels.apply(column);
             columns.add(new ResultColumn(
                             label, label, values.get(0).type(), values.stream().anyMatch(Expr::nullable), null)
-                    .withDomain(ExpressionDomains.common(domains.apply(column))));
+                    .withDomain(domain));
         }
         return columns;
     }

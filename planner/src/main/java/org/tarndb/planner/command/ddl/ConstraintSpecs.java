@@ -2,6 +2,8 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.analyzer.DomainBinder;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -130,9 +132,10 @@ final class ConstraintSpecs {
 
     CheckDef check(TableConstraint.Check node, DdlContext ddl) {
         BindContext context = ddl.newBindContext();
-        new ExpressionBinder(context, RowScope.of(table, null), "check constraint").bindCondition(node.condition());
+        Expr bound = new ExpressionBinder(context, RowScope.of(table, null), "check constraint").bindCondition(node.condition());
         if (context.coercer().routines().isEmpty()) {
             CheckCondition.compile(node.condition(), table);
+            DomainBinder.checkConstants(bound, ddl.session().context());
         }
         StoredSql sql = ddl.store(node.condition(), table.name(), table, context);
         // The stored form has plain columns instead of the fields of the table's row.

@@ -2,6 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.planner.analyzer.DomainBinder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -212,7 +213,7 @@ final class IndexShapeBuilder {
         Catalog catalog = statement.session().services().catalog().catalog();
         BindContext whole = BindContext.of(catalog, statement.session().searchPath());
         whole.coercer().fixLiterals(statement);
-        new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node);
+        DomainBinder.checkConstants(new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node), statement);
         if (whole.references().usesWholeRow()) {
             throw StatementErrors.unsupported("a whole-row reference in an " + description, node);
         }

@@ -1,5 +1,9 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -8,10 +12,11 @@ import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
 /**
- * The views for planning above READ COMMITTED. As in PostgreSQL, a statement calls the newest routines, although it reads
- * old data. Its plan can run on the original view, which has the same tables. Not thread-safe.
+ * The views for planning above READ COMMITTED. As in PostgreSQL, a statement uses the newest routines, domain constraints
+ * and added enum labels, although it reads old data. Its plan can run on the original view, whose tables have the same
+ * columns. Not thread-safe.
  */
-final class NewestRoutines {
+final class NewestDefinitions {
     private record View(ReadView data, Catalog catalog) implements ReadView {
         @Override
         public long csn() {
@@ -39,7 +44,7 @@ final class NewestRoutines {
 
     private @Nullable Merged last;
 
-    /** Returns a view whose catalog has the routines of a newer one. */
+    /** Returns a view whose catalog has the routines, domain constraints and added labels of a newer one. */
     ReadView addTo(ReadView view, Catalog newest) {
         Catalog snapshot = view.catalog();
         if (snapshot == newest || view instanceof View) {
@@ -67,6 +72,24 @@ final class NewestRoutines {
                 result = result.withSchema(routine.name().schema()).withObject(routine);
             }
         }
+        for (long id : newest.idsNotSharedWith(snapshot)) {
+            SchemaObject old = snapshot.object(id);
+            SchemaObject type = newest.object(id);
+            if (old != null && type != null && !old.equals(type) && canReplace(old, type, result, newest)) {
+                result = result.withObject(type.withName(old.name()));
+            }
+        }
         return result;
+    }
+
+    /** A rename is not applied, because the stored SQL in the read snapshot has the old name or label. */
+    private static boolean canReplace(SchemaObject old, SchemaObject type, Catalog merged, Catalog newest) {
+        if (type instanceof TypeDef labels) {
+            return labels.definition().includes(((TypeDef) old).definition());
+        }
+        return type instanceof DomainDef
+                && newest.dependenciesOf(type).stream()
+                        .map(dependency -> dependency.referenced().id())
+                        .allMatch(used -> used == type.id() || Objects.equals(merged.object(used), newest.object(used)));
     }
 }
