@@ -46,3 +46,22 @@ a: UPDATE t SET v = v - 1
 --> a waits
 b: COMMIT
 --> a: error 23514
+
+-- A cast uses the newest constraints and labels, whereas the catalogs show the read snapshot.
+a: CREATE DOMAIN d AS int; CREATE TYPE e AS ENUM ('x'); CREATE TABLE t (v d); CREATE TABLE u (v e PRIMARY KEY)
+a: INSERT INTO t VALUES (0)
+--> a: 1
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 0::d
+--> b: [[0]]
+a: DELETE FROM t; ALTER DOMAIN d ADD CHECK (VALUE > 0); ALTER TYPE e ADD VALUE 'y'
+b: SELECT v::d, enum_last(NULL::e)::text FROM t
+--> b: [[0, y]]
+b: SELECT count(*) FROM pg_enum
+--> b: [[1]]
+b: INSERT INTO u VALUES ('y')
+--> b: 1
+b: SELECT v::text FROM u
+--> b: [[y]]
+b: SELECT 0::d
+--> b: error 23514
+b: ROLLBACK

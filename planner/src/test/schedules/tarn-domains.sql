@@ -38,3 +38,12 @@ b: BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE t
 a: DELETE FROM t; ALTER DOMAIN d ADD CHECK (VALUE > 0)
 b: INSERT INTO u TABLE t
 --> b: error 40001
+
+-- An argument is checked against a constraint that is added while its statement waits.
+a: CREATE DOMAIN d AS int CHECK (VALUE < 9); CREATE TABLE t (v d)
+b: PREPARE p AS INSERT INTO t VALUES ($1)
+a: BEGIN; ALTER DOMAIN d ADD CHECK (VALUE > 0)
+b: EXECUTE p(0)
+--> b waits
+a: COMMIT
+--> b: error 23514

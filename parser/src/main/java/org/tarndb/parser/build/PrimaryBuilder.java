@@ -1,5 +1,7 @@
 package org.tarndb.parser.build;
 
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import java.util.List;
 import java.util.Locale;
 import org.antlr.v4.runtime.ParserRuleContext;
@@ -92,6 +94,9 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
     public Expression visitSpecialValue(TarnParser.SpecialValueContext context) {
         SpecialValue.Kind kind =
                 SpecialValue.Kind.valueOf(context.getStart().getText().toUpperCase(Locale.ROOT));
+        if (kind == SpecialValue.Kind.CURRENT_SCHEMA && context.LPAREN() != null) {
+            return FunctionCall.of(new Identifier("current_schema", true, source.position(context)), List.of());
+        }
         Integer precision = context.EXACT_NUMBER() == null ? null : builders.types.integer(context.EXACT_NUMBER());
         return new SpecialValue(kind, precision, source.position(context));
     }

@@ -103,7 +103,7 @@ public final class ExpressionDomains {
         Stream<Expression> all = arguments.stream();
         return switch (function) {
             case "greatest", "least", "any_value", "mode" -> common(all.map(this::of));
-            case "first_value", "last_value", "nth_value", "json_populate_record", "jsonb_populate_record" ->
+            case "first_value", "last_value", "nth_value", "json_populate_record", "jsonb_populate_record", "json_populate_recordset", "jsonb_populate_recordset" ->
                 common(all.limit(1).map(this::of));
             case "lag", "lead" ->
                 common(Stream.concat(all.limit(1), arguments.stream().skip(2)).map(this::of));

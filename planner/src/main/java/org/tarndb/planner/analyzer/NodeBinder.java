@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import org.tarndb.storage.type.TypeOids;
 import org.tarndb.planner.expr.Let;
 import java.util.ArrayList;
 import java.util.List;
@@ -693,7 +694,11 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             }
         }
         String function = sliced ? "[:]" : "[]";
-        return withDomain(last, function, List.of(base), context.call(function, operands));
+        ResolvedCall call = context.resolve(function, operands);
+        if (TypeOids.modifier(operand.type()) >= 0) {
+            call = call.withResultType(sliced ? operand.type() : operand.type().element());
+        }
+        return withDomain(last, function, List.of(base), context.call(call, operands));
     }
 
     private Expr subscripted(Expression node) {

@@ -67,7 +67,8 @@ public final class ParameterTypes {
                 .toList();
     }
 
-    static SqlType withoutModifiers(SqlType type) {
+    /** Removes the modifiers of a type, but keeps {@code int2vector} and {@code oidvector}. */
+    public static SqlType withoutModifiers(SqlType type) {
         return type.isVector() ? type : type.unconstrained();
     }
 

@@ -389,7 +389,7 @@ public final class RowScope implements Scope {
                 .filter(item -> qualifier != null
                         ? item.matches(qualifier)
                         : item.hidden.contains(value)
-                                || OutputColumn.exprs(item.columns).contains(column.expr())
+                                || item.columns.stream().anyMatch(own -> own.expr().equals(column.expr()) && Objects.equals(own.domain(), column.domain()))
                                 || (isTableColumn(name)
                                         && !visible.contains(column)
                                         && tableColumn(item, name) != null))

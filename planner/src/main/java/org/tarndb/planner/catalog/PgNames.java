@@ -115,6 +115,12 @@ public record PgNames(PgObjects objects, SearchPath path) {
         return lookupOrder(path, objects.catalog()).contains(schema) ? "" : quote(schema) + ".";
     }
 
+    /** Returns whether the search path has one schema before another. Both must be in the path. */
+    public boolean precedes(String schema, String other) {
+        List<String> order = lookupOrder(path, objects.catalog());
+        return order.indexOf(schema) < order.indexOf(other);
+    }
+
     public String printRelation(ObjectName name) {
         return isVisible(name) ? quote(name.name()) : qualified(name);
     }

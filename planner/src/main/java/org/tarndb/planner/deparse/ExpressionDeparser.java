@@ -2,6 +2,10 @@ package org.tarndb.planner.deparse;
 
 import static org.tarndb.parser.Identifiers.quote;
 
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.ExpressionDomains;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -209,9 +213,29 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     private List<Term> fields(RowConstructor row, SqlType type) {
         return IntStream.range(0, row.values().size())
-                .mapToObj(i -> explicit(
-                        single(row.values().get(i)), ColumnDef.of(type.fields().get(i))))
+                .mapToObj(i -> {
+                    Expression value = row.values().get(i);
+                    ColumnDef field = ColumnDef.of(type.fields().get(i));
+                    return explicit(implicitRow(value, single(value), field.type()), field);
+                })
                 .toList();
+    }
+
+    /** Converts a row constructor to a composite type by converting its fields. Returns any other term unchanged. */
+    private Term implicitRow(Expression node, Term term, SqlType type) {
+        return node instanceof RowConstructor row && type.compositeDef() != null
+                ? new Term(Form.SIMPLE, of(type), null, () -> list("ROW(", fields(row, type), ")"))
+                : term;
+    }
+
+    /** Prints the call of a FROM item. An expression that is not written like a call needs CAST. */
+    void tableFunction(TableFunction item) {
+        Term term = resolve(term(Objects.requireNonNullElseGet(item.expression(), item::call)));
+        if (item.expression() instanceof Cast) {
+            out.add("CAST(").add(term.printer).add(" AS " + typeName(term.type) + ")");
+        } else {
+            out.add(term.printer);
+        }
     }
 
     /** Prints a key of ON CONFLICT. */
@@ -338,7 +362,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Returns the type of a literal that is converted to a type. Only an interval is read with its modifiers. */
     private static SqlType literalType(SqlType type) {
-        return type.kind() == TypeKind.INTERVAL ? type : type.unconstrained();
+        return type.kind() == TypeKind.INTERVAL ? type : ParameterTypes.withoutModifiers(type);
     }
 
     private Term constant(@Nullable String text, SqlType type) {
@@ -363,7 +387,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             PgType named = new PgNames(names.objects(), context.names().path()).findType(text);
             return SqlPrinter.quoteLiteral(named == null ? text : names.printType(named, null));
         }
-        if (type.isPseudoType()) {
+        if (type.isPseudoType() && !(type instanceof SystemType)) {
             return SqlPrinter.quoteLiteral(text);
         }
         Object value = type.parse(text, deparser.zone());
@@ -391,7 +415,12 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Adds an implicit cast, which ignores modifiers. */
     Term convert(Term term, SqlType type) {
-        return convert(term, of(type.unconstrained()));
+        return convert(term, of(ParameterTypes.withoutModifiers(type)));
+    }
+
+    /** Adds an implicit cast to a type that may be a domain. */
+    Term toParameter(Term term, ColumnDef type) {
+        return type.domain() == null ? convert(term, type.type()) : convert(term, type);
     }
 
     private Term convert(Term term, ColumnDef type) {
@@ -441,6 +470,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private static boolean isConvertedByFunction(SqlType from, SqlType to) {
+        if (Stream.of(from, to).allMatch(type -> type.kind().isNamedOid() || type.equals(SqlType.OID) || type.equals(SqlType.INTEGER))
+                || Stream.of(from, to).allMatch(type -> type.kind() == TypeKind.BIT || type.kind() == TypeKind.VARBIT)
+                || (from.kind() == TypeKind.CIDR && to.kind() == TypeKind.INET)) {
+            return false;
+        }
         return (!from.kind().isCharacter() && !to.kind().isCharacter())
                 || (to.kind().isCharacter()
                         && (from.kind() == TypeKind.CHAR
@@ -512,6 +546,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             ColumnDef domain = ExpressionDomains.ofParameter(call, converted.size(), typesOf(terms));
             if (domain != null && (term.isUnknown() || !declared.equals("ANYELEMENT"))) {
                 converted.add(convert(term, domain));
+            } else if (term.base().isVector() && name.matches("array_(n?dims|lower|upper|length|to_.*)|cardinality|unnest|generate_subscripts|oidvectortypes|_pg_expandarray")) {
+                converted.add(term);
             } else if (type.kind() == TypeKind.TEXT
                     && term.base().kind() == TypeKind.CHAR
                     && name.matches("(char_|character_|octet_)?length")) {
@@ -563,10 +599,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         if (array != null) {
             return List.of(convert(left, array), convert(right, array));
         }
-        if ((a.kind().isDateTime() && b.kind().isDateTime()) || a.kind() == TypeKind.ROW || a.equals(SystemType.XID)) {
+        if ((a.kind().isDateTime() && b.kind().isDateTime()) || (a.isVector() && a.equals(b)) || a.kind() == TypeKind.ROW || a.equals(SystemType.XID)) {
             return List.of(convert(left, a), convert(right, b));
         }
-        if (a.kind() == TypeKind.OID_ALIAS || b.kind() == TypeKind.OID_ALIAS) {
+        if (a.kind().isNamedOid() || b.kind().isNamedOid()) {
             return List.of(convert(left, SqlType.OID), convert(right, SqlType.OID));
         }
         if (a.kind() == TypeKind.UNKNOWN || (a.kind().isCharacter() && b.kind().isCharacter())) {
@@ -577,8 +613,13 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     type -> padded ? SqlType.BPCHAR : type.kind() == TypeKind.TEXT ? type : SqlType.TEXT;
             return List.of(convert(left, promote.apply(a)), convert(right, promote.apply(b)));
         }
-        SqlType common =
-                a.kind().isNetwork() ? SqlType.of(TypeKind.INET) : Coercions.commonType(operator, List.of(a, b));
+        // Only the preferred type of these families has operators for mixed operands.
+        SqlType common = a.kind().isNetwork()
+                ? SqlType.of(TypeKind.INET)
+                : Stream.of(a, b)
+                        .filter(type -> type.kind() == TypeKind.VARBIT || type.kind() == TypeKind.INTERVAL)
+                        .findFirst()
+                        .orElseGet(() -> Coercions.commonType(operator, List.of(a, b)));
         return List.of(convert(left, common), convert(right, common));
     }
 
@@ -687,7 +728,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitSpecialValue(SpecialValue node) {
-        return make(Form.SIMPLE, node, () -> out.add(SqlPrinter.print(node)));
+        return make(Form.SIMPLE, node, () -> out.add(node.kind() + (node.precision() == null ? "" : "(" + modifier(typeOf(node)) + ")")));
     }
 
     @Override
@@ -697,7 +738,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitWholeRow(WholeRow node) {
-        return make(Form.SIMPLE, node, () -> out.add(queries.wholeRow(node.table())));
+        return make(Form.SIMPLE, node, () -> out.add(queries.wholeRow(node.table(), false)));
     }
 
     @Override
@@ -756,7 +797,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitIsNull(IsNull node) {
-        return is(resolve(term(node.operand())), node.negated(), "NULL");
+        return is(term(node.operand()), node.negated(), "NULL");
     }
 
     @Override
@@ -827,11 +868,13 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         String operator = node.negated() ? "<>" : "=";
         List<Expression> rest = new ArrayList<>();
         List<Term> all = new ArrayList<>(List.of(term(node.operand())));
-        boolean comparesArrays = Stream.concat(Stream.of(node.operand()), node.values().stream())
-                .anyMatch(value -> typeOf(value).type().kind() == TypeKind.ARRAY);
+        SqlType shared = Coercions.findCommonType(Stream.concat(Stream.of(node.operand()), node.values().stream())
+                .map(value -> typeOf(value).type())
+                .toList());
+        boolean formsArray = shared != null && shared.kind() != TypeKind.ARRAY;
         for (Expression value : node.values()) {
             Expr bound = bindings.expressions().get(value);
-            if (bound == null || Exprs.usesColumns(bound) || comparesArrays) {
+            if (bound == null || Exprs.usesColumns(bound) || !formsArray) {
                 rest.add(value);
             } else {
                 all.add(term(value));
@@ -971,6 +1014,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         DomainDef.Use domain = type.domain();
         ColumnDef element = of(type.type().element())
                 .withDomain(domain == null ? null : new DomainDef.Use(domain.definition(), false));
+        boolean nested = array.values().stream()
+                .anyMatch(value -> value instanceof ArrayConstructor || term(value).base().kind() == TypeKind.ARRAY);
         return array(
                 array.values().stream()
                         .map(value -> value instanceof ArrayConstructor inner
@@ -980,7 +1025,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                                         ? castRow(row, element)
                                         : explicit(
                                                 term(value),
-                                                term(value).base().kind() == TypeKind.ARRAY ? type : element))
+                                                nested ? type : element))
                         .toList(),
                 type);
     }
@@ -1143,8 +1188,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         RoutineDef routine = context.coercer().routineOf(node.name());
         List<Term> given = terms(node.arguments());
         if (routine != null) {
-            String printed = names.isVisible(routine) ? quote(name) : PgNames.qualified(routine.name());
-            return call(node, printed, given, routineArguments(node, given), variadicStart(node, routine));
+            List<Term> arguments = routineArguments(node, given);
+            String printed = functionName(routine.name().schema(), name, names.isVisible(routine), arguments);
+            return call(node, printed, given, arguments, variadicStart(node, routine));
         }
         if (name.matches("coalesce|greatest|least|nullif|grouping|json_scalar|merge_action")) {
             List<Term> operands = switch (name) {
@@ -1174,12 +1220,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     node,
                     () -> list("EXTRACT(" + given.get(0).literal + " FROM ", shown.subList(1, 2), ")"));
         }
-        String syntax =
-                name.equals("position") && !node.name().last().quoted() ? "POSITION((1) IN (0))" : node.syntax();
-        boolean matchesPattern = name.equals("substring")
-                && arguments.size() == 2
-                && arguments.get(1).base().kind().isCharacter();
-        if (syntax != null && !matchesPattern) {
+        String syntax = syntaxOf(node, arguments);
+        if (syntax != null) {
             return make(
                     Form.CALL,
                     node,
@@ -1189,14 +1231,47 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         } else if (name.matches("timezone|is_normalized")) {
                             operand(shown.get(c - '0'), Form.OTHER, false);
                         } else {
-                            out.add(shown.get(c - '0').printer);
+                            out.add(hiddenCast(shown.get(c - '0'), arguments.get(c - '0').type).printer);
                         }
                     }));
         }
-        QualifiedName schema = node.name().qualifier();
-        String printed = (schema == null ? "" : names.prefix(schema.last().text()))
-                + (name.equals("unnest") && given.size() > 1 ? "UNNEST" : quote(name));
+        QualifiedName qualifier = node.name().qualifier();
+        String schema = qualifier == null ? Catalog.PG_CATALOG : qualifier.last().text();
+        boolean visible = names.prefix(schema).isEmpty()
+                && names.findRoutines(quote(name)).stream()
+                        .noneMatch(other -> other.inputOids().equals(oidsOf(arguments)) && names.precedes(other.name().schema(), schema));
+        String printed = name.equals("unnest") && given.size() > 1 ? "UNNEST" : functionName(schema, name, visible, arguments);
         return call(node, printed, given, arguments, variadicStart(node, null));
+    }
+
+    /** Returns the keyword syntax of a call, in which digits stand for the arguments, or null for function notation. */
+    private static @Nullable String syntaxOf(FunctionCall node, List<Term> arguments) {
+        Identifier name = node.name().last();
+        if (name.text().equals("substring") && node.syntax() != null && arguments.get(1).base().kind().isCharacter()) {
+            return arguments.size() == 2 ? null : "SUBSTRING(0 SIMILAR 1 ESCAPE 2)";
+        }
+        return name.text().equals("position") && !name.quoted() ? "POSITION((1) IN (0))" : node.syntax();
+    }
+
+    /** Returns the name of a function, with its schema if it is not visible or a built-in function hides it. */
+    private String functionName(String schema, String name, boolean visible, List<Term> arguments) {
+        boolean bare = visible && !(names.precedes(Catalog.PG_CATALOG, schema) && isBuiltIn(name, arguments));
+        return (bare ? "" : quote(SearchPath.isTemporary(schema) ? SearchPath.TEMPORARY_ALIAS : schema) + ".") + quote(name);
+    }
+
+    private boolean isBuiltIn(String name, List<Term> arguments) {
+        try {
+            ResolvedCall call = context.resolve(name, placeholders(arguments));
+            return call.definition().extension() == null
+                    && IntStream.range(0, arguments.size()).noneMatch(i -> call.definition().parameterType(i).startsWith("ANY"))
+                    && oidsOf(arguments(call, arguments)).equals(oidsOf(arguments));
+        } catch (TarnException e) {
+            return false;
+        }
+    }
+
+    private static List<Long> oidsOf(List<Term> terms) {
+        return terms.stream().map(term -> term.type.typeOid()).toList();
     }
 
     /** Returns whether PostgreSQL has a function with the name of a type that converts another type to it. */
@@ -1235,7 +1310,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         .map(SqlPrinter::print)
                         .toList()
                         .indexOf(SqlPrinter.print(item.expression()));
-                if (position >= 0 && given.get(position).base().kind() == TypeKind.VARCHAR) {
+                if (position >= 0 && (given.get(position).base().kind() == TypeKind.VARCHAR || ExtensionType.isString(given.get(position).base()))) {
                     key(item.expression(), arguments.get(position));
                 } else {
                     sortKey(item.expression());
@@ -1245,10 +1320,13 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             out.add(node.withinGroup().isEmpty() ? "" : ") WITHIN GROUP (ORDER BY ")
                     .list(node.withinGroup(), ", ", item -> {
                         Term key = term(item.expression());
-                        boolean interpolates = name.equals("percentile_cont")
-                                && key.base().kind().isNumeric();
-                        if (interpolates && !key.base().equals(SqlType.DOUBLE)) {
-                            key(item.expression(), convert(key, SqlType.DOUBLE));
+                        Term converted = isHypothetical(node)
+                                ? toParameter(key, arguments.get(node.withinGroup().indexOf(item)).type)
+                                : name.equals("percentile_cont") && key.base().kind().isNumeric()
+                                        ? convert(key, SqlType.DOUBLE)
+                                        : key;
+                        if (converted != key) {
+                            key(item.expression(), converted);
                         } else {
                             sortKey(item.expression());
                         }
@@ -1294,18 +1372,25 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         return IntStream.range(0, given.size())
                 .mapToObj(i -> {
                     Expression argument = node.arguments().get(i);
-                    ColumnDef parameter = bindings.parameters()
-                            .get(argument instanceof NamedArgument named ? named.value() : argument);
+                    Expression value = argument instanceof NamedArgument named ? named.value() : argument;
+                    ColumnDef parameter = bindings.parameters().get(value);
                     return parameter == null
                             ? resolve(given.get(i))
-                            : parameter.domain() == null
-                                    ? convert(given.get(i), parameter.type())
-                                    : convert(given.get(i), parameter);
+                            : toParameter(implicitRow(value, given.get(i), parameter.type()), parameter);
                 })
                 .toList();
     }
 
+    private static boolean isHypothetical(FunctionCall node) {
+        return !node.withinGroup().isEmpty() && node.name().last().text().matches("(dense_|percent_)?rank|cume_dist");
+    }
+
     private List<Term> builtInArguments(FunctionCall node, List<Term> given) {
+        if (isHypothetical(node)) {
+            return IntStream.range(0, given.size())
+                    .mapToObj(i -> unify(List.of(term(node.withinGroup().get(i).expression()), given.get(i))).get(1))
+                    .toList();
+        }
         List<String> labels = node.arguments().stream()
                 .flatMap(argument ->
                         argument instanceof NamedArgument named ? Stream.ofNullable(named.name()) : Stream.empty())

@@ -197,7 +197,7 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
             // The function converts a jsonb value and applies the type's limits itself, and may catch the error.
             boolean converted =
                     value.base().kind() != TypeKind.JSONB && value.type().typeOid() != type.typeOid();
-            out.add(" ").add((converted ? expressions.convert(value, type.type()) : value).printer());
+            out.add(" ").add((converted ? expressions.toParameter(value, type) : value).printer());
         }
         out.add(event);
     }

@@ -3,6 +3,7 @@ package org.tarndb.planner.deparse;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.planner.deparse.Output.STEP;
 
+import org.tarndb.planner.analyzer.ColumnLabels;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -170,7 +171,7 @@ final class QueryDeparser {
             return parts.size() == 1 ? parameter(parts.get(0)) : "(" + parameter(parts.get(0)) + ")." + column;
         }
         if (name.isSimple() && depth > 0 && !bindings.sources().containsKey(name)) {
-            return wholeRow(name);
+            return wholeRow(name, qualified);
         }
         return owner instanceof DomainDef
                 ? "VALUE"
@@ -337,13 +338,14 @@ final class QueryDeparser {
                 .orElse(null);
     }
 
-    String wholeRow(QualifiedName table) {
+    String wholeRow(QualifiedName table, boolean qualified) {
         Alias source = named(table);
         if (source == null) {
             return quote(table.last().text()) + (depth == 0 ? ".*" : "");
         }
-        boolean isScalar = bindings.scalarFunctions().contains(source.item);
-        return quote(source.printed) + "." + (isScalar ? quote(source.columns.get(0)) : "*");
+        return bindings.scalarFunctions().contains(source.item)
+                ? qualifier(source, qualified) + quote(source.columns.get(0))
+                : quote(source.printed) + ".*";
     }
 
     List<OutputColumn> columnsOf(Node node) {
@@ -386,6 +388,9 @@ final class QueryDeparser {
                     .mapToObj(i -> labels.isEmpty() ? targets.get(i) : new Target(targets.get(i).value, labels.get(i)))
                     .toList();
             windows = select.windows();
+            out.level += STEP;
+            out.add(select.distinct() ? " SELECT DISTINCT" : " SELECT");
+            distinctOn(select.distinctOn(), clauses.orderBy(), targets);
             select(select, targets, labels, results.isEmpty() ? columns : results, namesMatter);
         } else if (clauses.body() instanceof SetOperation operation) {
             setOperation(operation, labels, results.isEmpty() ? columns : results, namesMatter);
@@ -577,7 +582,7 @@ final class QueryDeparser {
         return item instanceof NamedTable table
                 ? table.name().last().text()
                 : item instanceof TableFunction function
-                        ? function.name().last().text()
+                        ? ColumnLabels.of(Objects.requireNonNullElseGet(function.expression(), function::call), Map.of())
                         : item instanceof JsonTable ? "json_table" : "unnamed_subquery";
     }
 
@@ -688,16 +693,20 @@ final class QueryDeparser {
                 : null;
     }
 
+    /** Prints the keys of DISTINCT ON in the order in which the query sorts by them. */
+    private void distinctOn(List<Expression> written, List<SortItem> order, List<Target> targets) {
+        List<String> sorted = order.stream().map(item -> keyText(resolve(item.expression(), targets))).toList();
+        List<Expression> keys = distinct(written, key -> resolve(key, targets), targets).stream()
+                .map(key -> resolve(key, targets))
+                .sorted(Comparator.comparing(key -> sorted.contains(keyText(key)) ? sorted.indexOf(keyText(key)) : sorted.size()))
+                .toList();
+        if (!keys.isEmpty()) {
+            out.add(" DISTINCT ON (").list(keys, ", ", expressions::sortKey).add(")");
+        }
+    }
+
     private void select(
             Select select, List<Target> targets, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
-        out.level += STEP;
-        out.add(select.distinct() ? " SELECT DISTINCT" : " SELECT");
-        if (!select.distinctOn().isEmpty()) {
-            List<Expression> keys = distinct(select.distinctOn(), key -> resolve(key, targets), targets);
-            out.add(" DISTINCT ON (")
-                    .list(keys, ", ", key -> expressions.sortKey(resolve(key, targets)))
-                    .add(")");
-        }
         selectList(targets, labels, results, select == insertedRows, namesMatter);
         from(" FROM ", select.from());
         condition(" WHERE ", 1, select.where());
@@ -895,9 +904,10 @@ final class QueryDeparser {
 
     private void grouping(GroupingElement element, List<Target> targets, boolean mayOmitParentheses) {
         if (element instanceof GroupingElement.GroupingSet set) {
-            boolean bare = mayOmitParentheses && set.expressions().size() == 1;
+            List<Expression> keys = distinct(set.expressions(), key -> resolveGrouped(key, targets), targets);
+            boolean bare = mayOmitParentheses && keys.size() == 1;
             out.add(bare ? "" : "(")
-                    .list(set.expressions(), ", ", key -> expressions.key(resolveGrouped(key, targets)))
+                    .list(keys, ", ", key -> expressions.key(resolveGrouped(key, targets)))
                     .add(bare ? "" : ")");
         } else if (element instanceof GroupingElement.GroupingSets sets) {
             out.add("GROUPING SETS (")
@@ -958,7 +968,7 @@ final class QueryDeparser {
             out.add(lateral ? "LATERAL " : "")
                     .add(rowsFrom ? "ROWS FROM(" : "")
                     .list(calls, ", ", call -> {
-                        out.add(expressions.assigned(call.call(), null));
+                        expressions.tableFunction(call);
                         TableReference.TableAlias columns = call.alias();
                         if (columns != null && rowsFrom) {
                             Iterator<TypeName> type = call.columnTypes().iterator();

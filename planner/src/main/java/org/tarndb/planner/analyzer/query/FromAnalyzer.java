@@ -2,6 +2,8 @@ package org.tarndb.planner.analyzer.query;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.function.Predicate;
+import org.tarndb.storage.catalog.DomainDef;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -400,17 +402,22 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             List<Expr> pair = List.of(left.expr(), right.expr());
             Expr equality = context.call("=", pair);
             List<Expr> unified = context.coercer().unify("JOIN/USING", pair);
+            DomainDef.Use domain = ExpressionDomains.common(Stream.of(left.domain(), right.domain()));
+            Predicate<OutputColumn> hasCommonType = side ->
+                    side.expr().type().equals(unified.get(0).type()) && Objects.equals(side.domain(), domain);
             OutputColumn merged = switch (node.type()) {
                 case FULL ->
                     OutputColumn.of(
                             name.text(), new Coalesce(unified, unified.get(0).type()));
                 case RIGHT -> right.withExpr(unified.get(1));
-                default -> left.withExpr(unified.get(0));
+                case LEFT -> left.withExpr(unified.get(0));
+                // Equal values can differ, as 1 and 1.0 do. PostgreSQL prefers the one that needs no conversion.
+                default -> !hasCommonType.test(left) && hasCommonType.test(right) ? right : left.withExpr(unified.get(0));
             };
             row.merge(
                     left,
                     right,
-                    merged.withDomain(ExpressionDomains.common(Stream.of(left.domain(), right.domain()))),
+                    merged.withDomain(domain),
                     equalities.size());
             equalities.add(equality);
         }

@@ -169,7 +169,7 @@ final class SystemFunctions implements FunctionLibrary {
                         a -> "PostgreSQL 18.0 (Tarn)")
                 .stable();
         d.scalar(
-                        "pg_client_encoding() -> text",
+                        "pg_client_encoding() -> name",
                         "`UTF8` or `SQL_ASCII`.",
                         a -> services(a).requireSetting("client_encoding"))
                 .stable();
