@@ -259,3 +259,7 @@ SELECT '5'::interval day::text, '5'::text::interval day::text, '{5}'::interval d
 --> 5 days|00:00:00|{00:00:00}|5 days
 SELECT 1e-45::real::text, 3e-45::real::text, 1.4e-44::real::text, 5e-324::float8::text, 1e-323::float8::text, 1.5e-323::float8::text;
 --> 1e-45|3e-45|1.4e-44|5e-324|1e-323|1.5e-323
+
+-- Some drivers send a date in quotes.
+SELECT '''2010-10-11'''::date::text, '"2010-10-11 12:13:14"'::timestamp::text, '(12:13)'::time::text;
+--> 2010-10-11|2010-10-11 12:13:14|12:13:00

@@ -231,6 +231,10 @@ public final class Databases implements AutoCloseable {
             if (definition != null && !isEmpty(definition)) {
                 get(definition);
             }
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.UNDEFINED_DATABASE) { // Otherwise a concurrent DROP DATABASE settles it.
+                throw e;
+            }
         } finally {
             lock.unlock();
         }

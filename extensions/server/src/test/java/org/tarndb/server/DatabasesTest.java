@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.TestServer.assertState;
 import static org.tarndb.server.TestServer.run;
 
+import java.util.concurrent.FutureTask;
+import java.util.Arrays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -346,6 +348,39 @@ class DatabasesTest {
         } finally {
             pool.shutdownNow();
         }
+    }
+
+    @Test
+    void loginWaitsForDrop() throws Exception {
+        Connector server = inProcess("mem:dropping");
+        try (Connection admin = DriverManager.getConnection("jdbc:tarn:mem:dropping;keep_open=false")) {
+            run(admin, "CREATE DATABASE app");
+            Future<?> drop;
+            Future<?> login;
+            try (Connection client = server.connect("app", "tarn")) {
+                drop = startAndAwait("awaitUnused", () -> run(admin, "DROP DATABASE app"));
+                login = startAndAwait("logIn", () -> {
+                    assertState("3D000", () -> server.connect("app", "tarn"));
+                    return null;
+                });
+                assertEquals("1", run(client, "SELECT 1"));
+            }
+            login.get();
+            drop.get();
+        }
+    }
+
+    /** Starts a task, and returns when it has ended or some thread is blocked in a method. */
+    private static Future<?> startAndAwait(String method, Callable<?> body) {
+        FutureTask<?> task = new FutureTask<>(body);
+        new Thread(task).start();
+        while (!task.isDone() && Thread.getAllStackTraces().values().stream()
+                .filter(stack -> stack.length > 0 && stack[0].getMethodName().equals("park"))
+                .flatMap(Arrays::stream)
+                .noneMatch(frame -> frame.getMethodName().equals(method))) {
+            Thread.onSpinWait();
+        }
+        return task;
     }
 
     @Test

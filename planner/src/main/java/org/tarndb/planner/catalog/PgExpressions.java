@@ -1,5 +1,6 @@
 package org.tarndb.planner.catalog;
 
+import org.tarndb.storage.catalog.DomainDef;
 import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
@@ -76,6 +77,9 @@ public final class PgExpressions {
             ColumnDef target = type == null || type.type().kind() == TypeKind.UNKNOWN
                     ? null
                     : new ColumnDef("", TypeOids.withModifier(type.type(), Integer.parseInt(numbers[1])), true, null);
+            if (target != null && type != null && type.definition() instanceof DomainDef domain && target.type().kind() == TypeKind.ARRAY) {
+                target = target.withDomain(new DomainDef.Use(domain, type.oid() != TypeOids.ofObject(domain.id())));
+            }
             printed.add(definitions.expression(texts.get(i), owner, target, pretty));
         }
         return printed.toString();

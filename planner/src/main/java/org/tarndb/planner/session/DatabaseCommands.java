@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -105,7 +106,7 @@ final class DatabaseCommands {
                 DatabaseDef plain = DatabaseDef.of(oid, node.name().text()).withLocales(inherited);
                 return withOptions(plain.withAcl(plain.acl().withOwner(ownerId)), options);
             });
-            awaitUnused(template, "source database", false);
+            awaitUnused(template, "source database");
             pending.accept(created.oid());
             server.databases.copy(template, created.oid(), control.cancellation());
         });
@@ -161,7 +162,7 @@ final class DatabaseCommands {
                 if (isCurrent(database) || database.isMain()) {
                     throw StatementErrors.unsupported("renaming the current or the main database", node);
                 }
-                awaitUnused(database, "database", false);
+                awaitUnused(database, "database");
                 return database.withName(node.newName().text());
             }
             if (node.owner() != null) {
@@ -235,6 +236,15 @@ final class DatabaseCommands {
     }
 
     void drop(DropDatabase node) {
+        List<ReadWriteLock> held = new ArrayList<>();
+        try {
+            drop(node, held);
+        } finally {
+            held.forEach(logins -> logins.writeLock().unlock());
+        }
+    }
+
+    private void drop(DropDatabase node, List<ReadWriteLock> held) {
         String name = node.name().text();
         changeFiles("DROP DATABASE", (scope, pending) -> {
             AccessEditor access = scope.schema().access();
@@ -254,11 +264,16 @@ final class DatabaseCommands {
                 throw StatementErrors.unsupported("dropping the main database", node);
             }
             pending.accept(database.oid());
+            ReadWriteLock logins = server.loginLock(database);
+            logins.writeLock().lock();
+            held.add(logins);
             if (node.force()) {
-                server.connectionsTo(database).forEach(connection -> connection.requireSignalableBy(user()));
-                server.dropping.add(database.oid()); // Connection pools reconnect at once.
+                List<ClientConnection> clients = server.connectionsTo(database);
+                clients.forEach(client -> client.requireSignalableBy(user()));
+                clients.forEach(client -> client.terminate(new TarnException(
+                        ErrorCode.ADMIN_SHUTDOWN, "terminating connection due to administrator command")));
             }
-            awaitUnused(database, "database", node.force());
+            awaitUnused(database, "database");
             server.databases.markPending(database.oid());
             access.dropDatabase(database);
         });
@@ -275,20 +290,12 @@ final class DatabaseCommands {
     }
 
     /** Waits until no other client is connected to a database. Throws OBJECT_IN_USE after a short time. */
-    private void awaitUnused(DatabaseDef database, String label, boolean terminate) {
+    private void awaitUnused(DatabaseDef database, String label) {
         Env env = control.database().env();
         long startNanos = env.clock().nanoTime();
         while (server.connectionsTo(database).stream()
                 .anyMatch(connection -> connection.processId() != session.processId())) {
             control.cancellation().throwIfCancelled();
-            if (terminate) {
-                // Each round also finds the clients that were still logging in.
-                for (ClientConnection connection : server.connectionsTo(database)) {
-                    connection.requireSignalableBy(user());
-                    connection.terminate(new TarnException(
-                            ErrorCode.ADMIN_SHUTDOWN, "terminating connection due to administrator command"));
-                }
-            }
             if (env.clock().nanoTime() - startNanos > DISCONNECT_NANOS) {
                 throw new TarnException(
                         ErrorCode.OBJECT_IN_USE,

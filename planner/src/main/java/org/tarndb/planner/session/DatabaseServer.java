@@ -1,5 +1,10 @@
 package org.tarndb.planner.session;
 
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.function.Function;
+import com.github.benmanes.caffeine.cache.Cache;
+import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -26,12 +31,6 @@ final class DatabaseServer {
     final RetainedMemory retainedMemory =
             new RetainedMemory(Runtime.getRuntime().maxMemory() / 4);
     final Map<Integer, ClientConnection> connections = new ConcurrentHashMap<>();
-    /**
-     * The OIDs of the databases that DROP DATABASE with FORCE is disconnecting, until they are
-     * {@linkplain #settle settled}.
-     */
-    final Set<Long> dropping = ConcurrentHashMap.newKeySet();
-
     final AtomicInteger lastProcessId = new AtomicInteger();
     final Runnable shutdown;
     final Instant started;
@@ -42,6 +41,7 @@ final class DatabaseServer {
     private final SqlEngine main;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Long, SqlEngine> others = new HashMap<>();
+    private final Cache<Long, ReadWriteLock> loginLocks = Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
     DatabaseServer(SqlEngine main, Database database, Runnable shutdown) {
         this.main = main;
@@ -56,9 +56,32 @@ final class DatabaseServer {
 
     /** Returns the engine for a client that requests a database. The empty name stands for the main database. */
     SqlEngine engine(String name) {
-        DatabaseDef definition =
-                shared().requireDatabase(name.isEmpty() ? Catalog.SQL_NAME : Identifier.truncate(name));
-        if (!definition.allowsConnections() || dropping.contains(definition.oid())) {
+        return engine(definition(name));
+    }
+
+    private DatabaseDef definition(String name) {
+        return shared().requireDatabase(name.isEmpty() ? Catalog.SQL_NAME : Identifier.truncate(name));
+    }
+
+    /** Runs a login, which registers a connection, after any DROP DATABASE that could miss it has ended. */
+    <T> T logIn(String name, Function<SqlEngine, T> login) {
+        DatabaseDef definition = definition(name);
+        ReadWriteLock logins = loginLock(definition);
+        logins.readLock().lock();
+        try {
+            return login.apply(engine(definition));
+        } finally {
+            logins.readLock().unlock();
+        }
+    }
+
+    /** Returns the lock whose write mode excludes {@link #logIn}. The holder must keep a reference to it. */
+    ReadWriteLock loginLock(DatabaseDef database) {
+        return loginLocks.get(database.oid(), oid -> new ReentrantReadWriteLock());
+    }
+
+    private SqlEngine engine(DatabaseDef definition) {
+        if (!definition.allowsConnections()) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     "database \"" + definition.name() + "\" is not currently accepting connections");
@@ -80,7 +103,7 @@ final class DatabaseServer {
                 .toList();
     }
 
-    /** See {@link Databases#settle}. Ends the sessions that connected while the database was being dropped. */
+    /** See {@link Databases#settle}. Ends the embedded sessions of a dropped database. */
     void settle(long oid) {
         lock.lock();
         try {
@@ -89,7 +112,6 @@ final class DatabaseServer {
             }
             databases.settle(oid);
         } finally {
-            dropping.remove(oid);
             lock.unlock();
         }
     }

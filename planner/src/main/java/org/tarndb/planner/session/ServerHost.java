@@ -37,7 +37,8 @@ record ServerHost(SqlEngine engine, ExternalAccess access, Map<String, String> s
             InetSocketAddress client,
             InetSocketAddress server,
             Consumer<TarnException> onTerminate) {
-        DefaultSession session = engine.server().engine(database).openSession(access, List.of(), () -> {});
+        return engine.server().logIn(database, target -> {
+DefaultSession session = target.openSession(access, List.of(), () -> {});
         try {
             session.settings().setDefaults(sessionDefaults, "command line");
             session.logIn(user);
@@ -45,6 +46,6 @@ record ServerHost(SqlEngine engine, ExternalAccess access, Map<String, String> s
         } catch (RuntimeException | Error e) {
             session.close();
             throw e;
-        }
+        }});
     }
 }

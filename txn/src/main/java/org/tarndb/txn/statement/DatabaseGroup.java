@@ -64,13 +64,18 @@ public final class DatabaseGroup {
     /**
      * Adds a database that has just opened. Its copy is the newest one if a crash interrupted {@link #commit}.
      *
-     * @throws TarnException OBJECT_NOT_IN_STATE if it was restored from a backup that refers to unknown users
+     * @throws TarnException OBJECT_NOT_IN_STATE if it was restored from a backup that refers to unknown users, or
+     *     UNDEFINED_DATABASE if a new copy has already been dropped
      */
     public void add(DatabaseDef definition, TransactionContext database) {
         holding(lock.writeLock(), () -> {
             AccessControl access = accessOf(database);
             SharedCatalog newest = newest();
             if (access.database().oid() != definition.oid()) {
+                if (!newest.databases().containsKey(definition.oid())) {
+                    throw new TarnException(
+                            ErrorCode.UNDEFINED_DATABASE, "database \"" + definition.name() + "\" does not exist");
+                }
                 AccessControl adopted = access.asDatabase(definition).withShared(newest);
                 for (UserDef user : access.users()) {
                     if (adopted.user(user.id()) == null
