@@ -14,7 +14,8 @@ with
     ;
 
 commonTable
-    : identifier identifierList? AS (NOT? MATERIALIZED)? (subquery | LPAREN (insert | update | delete | merge) RPAREN)
+    : identifier identifierList? AS (NOT? MATERIALIZED)?
+        (QUERY_LPAREN | LPAREN) with? (orderedQuery | insert | update | delete | merge) RPAREN
     ;
 
 queryBody

@@ -23,7 +23,9 @@ final class UnsupportedFeatures {
 
     /** Patterns for the start of a statement. */
     private static final List<Feature> STATEMENTS = List.of(
-            new Feature("(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:TRUSTED |PROCEDURAL )*" + OBJECTS, "$1 $2"),
+            new Feature(
+                    "(CREATE|ALTER|DROP|COMMENT ON) (?:OR REPLACE )?(?:TRUSTED |PROCEDURAL |DEFAULT )*" + OBJECTS,
+                    "$1 $2"),
             new Feature("(CLUSTER|LOAD)", "$1"),
             new Feature("ALTER EXTENSION \\S+ (ADD|DROP)", "ALTER EXTENSION ... $1"),
             new Feature("DECLARE \\S+ (?:\\w+SENSITIVE )?(SCROLL|BINARY)", "a $1 cursor"),
@@ -37,12 +39,16 @@ final class UnsupportedFeatures {
             new Feature("(GRANT|REVOKE) .* ON (TYPE|DOMAIN|LANGUAGE|TABLESPACE)", "$1 ON $2"),
             new Feature("ALTER (USER|ROLE) \\S+ (SET|RESET|IN DATABASE)", "ALTER $1 ... $2"),
             new Feature("CREATE (OR REPLACE )?AGGREGATE", "this form of CREATE AGGREGATE"),
+            new Feature("CREATE TYPE \\S+ (\\. \\S+ )?(;|<EOF>|\\( \\w+ =)", "a base type or shell type"),
             new Feature("COMMENT ON (ROLE|DATABASE)", "COMMENT ON $1"),
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS RANGE", "a range type"));
 
     /** Patterns that must include the rejected token. */
     private static final List<Feature> CLAUSES = List.of(
             new Feature("(\\) )?INHERITS \\(|NO INHERIT|INHERIT \\w+", "table inheritance"),
+            new Feature("CONSTRAINT \\S+ INHERIT|ALTER TABLE \\S+ \\*", "table inheritance"),
+            new Feature("TABLE (IF (NOT )?EXISTS )?\\S+ (\\. \\S+ )?(NOT )?OF", "a typed table"),
+            new Feature("(SET WITHOUT (?:OIDS|CLUSTER))", "$1"),
             new Feature("PARTITION (BY (RANGE|LIST|HASH)|OF)|(ATTACH|DETACH) PARTITION", "table partitioning"),
             new Feature("WITH \\( (FILLFACTOR|AUTOVACUUM_\\w+)", "storage parameter $1 in this clause"),
             new Feature("(NOT ENFORCED|USING HEAP|USING INDEX|AUTHORIZATION)", "$1"),

@@ -6,8 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.server.TestServer.assertState;
 import static org.tarndb.server.TestServer.run;
 
-import java.util.concurrent.FutureTask;
-import java.util.Arrays;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,12 +13,14 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -374,10 +374,12 @@ class DatabasesTest {
     private static Future<?> startAndAwait(String method, Callable<?> body) {
         FutureTask<?> task = new FutureTask<>(body);
         new Thread(task).start();
-        while (!task.isDone() && Thread.getAllStackTraces().values().stream()
-                .filter(stack -> stack.length > 0 && stack[0].getMethodName().equals("park"))
-                .flatMap(Arrays::stream)
-                .noneMatch(frame -> frame.getMethodName().equals(method))) {
+        while (!task.isDone()
+                && Thread.getAllStackTraces().values().stream()
+                        .filter(stack ->
+                                stack.length > 0 && stack[0].getMethodName().equals("park"))
+                        .flatMap(Arrays::stream)
+                        .noneMatch(frame -> frame.getMethodName().equals(method))) {
             Thread.onSpinWait();
         }
         return task;

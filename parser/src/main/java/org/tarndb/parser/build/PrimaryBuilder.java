@@ -1,10 +1,9 @@
 package org.tarndb.parser.build;
 
-import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.expression.FunctionCall;
 import java.util.List;
 import java.util.Locale;
 import org.antlr.v4.runtime.ParserRuleContext;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
@@ -16,6 +15,7 @@ import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Exists;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.ScalarSubquery;

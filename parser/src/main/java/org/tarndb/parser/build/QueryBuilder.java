@@ -148,7 +148,9 @@ final class QueryBuilder {
                 builders.names.identifier(context.identifier()),
                 builders.names.list(context.identifierList()),
                 context.MATERIALIZED() == null ? null : context.NOT() == null,
-                context.subquery() == null ? modifyingQuery(context) : subquery(context.subquery()),
+                context.orderedQuery() == null
+                        ? modifyingQuery(context)
+                        : query(context.with(), context.orderedQuery(), false),
                 builders.source.position(context));
     }
 
@@ -158,7 +160,8 @@ final class QueryBuilder {
         }
         DmlStatement statement =
                 (DmlStatement) context.getChild(context.getChildCount() - 2).accept(builders.statements);
-        return new ModifyingQuery(statement, statement.position());
+        return new ModifyingQuery(
+                context.with() == null ? null : with(context.with()), statement, statement.position());
     }
 
     private Query body(QueryBodyContext context, boolean defaultAllowed) {

@@ -64,7 +64,7 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
 
     @Override
     public SqlBuffer visitModifyingQuery(ModifyingQuery node) {
-        return out.statement(node.statement());
+        return out.statement(node.toStatement());
     }
 
     private void commonTable(CommonTable table) {

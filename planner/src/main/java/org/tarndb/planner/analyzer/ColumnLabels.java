@@ -37,6 +37,12 @@ public final class ColumnLabels {
         this.rewriter = rewriter;
     }
 
+    /** Returns the name of an index's column for an expression, which is also a part of a generated index name. */
+    public static String ofIndexKey(Expression key) {
+        String label = of(key, Map.of());
+        return label.equals("?column?") ? "expr" : label;
+    }
+
     /** Returns the label of an expression. {@code subqueries} holds the column labels of its scalar subqueries. */
     public static String of(Expression node, Map<Expression, String> subqueries) {
         return new ColumnLabels(subqueries::get, UNCHANGED).of(node);

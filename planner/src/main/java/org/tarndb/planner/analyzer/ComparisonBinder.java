@@ -2,16 +2,16 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.parser.ast.expression.Collate;
-import java.util.stream.Stream;
-import java.util.Arrays;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.Between;
+import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.InList;
 import org.tarndb.parser.ast.expression.Literal.NullLiteral;
@@ -67,7 +67,8 @@ final class ComparisonBinder {
     }
 
     private OutputColumn comparand(Expression node) {
-        return OutputColumn.of("", binder.bindComparand(node)).withDomain(context.domains().of(Collate.strip(node)));
+        return OutputColumn.of("", binder.bindComparand(node))
+                .withDomain(context.domains().of(Collate.strip(node)));
     }
 
     private static List<OutputColumn> withoutDomains(List<Expr> values) {
@@ -85,7 +86,9 @@ final class ComparisonBinder {
         if (left instanceof RowConstructor && right instanceof ScalarSubquery query) {
             BoundSubquery subquery = binder.subquery(query.query());
             List<Expr> operands = operands(operator, left, subquery);
-            return reuse(subquery.row(), row -> compareRows(operator, withoutDomains(operands), withoutDomains(RowField.all(row))));
+            return reuse(
+                    subquery.row(),
+                    row -> compareRows(operator, withoutDomains(operands), withoutDomains(RowField.all(row))));
         }
         return areRows(left, right)
                 ? compareRows(operator, fields(left), fields(right))
@@ -218,7 +221,8 @@ final class ComparisonBinder {
             BindContext.checkLimit(Exprs.size(any), BindContext.MAX_EXPANSION, "terms in IN");
             return any;
         }
-        List<Expression> nodes = Stream.concat(Stream.of(node.operand()), node.values().stream()).toList();
+        List<Expression> nodes =
+                Stream.concat(Stream.of(node.operand()), node.values().stream()).toList();
         List<Expr> all = withDomain(nodes, binder.bindOperands(nodes));
         List<Expr> typed =
                 all.stream().filter(value -> !Coercer.isUnknown(value)).toList();
@@ -319,7 +323,8 @@ final class ComparisonBinder {
                     .argumentTypes()
                     .get(0);
             List<Expr> pair = Arrays.asList(fields.get(i), Literal.ofNull(columns.get(i)));
-            DomainBinder.unify(pair, Arrays.asList(null, subquery.columns().get(i).domain()), context);
+            DomainBinder.unify(
+                    pair, Arrays.asList(null, subquery.columns().get(i).domain()), context);
             fields.set(i, context.coercer().resolveComparand(pair.get(0), type));
         }
         return fields;
@@ -331,6 +336,8 @@ final class ComparisonBinder {
      */
     private Expr test(String operator, List<Expr> operands, List<SqlType> candidate) {
         return compareRows(
-                operator, withoutDomains(Exprs.columns(Exprs.types(operands), 0)), withoutDomains(Exprs.columns(candidate, operands.size())));
+                operator,
+                withoutDomains(Exprs.columns(Exprs.types(operands), 0)),
+                withoutDomains(Exprs.columns(candidate, operands.size())));
     }
 }

@@ -7,7 +7,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
@@ -19,7 +18,6 @@ import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
-import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.ScalarSubquery;
 import org.tarndb.parser.ast.expression.Subscript;
@@ -143,7 +141,9 @@ public final class ExpressionBinder {
     }
 
     List<DomainDef.@Nullable Use> domainsOf(List<Expression> nodes) {
-        return nodes.stream().<DomainDef.@Nullable Use>map(context.domains()::of).toList();
+        return nodes.stream()
+                .<DomainDef.@Nullable Use>map(context.domains()::of)
+                .toList();
     }
 
     /** Binds a select list or a RETURNING clause, expanding {@code *}. */

@@ -1,19 +1,19 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.planner.function.ResolvedCall;
-import java.util.stream.IntStream;
-import java.util.function.IntPredicate;
-import java.util.Set;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef.Use;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
 /** The domains of a statement's bound expressions, whose own types are always base types. Not thread-safe. */
@@ -95,7 +95,8 @@ public final class ExpressionDomains {
             return null;
         }
         SqlType base = domain.definition().value().type();
-        return ParameterTypes.declaration(domain.array() ? SqlType.array(base) : base).withDomain(domain);
+        return ParameterTypes.declaration(domain.array() ? SqlType.array(base) : base)
+                .withDomain(domain);
     }
 
     /** Returns the domain of a call's result. Only functions that return their arguments or elements have one. */
@@ -103,8 +104,13 @@ public final class ExpressionDomains {
         Stream<Expression> all = arguments.stream();
         return switch (function) {
             case "greatest", "least", "any_value", "mode" -> common(all.map(this::of));
-            case "first_value", "last_value", "nth_value", "json_populate_record", "jsonb_populate_record", "json_populate_recordset", "jsonb_populate_recordset" ->
-                common(all.limit(1).map(this::of));
+            case "first_value",
+                    "last_value",
+                    "nth_value",
+                    "json_populate_record",
+                    "jsonb_populate_record",
+                    "json_populate_recordset",
+                    "jsonb_populate_recordset" -> common(all.limit(1).map(this::of));
             case "lag", "lead" ->
                 common(Stream.concat(all.limit(1), arguments.stream().skip(2)).map(this::of));
             case "array_agg", "array_append", "array_prepend", "array_cat", "array_remove", "array_replace" ->

@@ -2,8 +2,6 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.storage.type.TypeKind;
-import org.tarndb.storage.catalog.DomainDef;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -17,6 +15,7 @@ import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.CompositeTypeDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -31,6 +30,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 
 /** The resolver of object names, which looks them up in a catalog along a search path. */
 public record NameResolver(Catalog catalog, SearchPath path) {

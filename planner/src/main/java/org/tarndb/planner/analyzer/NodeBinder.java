@@ -2,15 +2,12 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.storage.type.TypeOids;
-import org.tarndb.planner.expr.Let;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ArrayComparison;
@@ -60,6 +57,7 @@ import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Let;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
@@ -81,6 +79,7 @@ import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
 
 /** The binding rule for each kind of expression. Comparisons are delegated to {@link ComparisonBinder}. */
 final class NodeBinder implements ExpressionVisitor<Expr> {
@@ -488,8 +487,11 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             conditions.add(
                     operand == null
                             ? coercer.require(when, SqlType.BOOLEAN, "CASE/WHEN", branch.when())
-                            : context.call("=", comparisons.withDomain(
-                                    List.of(Objects.requireNonNull(node.operand()), branch.when()), List.of(operand, when))));
+                            : context.call(
+                                    "=",
+                                    comparisons.withDomain(
+                                            List.of(Objects.requireNonNull(node.operand()), branch.when()),
+                                            List.of(operand, when))));
             results.add(binder.bindConditional(branch.then(), "CASE"));
         }
         // PostgreSQL considers the type of ELSE first.

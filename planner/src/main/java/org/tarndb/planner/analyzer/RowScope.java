@@ -30,6 +30,7 @@ import org.tarndb.planner.expr.RowAddress;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -389,7 +390,9 @@ public final class RowScope implements Scope {
                 .filter(item -> qualifier != null
                         ? item.matches(qualifier)
                         : item.hidden.contains(value)
-                                || item.columns.stream().anyMatch(own -> own.expr().equals(column.expr()) && Objects.equals(own.domain(), column.domain()))
+                                || item.columns.stream()
+                                        .anyMatch(own -> own.expr().equals(column.expr())
+                                                && Objects.equals(own.domain(), column.domain()))
                                 || (isTableColumn(name)
                                         && !visible.contains(column)
                                         && tableColumn(item, name) != null))
@@ -400,7 +403,7 @@ public final class RowScope implements Scope {
 
     /** Throws FEATURE_NOT_SUPPORTED if a name that was not found is that of a system column in PostgreSQL. */
     static void rejectSystemColumn(QualifiedName name) {
-        if (name.last().text().matches("ctid|tableoid|[xc]m(in|ax)")) {
+        if (ColumnDef.SYSTEM_NAMES.contains(name.last().text())) {
             throw StatementErrors.unsupported("system column \"" + name.last() + "\"", name);
         }
     }

@@ -1,9 +1,9 @@
 package org.tarndb.planner.api;
 
-import org.tarndb.storage.catalog.ColumnDef;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.type.SqlType;
 
 /** The values of a statement's parameters, indexed from 0. Reusable and not thread-safe. */

@@ -1,6 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import org.tarndb.storage.catalog.DomainDef;
 import java.util.Collections;
 import java.util.List;
 import java.util.StringJoiner;
@@ -11,6 +10,7 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.error.ErrorCode;
@@ -77,7 +77,10 @@ public final class PgExpressions {
             ColumnDef target = type == null || type.type().kind() == TypeKind.UNKNOWN
                     ? null
                     : new ColumnDef("", TypeOids.withModifier(type.type(), Integer.parseInt(numbers[1])), true, null);
-            if (target != null && type != null && type.definition() instanceof DomainDef domain && target.type().kind() == TypeKind.ARRAY) {
+            if (target != null
+                    && type != null
+                    && type.definition() instanceof DomainDef domain
+                    && target.type().kind() == TypeKind.ARRAY) {
                 target = target.withDomain(new DomainDef.Use(domain, type.oid() != TypeOids.ofObject(domain.id())));
             }
             printed.add(definitions.expression(texts.get(i), owner, target, pretty));

@@ -10,11 +10,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.expression.Cast;
-import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
+import org.tarndb.planner.analyzer.ColumnLabels;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -84,16 +84,7 @@ public record PgRelation(
     }
 
     private static String label(IndexColumn part) {
-        Expression value = new SqlParser().parseExpression(Objects.requireNonNull(part.expression()));
-        while (value instanceof Cast cast
-                && (cast.operand() instanceof FunctionCall || cast.operand() instanceof ColumnReference)) {
-            value = cast.operand();
-        }
-        return value instanceof FunctionCall call
-                ? call.name().last().text()
-                : value instanceof ColumnReference column
-                        ? column.name().last().text()
-                        : value instanceof Cast cast ? cast.type().name().last().text() : "expr";
+        return ColumnLabels.ofIndexKey(new SqlParser().parseExpression(Objects.requireNonNull(part.expression())));
     }
 
     private static String unique(String label, List<ColumnDef> others) {
@@ -169,7 +160,8 @@ public record PgRelation(
                     .name());
         }
         String printed = definitions.expression(sql, object, null, pretty);
-        return new SqlParser().parseExpression(sql) instanceof FunctionCall ? printed : "(" + printed + ")";
+        Expression node = new SqlParser().parseExpression(sql);
+        return node instanceof FunctionCall || node instanceof JsonExpression.PathQuery ? printed : "(" + printed + ")";
     }
 
     /** Returns the CREATE INDEX statement in PostgreSQL's format, from which psql extracts the part after USING. */

@@ -6,6 +6,7 @@ import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.StringJoiner;
 import java.util.function.Function;
@@ -157,10 +158,27 @@ public final class PgRoutines {
         return name.texts().stream().map(Identifiers::quote).collect(Collectors.joining("."));
     }
 
+    /** Returns settings in the form of {@code proconfig}, or null if there are none. */
+    public static @Nullable List<String> config(Map<String, String> settings) {
+        return settings.isEmpty()
+                ? null
+                : settings.entrySet().stream()
+                        .map(setting -> settingName(setting.getKey()) + "=" + setting.getValue())
+                        .toList();
+    }
+
+    private static String settingName(String name) {
+        return Stream.of("DateStyle", "IntervalStyle", "TimeZone")
+                .filter(name::equalsIgnoreCase)
+                .findAny()
+                .orElse(name);
+    }
+
     /** Returns a SET clause without its first word. */
     public static String setting(String name, String value) {
         List<String> values = name.equals("search_path") ? Identifiers.split(value, ',') : null;
-        return Stream.of(name.split("\\.")).map(Identifiers::quote).collect(Collectors.joining(".")) + " TO "
+        return Stream.of(settingName(name).split("\\.")).map(Identifiers::quote).collect(Collectors.joining("."))
+                + " TO "
                 + (values == null || values.isEmpty()
                         ? quoteLiteral(value)
                         : values.stream().map(SqlPrinter::quoteLiteral).collect(Collectors.joining(", ")));

@@ -4,8 +4,11 @@ import static org.tarndb.parser.Identifiers.quote;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -46,6 +49,14 @@ public record PgTrigger(
 
     public PgTrigger(SchemaObject relation, TriggerDef trigger) {
         this(relation, trigger, null);
+    }
+
+    /** Returns the names of the built-in trigger functions by their OIDs. */
+    public static SortedMap<Long, String> builtInFunctions() {
+        SortedMap<Long, String> names = new TreeMap<>(Map.of(UNIQUE_FUNCTION_OID, UNIQUE_FUNCTION));
+        KEY_FUNCTIONS.forEach(name -> names.put(FIRST_KEY_FUNCTION_OID + KEY_FUNCTIONS.indexOf(name), name));
+        Stream.of(TriggerDef.BuiltIn.values()).forEach(function -> names.put(function.oid(), function.toString()));
+        return names;
     }
 
     /** Returns the name of a built-in trigger function. */

@@ -58,11 +58,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private record Parsed(Expression node, List<String> names) {}
 
     /** A cache key: the SQL text, and the names and types of the table columns that it references. */
-    private record Key(
-            String sql,
-            List<ColumnDef> columns,
-            List<TypeDef> definitions,
-            List<RoutineDef> routines) {}
+    private record Key(String sql, List<ColumnDef> columns, List<TypeDef> definitions, List<RoutineDef> routines) {}
 
     private static final Cache<String, Parsed> PARSED =
             Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
@@ -89,11 +85,11 @@ public final class RowExpressionService implements RowExpressionCompiler {
                 ordinals.add(ordinal);
             }
         }
-        List<SqlType> used = new ArrayList<>(columns.stream().map(ColumnDef::type).toList());
+        List<SqlType> used =
+                new ArrayList<>(columns.stream().map(ColumnDef::type).toList());
         routines.forEach(routine -> routine.parameters()
                 .forEach(parameter -> used.add(parameter.value().type())));
-        CompiledRowExpression compiled =
-                compileCached(table, new Key(sql, columns, TypeDef.usedBy(used), routines));
+        CompiledRowExpression compiled = compileCached(table, new Key(sql, columns, TypeDef.usedBy(used), routines));
         return compiled.withColumns(
                 compiled.columns().stream().map(ordinals::get).toList());
     }

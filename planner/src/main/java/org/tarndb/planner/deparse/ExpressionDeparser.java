@@ -2,11 +2,6 @@ package org.tarndb.planner.deparse;
 
 import static org.tarndb.parser.Identifiers.quote;
 
-import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.parser.ast.query.TableFunction;
-import org.tarndb.planner.analyzer.ParameterTypes;
-import org.tarndb.planner.analyzer.ExpressionDomains;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -63,9 +58,12 @@ import org.tarndb.parser.ast.expression.Window;
 import org.tarndb.parser.ast.expression.WindowFrame;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SortItem;
+import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Bindings;
+import org.tarndb.planner.analyzer.ExpressionDomains;
+import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgType;
@@ -74,10 +72,12 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.OidAlias;
@@ -470,7 +470,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private static boolean isConvertedByFunction(SqlType from, SqlType to) {
-        if (Stream.of(from, to).allMatch(type -> type.kind().isNamedOid() || type.equals(SqlType.OID) || type.equals(SqlType.INTEGER))
+        if (Stream.of(from, to)
+                        .allMatch(type ->
+                                type.kind().isNamedOid() || type.equals(SqlType.OID) || type.equals(SqlType.INTEGER))
                 || Stream.of(from, to).allMatch(type -> type.kind() == TypeKind.BIT || type.kind() == TypeKind.VARBIT)
                 || (from.kind() == TypeKind.CIDR && to.kind() == TypeKind.INET)) {
             return false;
@@ -492,7 +494,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         ColumnDef array = ExpressionDomains.commonArray(typesOf(terms));
         SqlType common =
                 Coercions.commonType("CASE", terms.stream().map(Term::base).toList());
-        return terms.stream().map(term -> array != null ? convert(term, array) : convert(term, common)).toList();
+        return terms.stream()
+                .map(term -> array != null ? convert(term, array) : convert(term, common))
+                .toList();
     }
 
     private static List<ColumnDef> typesOf(List<Term> terms) {
@@ -546,7 +550,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             ColumnDef domain = ExpressionDomains.ofParameter(call, converted.size(), typesOf(terms));
             if (domain != null && (term.isUnknown() || !declared.equals("ANYELEMENT"))) {
                 converted.add(convert(term, domain));
-            } else if (term.base().isVector() && name.matches("array_(n?dims|lower|upper|length|to_.*)|cardinality|unnest|generate_subscripts|oidvectortypes|_pg_expandarray")) {
+            } else if (term.base().isVector()
+                    && name.matches(
+                            "array_(n?dims|lower|upper|length|to_.*)|cardinality|unnest|generate_subscripts|oidvectortypes|_pg_expandarray")) {
                 converted.add(term);
             } else if (type.kind() == TypeKind.TEXT
                     && term.base().kind() == TypeKind.CHAR
@@ -599,7 +605,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         if (array != null) {
             return List.of(convert(left, array), convert(right, array));
         }
-        if ((a.kind().isDateTime() && b.kind().isDateTime()) || (a.isVector() && a.equals(b)) || a.kind() == TypeKind.ROW || a.equals(SystemType.XID)) {
+        if ((a.kind().isDateTime() && b.kind().isDateTime())
+                || (a.isVector() && a.equals(b))
+                || a.kind() == TypeKind.ROW
+                || a.equals(SystemType.XID)) {
             return List.of(convert(left, a), convert(right, b));
         }
         if (a.kind().isNamedOid() || b.kind().isNamedOid()) {
@@ -728,7 +737,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitSpecialValue(SpecialValue node) {
-        return make(Form.SIMPLE, node, () -> out.add(node.kind() + (node.precision() == null ? "" : "(" + modifier(typeOf(node)) + ")")));
+        return make(
+                Form.SIMPLE,
+                node,
+                () -> out.add(node.kind() + (node.precision() == null ? "" : "(" + modifier(typeOf(node)) + ")")));
     }
 
     @Override
@@ -1015,7 +1027,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         ColumnDef element = of(type.type().element())
                 .withDomain(domain == null ? null : new DomainDef.Use(domain.definition(), false));
         boolean nested = array.values().stream()
-                .anyMatch(value -> value instanceof ArrayConstructor || term(value).base().kind() == TypeKind.ARRAY);
+                .anyMatch(value ->
+                        value instanceof ArrayConstructor || term(value).base().kind() == TypeKind.ARRAY);
         return array(
                 array.values().stream()
                         .map(value -> value instanceof ArrayConstructor inner
@@ -1023,9 +1036,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                                 : value instanceof RowConstructor row
                                                 && element.type().compositeDef() != null
                                         ? castRow(row, element)
-                                        : explicit(
-                                                term(value),
-                                                nested ? type : element))
+                                        : explicit(term(value), nested ? type : element))
                         .toList(),
                 type);
     }
@@ -1113,7 +1124,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             node = node instanceof Slice slice ? slice.operand() : ((Subscript) node).operand();
         }
         Term container = term(node);
-        boolean bare = node instanceof ColumnReference || node instanceof FieldSelection;
+        boolean bare = node instanceof ColumnReference column
+                ? !queries.isVariable(column.name())
+                : node instanceof FieldSelection;
         boolean sliced = steps.stream().anyMatch(Slice.class::isInstance);
         return make(Form.SIMPLE, last, () -> {
             out.add(bare ? "" : "(").add(container.printer).add(bare ? "" : ")");
@@ -1236,18 +1249,23 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     }));
         }
         QualifiedName qualifier = node.name().qualifier();
-        String schema = qualifier == null ? Catalog.PG_CATALOG : qualifier.last().text();
+        String schema =
+                qualifier == null ? Catalog.PG_CATALOG : qualifier.last().text();
         boolean visible = names.prefix(schema).isEmpty()
                 && names.findRoutines(quote(name)).stream()
-                        .noneMatch(other -> other.inputOids().equals(oidsOf(arguments)) && names.precedes(other.name().schema(), schema));
-        String printed = name.equals("unnest") && given.size() > 1 ? "UNNEST" : functionName(schema, name, visible, arguments);
+                        .noneMatch(other -> other.inputOids().equals(oidsOf(arguments))
+                                && names.precedes(other.name().schema(), schema));
+        String printed =
+                name.equals("unnest") && given.size() > 1 ? "UNNEST" : functionName(schema, name, visible, arguments);
         return call(node, printed, given, arguments, variadicStart(node, null));
     }
 
     /** Returns the keyword syntax of a call, in which digits stand for the arguments, or null for function notation. */
     private static @Nullable String syntaxOf(FunctionCall node, List<Term> arguments) {
         Identifier name = node.name().last();
-        if (name.text().equals("substring") && node.syntax() != null && arguments.get(1).base().kind().isCharacter()) {
+        if (name.text().equals("substring")
+                && node.syntax() != null
+                && arguments.get(1).base().kind().isCharacter()) {
             return arguments.size() == 2 ? null : "SUBSTRING(0 SIMILAR 1 ESCAPE 2)";
         }
         return name.text().equals("position") && !name.quoted() ? "POSITION((1) IN (0))" : node.syntax();
@@ -1256,14 +1274,16 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     /** Returns the name of a function, with its schema if it is not visible or a built-in function hides it. */
     private String functionName(String schema, String name, boolean visible, List<Term> arguments) {
         boolean bare = visible && !(names.precedes(Catalog.PG_CATALOG, schema) && isBuiltIn(name, arguments));
-        return (bare ? "" : quote(SearchPath.isTemporary(schema) ? SearchPath.TEMPORARY_ALIAS : schema) + ".") + quote(name);
+        return (bare ? "" : quote(SearchPath.isTemporary(schema) ? SearchPath.TEMPORARY_ALIAS : schema) + ".")
+                + quote(name);
     }
 
     private boolean isBuiltIn(String name, List<Term> arguments) {
         try {
             ResolvedCall call = context.resolve(name, placeholders(arguments));
             return call.definition().extension() == null
-                    && IntStream.range(0, arguments.size()).noneMatch(i -> call.definition().parameterType(i).startsWith("ANY"))
+                    && IntStream.range(0, arguments.size())
+                            .noneMatch(i -> call.definition().parameterType(i).startsWith("ANY"))
                     && oidsOf(arguments(call, arguments)).equals(oidsOf(arguments));
         } catch (TarnException e) {
             return false;
@@ -1310,7 +1330,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         .map(SqlPrinter::print)
                         .toList()
                         .indexOf(SqlPrinter.print(item.expression()));
-                if (position >= 0 && (given.get(position).base().kind() == TypeKind.VARCHAR || ExtensionType.isString(given.get(position).base()))) {
+                if (position >= 0
+                        && (given.get(position).base().kind() == TypeKind.VARCHAR
+                                || ExtensionType.isString(given.get(position).base()))) {
                     key(item.expression(), arguments.get(position));
                 } else {
                     sortKey(item.expression());
@@ -1321,8 +1343,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     .list(node.withinGroup(), ", ", item -> {
                         Term key = term(item.expression());
                         Term converted = isHypothetical(node)
-                                ? toParameter(key, arguments.get(node.withinGroup().indexOf(item)).type)
-                                : name.equals("percentile_cont") && key.base().kind().isNumeric()
+                                ? toParameter(
+                                        key, arguments.get(node.withinGroup().indexOf(item)).type)
+                                : name.equals("percentile_cont")
+                                                && key.base().kind().isNumeric()
                                         ? convert(key, SqlType.DOUBLE)
                                         : key;
                         if (converted != key) {
@@ -1388,7 +1412,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     private List<Term> builtInArguments(FunctionCall node, List<Term> given) {
         if (isHypothetical(node)) {
             return IntStream.range(0, given.size())
-                    .mapToObj(i -> unify(List.of(term(node.withinGroup().get(i).expression()), given.get(i))).get(1))
+                    .mapToObj(i -> unify(List.of(term(node.withinGroup().get(i).expression()), given.get(i)))
+                            .get(1))
                     .toList();
         }
         List<String> labels = node.arguments().stream()

@@ -3,7 +3,6 @@ package org.tarndb.planner.deparse;
 import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.planner.deparse.Output.STEP;
 
-import org.tarndb.planner.analyzer.ColumnLabels;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -65,6 +64,7 @@ import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.ColumnLabels;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.WriteTarget;
@@ -367,7 +367,7 @@ final class QueryDeparser {
      */
     void query(Query query, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
         if (query instanceof ModifyingQuery modifying) {
-            modify(null, modifying.statement(), namesMatter);
+            modify(modifying.with(), modifying.statement(), namesMatter);
         } else {
             nested(() -> clauses(query, labels, results, namesMatter));
         }
@@ -582,7 +582,8 @@ final class QueryDeparser {
         return item instanceof NamedTable table
                 ? table.name().last().text()
                 : item instanceof TableFunction function
-                        ? ColumnLabels.of(Objects.requireNonNullElseGet(function.expression(), function::call), Map.of())
+                        ? ColumnLabels.of(
+                                Objects.requireNonNullElseGet(function.expression(), function::call), Map.of())
                         : item instanceof JsonTable ? "json_table" : "unnamed_subquery";
     }
 
@@ -689,16 +690,20 @@ final class QueryDeparser {
     private static @Nullable ColumnDef typeOf(List<OutputColumn> columns, int position) {
         return position < columns.size()
                         && !Coercer.isUnknown(columns.get(position).expr())
-                ? ExpressionDeparser.of(columns.get(position).expr().type().unconstrained()).withDomain(columns.get(position).domain())
+                ? ExpressionDeparser.of(columns.get(position).expr().type().unconstrained())
+                        .withDomain(columns.get(position).domain())
                 : null;
     }
 
     /** Prints the keys of DISTINCT ON in the order in which the query sorts by them. */
     private void distinctOn(List<Expression> written, List<SortItem> order, List<Target> targets) {
-        List<String> sorted = order.stream().map(item -> keyText(resolve(item.expression(), targets))).toList();
+        List<String> sorted = order.stream()
+                .map(item -> keyText(resolve(item.expression(), targets)))
+                .toList();
         List<Expression> keys = distinct(written, key -> resolve(key, targets), targets).stream()
                 .map(key -> resolve(key, targets))
-                .sorted(Comparator.comparing(key -> sorted.contains(keyText(key)) ? sorted.indexOf(keyText(key)) : sorted.size()))
+                .sorted(Comparator.comparing(
+                        key -> sorted.contains(keyText(key)) ? sorted.indexOf(keyText(key)) : sorted.size()))
                 .toList();
         if (!keys.isEmpty()) {
             out.add(" DISTINCT ON (").list(keys, ", ", expressions::sortKey).add(")");
@@ -859,6 +864,14 @@ final class QueryDeparser {
             return null;
         }
         return qualifier(source, qualified) + quote(source.column(node.field().text()));
+    }
+
+    /** Returns whether a name denotes a parameter of a routine or the value of a domain. */
+    boolean isVariable(QualifiedName name) {
+        return owner instanceof DomainDef
+                || (owner instanceof RoutineDef
+                        && !bindings.sources().containsKey(name)
+                        && !column(name, false).startsWith("("));
     }
 
     /** Returns whether an expression is a column, which may be written as a field of a whole row. */

@@ -1,12 +1,12 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.catalog.ColumnDef;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Volatility;

@@ -1,11 +1,11 @@
 package org.tarndb.planner.expr;
 
-import org.tarndb.storage.catalog.ColumnDef;
 import java.util.Collections;
 import java.util.List;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
@@ -44,7 +44,11 @@ public record FieldChecks(Expr operand, List<Expr> checks) implements CompositeE
         return new RowWiseEvaluator(this, (values, context) -> {
             Object value = values[0];
             ColumnDef checked = DomainCheck.checkedAs(operand, context);
-            if (checked != null && checked.type().baseType().version().equals(type().baseType().version())) {
+            if (checked != null
+                    && checked.type()
+                            .baseType()
+                            .version()
+                            .equals(type().baseType().version())) {
                 return value;
             }
             for (Object row : array && value != null ? SqlType.elements(value) : Collections.singletonList(value)) {

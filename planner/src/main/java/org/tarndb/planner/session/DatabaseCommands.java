@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import java.util.concurrent.locks.ReadWriteLock;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -10,6 +9,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
 import org.tarndb.parser.ast.Identifier;

@@ -1,18 +1,17 @@
 package org.tarndb.planner.session;
 
-import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.concurrent.locks.ReadWriteLock;
-import java.util.function.Function;
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.Function;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.storage.catalog.Catalog;
@@ -41,7 +40,8 @@ final class DatabaseServer {
     private final SqlEngine main;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Long, SqlEngine> others = new HashMap<>();
-    private final Cache<Long, ReadWriteLock> loginLocks = Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+    private final Cache<Long, ReadWriteLock> loginLocks =
+            Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
 
     DatabaseServer(SqlEngine main, Database database, Runnable shutdown) {
         this.main = main;

@@ -44,6 +44,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeOids;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.statement.RowTracker;
 
@@ -381,9 +382,12 @@ final class DefaultPreparedSql implements PreparedSql {
         }
     }
 
-    private static List<SqlType.Field> resultType(PlannedStatement statement) {
+    /** Returns what a client may have cached. It identifies a composite type by its OID, whatever its fields. */
+    private static List<List<Object>> resultType(PlannedStatement statement) {
         return statement.plan().columns().stream()
-                .map(column -> new SqlType.Field(column.label(), column.type()))
+                .map(column -> List.<Object>of(
+                        column.label(),
+                        column.type().baseType().compositeDef() == null ? column.type() : TypeOids.of(column.type())))
                 .toList();
     }
 

@@ -1,13 +1,13 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.storage.catalog.DomainDef;
-import org.tarndb.storage.catalog.TypeDef;
-import org.tarndb.storage.catalog.SchemaObject;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
@@ -90,6 +90,7 @@ final class NewestDefinitions {
         return type instanceof DomainDef
                 && newest.dependenciesOf(type).stream()
                         .map(dependency -> dependency.referenced().id())
-                        .allMatch(used -> used == type.id() || Objects.equals(merged.object(used), newest.object(used)));
+                        .allMatch(
+                                used -> used == type.id() || Objects.equals(merged.object(used), newest.object(used)));
     }
 }

@@ -38,14 +38,15 @@ record ServerHost(SqlEngine engine, ExternalAccess access, Map<String, String> s
             InetSocketAddress server,
             Consumer<TarnException> onTerminate) {
         return engine.server().logIn(database, target -> {
-DefaultSession session = target.openSession(access, List.of(), () -> {});
-        try {
-            session.settings().setDefaults(sessionDefaults, "command line");
-            session.logIn(user);
-            return DefaultRemoteSession.attach(session, client, server, onTerminate);
-        } catch (RuntimeException | Error e) {
-            session.close();
-            throw e;
-        }});
+            DefaultSession session = target.openSession(access, List.of(), () -> {});
+            try {
+                session.settings().setDefaults(sessionDefaults, "command line");
+                session.logIn(user);
+                return DefaultRemoteSession.attach(session, client, server, onTerminate);
+            } catch (RuntimeException | Error e) {
+                session.close();
+                throw e;
+            }
+        });
     }
 }

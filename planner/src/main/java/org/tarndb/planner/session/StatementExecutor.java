@@ -687,18 +687,19 @@ final class StatementExecutor {
             }
             throw e;
         }
-        // The plan may have newer domains than the rows that it copies, so the locks verify the definitions of the view.
+        // The plan may have newer domains than the rows that it copies, so the locks verify the definitions of the
+        // view.
         Catalog read = scope.view().catalog();
         boolean isSame = read == prepared.planned().catalog();
         List<TableDef> targets = prepared.planned().targets();
         for (int i = 0; i < targets.size(); i++) {
             TableDef target = targets.get(i);
- scope.lockTarget(isSame ? target : Objects.requireNonNull(read.table(target.id())), session.searchPath());
+            scope.lockTarget(isSame ? target : Objects.requireNonNull(read.table(target.id())), session.searchPath());
         }
         List<SchemaObject> sources = prepared.planned().sources();
         for (int i = 0; i < sources.size(); i++) {
             SchemaObject source = sources.get(i);
- scope.lockSource(isSame ? source : Objects.requireNonNull(read.object(source.id())), session.searchPath());
+            scope.lockSource(isSame ? source : Objects.requireNonNull(read.object(source.id())), session.searchPath());
         }
         context.setView(scope.view());
         return plan;

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
 import org.tarndb.planner.function.builtin.PgFunctions;
@@ -153,22 +154,7 @@ final class PgCatalog {
                                 .filter(row -> !row.settings.isEmpty()))
                 .column("setdatabase", Row::database)
                 .column("setrole", Row::role)
-                .column("setconfig", row -> config(row.settings));
-    }
-
-    private static @Nullable List<String> config(Map<String, String> settings) {
-        return settings.isEmpty()
-                ? null
-                : settings.entrySet().stream()
-                        .map(setting -> settingName(setting.getKey()) + "=" + setting.getValue())
-                        .toList();
-    }
-
-    private static String settingName(String name) {
-        return Stream.of("DateStyle", "IntervalStyle", "TimeZone")
-                .filter(name::equalsIgnoreCase)
-                .findAny()
-                .orElse(name);
+                .column("setconfig", row -> PgRoutines.config(row.settings));
     }
 
     private static Stream<UserDef> users(ViewBuilder.Scan scan) {
@@ -209,7 +195,7 @@ final class PgCatalog {
                 .column("rolcreaterole", UserDef::createsRoles)
                 .column("rolcreatedb", UserDef::createsDatabases)
                 .column("rolcanlogin", UserDef::canLogIn)
-                .column("rolconfig", user -> config(user.settingsIn(0)))
+                .column("rolconfig", user -> PgRoutines.config(user.settingsIn(0)))
                 .column("oid", user -> PgObjects.userOid(user.id()));
     }
 

@@ -32,7 +32,7 @@ final class PgTypeViews {
     private static final Set<String> PREFERRED =
             Set.of("bool", "text", "oid", "float8", "inet", "timestamptz", "interval", "varbit");
 
-    private record Label(long typeOid, int position, String text, long key) {}
+    private record Label(long typeOid, double order, String text, long key) {}
 
     private PgTypeViews() {}
 
@@ -222,7 +222,7 @@ final class PgTypeViews {
         return view("pg_enum", scan -> scan.selected(TypeDef.class).flatMap(PgTypeViews::labels))
                 .column("oid", PgTypeViews::oid)
                 .column("enumtypid", Label::typeOid)
-                .column("enumsortorder", label -> (double) label.position)
+                .column("enumsortorder", Label::order)
                 .column("enumlabel", Label::text)
                 .key(Key.OID, "enumtypid")
                 .small();
@@ -230,10 +230,15 @@ final class PgTypeViews {
 
     private static Stream<Label> labels(TypeDef type) {
         EnumDef definition = type.definition();
+        // As in PostgreSQL, a new label gets a number between its neighbors until a float cannot distinguish them.
+        List<Float> orders = definition.keys().stream()
+                .map(key -> (float) (1 + (double) key / EnumDef.KEY_SPACING))
+                .toList();
+        boolean distinct = Set.copyOf(orders).size() == orders.size();
         return IntStream.range(0, definition.labels().size())
                 .mapToObj(i -> new Label(
                         TypeOids.of(type.type()),
-                        i + 1,
+                        distinct ? orders.get(i) : i + 1,
                         definition.labels().get(i),
                         definition.keys().get(i)));
     }

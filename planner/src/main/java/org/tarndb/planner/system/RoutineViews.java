@@ -2,7 +2,6 @@ package org.tarndb.planner.system;
 
 import static org.tarndb.planner.system.ViewBuilder.view;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -181,7 +180,9 @@ final class RoutineViews {
                 .column("proargdefaults", stored(r -> PgExpressions.defaults(null, defaults(r)), null))
                 .column("prosrc", either(RoutineViews::source, FunctionInfo::name))
                 .column("prosqlbody", stored(PgRoutines::sqlBody, null))
-                .column("proconfig", stored(RoutineViews::settings, null))
+                .column(
+                        "proconfig",
+                        stored(routine -> PgRoutines.config(routine.attributes().settings()), null))
                 .column(
                         "proacl",
                         (p, scan) -> p.stored == null ? null : scan.objects().aclItems(ObjectAddress.of(p.stored)))
@@ -275,12 +276,6 @@ final class RoutineViews {
                 .map(Parameter::value)
                 .filter(value -> value.defaultSql() != null)
                 .toList();
-    }
-
-    private static @Nullable List<String> settings(RoutineDef routine) {
-        List<String> items = new ArrayList<>();
-        routine.attributes().settings().forEach((name, value) -> items.add(name + "=" + value));
-        return items.isEmpty() ? null : items;
     }
 
     private static long variadicOid(RoutineDef routine) {

@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -29,6 +30,9 @@ public record ColumnDef(
         @Stored(value = 6, nullable = true) DomainDef.@Nullable Use domain,
         @Stored(7) int dimensions,
         @Stored(8) List<String> tuning) {
+    /** The names of PostgreSQL's system columns. */
+    public static final Set<String> SYSTEM_NAMES = Set.of("ctid", "tableoid", "xmin", "xmax", "cmin", "cmax");
+
     private static final Pattern NEXTVAL = Pattern.compile("^nextval\\('(?:public\\.)?([^']*)'\\)$");
 
     private static final int MAX_TYPE_FIELDS = 10_000;
@@ -87,6 +91,14 @@ public record ColumnDef(
                         && newest != domain.definition()
                 ? column.withDomain(new DomainDef.Use(newest, domain.array()))
                 : column;
+    }
+
+    /** Throws DUPLICATE_COLUMN if every table in PostgreSQL has a system column with a name. */
+    public static void rejectSystemName(String name) {
+        if (SYSTEM_NAMES.contains(name)) {
+            throw new TarnException(
+                    ErrorCode.DUPLICATE_COLUMN, "column name \"" + name + "\" conflicts with a system column name");
+        }
     }
 
     /** Returns the address of the object that defines the column's declared type, or nothing for a built-in type. */

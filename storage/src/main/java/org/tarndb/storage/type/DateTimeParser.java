@@ -31,9 +31,9 @@ final class DateTimeParser {
     private static final String PLAIN_FORMAT = "0000-00-00 00:00:00";
 
     /** The characters between fields. They include quotes, which some drivers send around a value. */
-    private static final Pattern SEPARATOR = Pattern.compile("[\\s\\p{Punct}&&[^-+.:/_]]+");
+    private static final Pattern SEPARATOR = Pattern.compile("[\\s\\p{Punct}&&[^-+.:/]]+");
 
-    private static final Pattern DATE = Pattern.compile("(\\d+|[a-z]+)([-/.])(\\d+|[a-z]+)\\2(\\d+)");
+    private static final Pattern DATE = Pattern.compile("(\\d+|[a-z]+)([-/.])(\\d+|[a-z]+)\\2(\\d+):?");
     private static final Pattern TIME = Pattern.compile("t?(\\d+):(\\d+)(?::(\\d+(?:\\.\\d*)?))?");
     private static final Pattern MINUTES_SECONDS = Pattern.compile("(\\d+):(\\d+\\.\\d*)");
     private static final Pattern COMPACT_DATE = Pattern.compile("(\\d{2,})(\\d\\d)(\\d\\d)");

@@ -64,7 +64,7 @@ final class IntervalParser {
     }
 
     Interval parse() {
-        String input = text.trim().toLowerCase(Locale.ROOT);
+        String input = text.replace('"', ' ').replace('\'', ' ').trim().toLowerCase(Locale.ROOT);
         require(input.length() <= MAX_LENGTH);
         if (input.endsWith("infinity")) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "infinite intervals are not supported");

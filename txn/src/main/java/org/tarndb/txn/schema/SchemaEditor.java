@@ -202,6 +202,7 @@ public final class SchemaEditor {
 
     /** Creates the table without its foreign keys. The caller has reserved its name. */
     private TableDef defineTable(TableSpec spec, TableDef.@Nullable Materialization materialization) {
+        spec.columns().forEach(column -> ColumnDef.rejectSystemName(column.name()));
         ObjectName name = spec.name();
         long tableId = nextId();
 

@@ -2,14 +2,13 @@ package org.tarndb.planner.analyzer.query;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.function.Predicate;
-import org.tarndb.storage.catalog.DomainDef;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -58,6 +57,7 @@ import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -403,8 +403,8 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             Expr equality = context.call("=", pair);
             List<Expr> unified = context.coercer().unify("JOIN/USING", pair);
             DomainDef.Use domain = ExpressionDomains.common(Stream.of(left.domain(), right.domain()));
-            Predicate<OutputColumn> hasCommonType = side ->
-                    side.expr().type().equals(unified.get(0).type()) && Objects.equals(side.domain(), domain);
+            Predicate<OutputColumn> hasCommonType =
+                    side -> side.expr().type().equals(unified.get(0).type()) && Objects.equals(side.domain(), domain);
             OutputColumn merged = switch (node.type()) {
                 case FULL ->
                     OutputColumn.of(
@@ -412,13 +412,10 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 case RIGHT -> right.withExpr(unified.get(1));
                 case LEFT -> left.withExpr(unified.get(0));
                 // Equal values can differ, as 1 and 1.0 do. PostgreSQL prefers the one that needs no conversion.
-                default -> !hasCommonType.test(left) && hasCommonType.test(right) ? right : left.withExpr(unified.get(0));
+                default ->
+                    !hasCommonType.test(left) && hasCommonType.test(right) ? right : left.withExpr(unified.get(0));
             };
-            row.merge(
-                    left,
-                    right,
-                    merged.withDomain(domain),
-                    equalities.size());
+            row.merge(left, right, merged.withDomain(domain), equalities.size());
             equalities.add(equality);
         }
         return Logical.and(equalities);

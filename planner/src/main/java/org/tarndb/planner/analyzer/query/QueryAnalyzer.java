@@ -2,7 +2,6 @@ package org.tarndb.planner.analyzer.query;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.planner.analyzer.DomainBinder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -26,8 +25,8 @@ import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SetOperation;
 import org.tarndb.parser.ast.query.Values;
 import org.tarndb.planner.analyzer.Coercer;
+import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
-import org.tarndb.planner.analyzer.ExpressionDomains;
 import org.tarndb.planner.analyzer.LockClauses;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.QueryPlanner;
@@ -90,7 +89,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
 
     @Override
     public AnalyzedQuery visitModifyingQuery(ModifyingQuery node) {
-        return environment.compilation().modify(node.statement(), environment);
+        return environment.compilation().modify(node, environment);
     }
 
     @Override
@@ -162,8 +161,10 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         while (columns.size() < rows.get(0).size()) {
             environment.context().cancellation().throwIfCancelled();
             int column = columns.size();
-            List<Expr> given = new ArrayList<>(rows.stream().map(row -> row.get(column)).toList());
-            DomainDef.Use domain = DomainBinder.unify(given, domains.apply(column).toList(), environment.context());
+            List<Expr> given =
+                    new ArrayList<>(rows.stream().map(row -> row.get(column)).toList());
+            DomainDef.Use domain =
+                    DomainBinder.unify(given, domains.apply(column).toList(), environment.context());
             List<Expr> values = coercer.unify(construct, given);
             for (int i = 0; i < rows.size(); i++) {
                 rows.get(i).set(column, values.get(i));

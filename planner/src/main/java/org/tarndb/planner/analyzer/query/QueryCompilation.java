@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression.With;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.Values;
-import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.algebra.AsOfVersion;
 import org.tarndb.planner.algebra.OperatorRel;
@@ -179,16 +179,16 @@ public final class QueryCompilation implements QueryPlanner {
      * Plans a data-modifying statement in WITH. Subplans are listed in dependency order, which is the order of the
      * changes.
      */
-    AnalyzedQuery modify(DmlStatement statement, Environment inner) {
+    AnalyzedQuery modify(ModifyingQuery node, Environment inner) {
         Environment outer = environment;
         environment = inner;
-        TableModify plan = DmlPlanner.plan(statement, this);
+        TableModify plan = DmlPlanner.plan(node.toStatement(), this);
         environment = outer;
         context.recordLocking();
         // The subplans belong to the whole statement.
         Plan source = plan.operators() instanceof WithSubPlans root ? root.input() : plan.operators();
         SubPlan subPlan = SubPlan.required(
-                statement.table().last().text(),
+                node.statement().table().last().text(),
                 new ModifyScan(plan, source != null ? source : new ValuesScan(List.of(List.of()), List.of())));
         subPlans.add(subPlan);
         return AnalyzedQuery.of(OperatorRel.leaf(cluster, new CteScan(subPlan), List.of()), plan.columns());

@@ -233,6 +233,9 @@ final class AlterTableExecutor {
     }
 
     private static void requireNewColumn(SchemaObject relation, Identifier name) {
+        if (relation instanceof TableDef) {
+            ColumnDef.rejectSystemName(name.text());
+        }
         if (relation.ordinalOf(name.text()) >= 0) {
             throw errorAt(name, ErrorCode.DUPLICATE_COLUMN, describe(relation, name.text()) + " already exists");
         }
@@ -250,6 +253,8 @@ final class AlterTableExecutor {
                 ddl.drop(
                         List.of(ObjectAddress.column(table, NameResolver.requireColumn(table, drop.column()))),
                         drop.behavior() == DropBehavior.CASCADE);
+            } else {
+                ddl.skipMissing("column", drop.column(), table);
             }
         } else if (action instanceof AlterTableAction.DropConstraint drop) {
             if (!drop.ifExists() || table.hasConstraint(drop.name().text())) {
@@ -264,6 +269,8 @@ final class AlterTableExecutor {
                 ddl.drop(
                         List.of(ObjectCommands.requireConstraint(ddl, table, drop.name())),
                         drop.behavior() == DropBehavior.CASCADE);
+            } else {
+                ddl.skipMissing("constraint", drop.name(), table);
             }
         } else if (action instanceof AlterTableAction.RenameConstraint rename) {
             ddl.schema()
@@ -416,6 +423,8 @@ final class AlterTableExecutor {
     private void addColumn(AlterTableAction.AddColumn add) {
         ColumnDefinition node = add.column();
         if (add.ifNotExists() && table.ordinalOf(node.name().text()) >= 0) {
+            ddl.skipExisting(
+                    ErrorCode.DUPLICATE_COLUMN, describe(table, node.name().text()));
             return;
         }
         requireNewColumn(table, node.name());
@@ -554,11 +563,9 @@ final class AlterTableExecutor {
 
     private void dropGeneration(AlterTableAction.DropGeneration drop, ColumnDef column) {
         if (drop.identity() ? !column.isIdentity() : !column.isGenerated()) {
-            require(
-                    drop.ifExists(),
-                    drop,
-                    ErrorCode.OBJECT_NOT_IN_STATE,
-                    drop.identity() ? "is not an identity column" : "is not a generated column");
+            String problem = drop.identity() ? "is not an identity column" : "is not a generated column";
+            require(drop.ifExists(), drop, ErrorCode.OBJECT_NOT_IN_STATE, problem);
+            ddl.notice(describe(table, column.name()) + " " + problem + ", skipping");
             return;
         }
         change(column.withGeneration(Generation.NONE).withDefault(null));

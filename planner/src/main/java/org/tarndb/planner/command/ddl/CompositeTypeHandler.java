@@ -63,6 +63,8 @@ public final class CompositeTypeHandler extends ObjectHandler<CompositeTypeDef> 
                 ddl.drop(
                         List.of(ObjectAddress.column(type, NameResolver.requireColumn(type, drop.column()))),
                         drop.behavior() == DropBehavior.CASCADE);
+            } else {
+                ddl.skipMissing("column", drop.column(), type);
             }
         } else if (action instanceof AlterTableAction.RenameColumn rename) {
             int ordinal = NameResolver.requireColumn(type, rename.column());

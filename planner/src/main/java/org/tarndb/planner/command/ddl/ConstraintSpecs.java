@@ -2,8 +2,6 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.analyzer.DomainBinder;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,12 +18,14 @@ import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.TableConstraint.Deferrability;
 import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.CheckCondition;
 import org.tarndb.planner.constraint.RowExpressionService;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -132,7 +132,8 @@ final class ConstraintSpecs {
 
     CheckDef check(TableConstraint.Check node, DdlContext ddl) {
         BindContext context = ddl.newBindContext();
-        Expr bound = new ExpressionBinder(context, RowScope.of(table, null), "check constraint").bindCondition(node.condition());
+        Expr bound = new ExpressionBinder(context, RowScope.of(table, null), "check constraint")
+                .bindCondition(node.condition());
         if (context.coercer().routines().isEmpty()) {
             CheckCondition.compile(node.condition(), table);
             DomainBinder.checkConstants(bound, ddl.session().context());

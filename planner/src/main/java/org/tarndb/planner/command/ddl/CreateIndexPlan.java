@@ -7,12 +7,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.expression.Cast;
-import org.tarndb.parser.ast.expression.ColumnReference;
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.OnlineClause;
+import org.tarndb.planner.analyzer.ColumnLabels;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
@@ -91,6 +88,7 @@ public final class CreateIndexPlan extends DdlCommand {
             OnlineJobs.requireNoTransaction(session, "CREATE INDEX IF NOT EXISTS on an index that is being built");
             build.await(session.cancellation(), session.jobListener()::onProgress);
         }
+        DdlContext.skipExisting(session, ErrorCode.DUPLICATE_TABLE, "relation \"" + name.name() + "\"");
         return true;
     }
 
@@ -132,19 +130,9 @@ public final class CreateIndexPlan extends DdlCommand {
     /** Returns the distinct names of the key parts and included columns, from which an index name is generated. */
     private List<String> columnNames() {
         return ConstraintNames.distinct(Stream.concat(
-                node.keys().stream().map(key -> label(key.item().expression())),
+                node.keys().stream()
+                        .map(key -> ColumnLabels.ofIndexKey(key.item().expression())),
                 node.include().stream().map(Identifier::text)));
-    }
-
-    static String label(Expression key) {
-        if (key instanceof Cast cast) {
-            String operand = label(cast.operand());
-            return operand.equals("expr") ? cast.type().name().last().text() : operand;
-        }
-        if (key instanceof FunctionCall call) {
-            return call.name().last().text();
-        }
-        return key instanceof ColumnReference column ? column.name().last().text() : "expr";
     }
 
     private IndexSpec spec(TableDef table, ObjectName name, SessionControl session) {

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ObjectType;
@@ -185,6 +186,12 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
         notice(missing(type, name) + ", skipping");
     }
 
+    /** Reports that IF EXISTS found no column or constraint. */
+    void skipMissing(String kind, Identifier name, SchemaObject relation) {
+        notice(kind + " \"" + name.text() + "\" of relation \""
+                + relation.name().name() + "\" does not exist, skipping");
+    }
+
     /** Returns the message of DROP for a missing object. */
     static String missing(ObjectType type, String name) {
         return type.toString().toLowerCase(Locale.ROOT).replace('_', ' ') + " \"" + name + "\" does not exist";
@@ -193,12 +200,16 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
     /** Reports that IF NOT EXISTS found an object. */
     void skipExisting(ErrorCode code, String object) {
         if (!schema().explains()) {
-            String message = object + " already exists, skipping";
-            session.context()
-                    .session()
-                    .services()
-                    .notice(new Notice(Notice.Severity.NOTICE, code.sqlState(), message, null, null));
+            skipExisting(session, code, object);
         }
+    }
+
+    static void skipExisting(SessionControl session, ErrorCode code, String object) {
+        String message = object + " already exists, skipping";
+        session.context()
+                .session()
+                .services()
+                .notice(new Notice(Notice.Severity.NOTICE, code.sqlState(), message, null, null));
     }
 
     void notice(String message) {

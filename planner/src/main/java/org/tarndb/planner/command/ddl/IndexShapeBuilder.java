@@ -2,7 +2,6 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import org.tarndb.planner.analyzer.DomainBinder;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -21,6 +20,7 @@ import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
@@ -213,7 +213,8 @@ final class IndexShapeBuilder {
         Catalog catalog = statement.session().services().catalog().catalog();
         BindContext whole = BindContext.of(catalog, statement.session().searchPath());
         whole.coercer().fixLiterals(statement);
-        DomainBinder.checkConstants(new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node), statement);
+        DomainBinder.checkConstants(
+                new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node), statement);
         if (whole.references().usesWholeRow()) {
             throw StatementErrors.unsupported("a whole-row reference in an " + description, node);
         }

@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.TableElement.LikeClause;
 import org.tarndb.parser.ast.statement.TableElement.LikeClause.Property;
+import org.tarndb.planner.analyzer.ColumnLabels;
 import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -152,7 +153,7 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
                 shape.columns().stream()
                         .map(part -> part.expression() == null
                                 ? copy.columns().get(part.ordinal()).name()
-                                : CreateIndexPlan.label(new SqlParser().parseExpression(part.expression()))),
+                                : ColumnLabels.ofIndexKey(new SqlParser().parseExpression(part.expression()))),
                 shape.included().stream()
                         .map(ordinal -> copy.columns().get(ordinal).name()));
         ConstraintNames names = new ConstraintNames(copy.name(), ddl.catalog());

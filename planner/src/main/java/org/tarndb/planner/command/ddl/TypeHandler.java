@@ -52,6 +52,7 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
     public static void addValue(DdlContext ddl, AddEnumValue node) {
         EnumDef type = lock(ddl, node.name()).definition();
         if (node.ifNotExists() && type.labels().contains(node.label())) {
+            ddl.skipExisting(ErrorCode.DUPLICATE_OBJECT, "enum label \"" + node.label() + "\"");
             return;
         }
         String neighbor = node.neighbor();

@@ -196,6 +196,8 @@ public final class UserCommands {
                 }
                 requireManaged(ddl, id);
                 ddl.schema().access().dropUser(requireNotBuiltIn(id));
+            } else {
+                ddl.notice("role \"" + name.text() + "\" does not exist, skipping");
             }
         }
     }

@@ -125,6 +125,19 @@ public final class PgFunctions {
 
         static {
             BuiltinFunctions.REGISTRY.describe().forEach(function -> BY_OID.put(FIRST_OID + BY_OID.size(), function));
+            PgTrigger.builtInFunctions()
+                    .forEach((oid, name) -> BY_OID.put(
+                            oid,
+                            new FunctionInfo(
+                                    Catalog.PG_CATALOG,
+                                    name,
+                                    "Trigger function.",
+                                    false,
+                                    List.of(),
+                                    List.of(pseudoValue("trigger")),
+                                    false,
+                                    Volatility.VOLATILE,
+                                    true)));
         }
     }
 
