@@ -193,10 +193,6 @@
               <shadedPattern>org.tarndb.shaded.com.ongres.</shadedPattern>
             </relocation>
             <relocation>
-              <pattern>de.siegmar.</pattern>
-              <shadedPattern>org.tarndb.shaded.de.siegmar.</shadedPattern>
-            </relocation>
-            <relocation>
               <pattern>org.antlr.</pattern>
               <shadedPattern>org.tarndb.shaded.org.antlr.</shadedPattern>
             </relocation>

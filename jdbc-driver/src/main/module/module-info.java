@@ -14,7 +14,6 @@ module org.tarndb.jdbc {
     requires com.github.benmanes.caffeine;
     requires com.google.common;
     requires com.ongres.scram.common;
-    requires de.siegmar.fastcsv;
     requires java.logging;
     requires jdk.management;
     requires org.apache.commons.codec;

@@ -120,7 +120,7 @@ class CopyTest {
                 "2|22P04|line 3",
                 "2,a,b|22P04|line 3",
                 "2,\"a|22P04|line 3",
-                "2,\"a\"b|22P04|line 3",
+                "2,a\"b|22P04|line 3",
                 "1,a|23505|line 3",
                 ",a|23502|line 3"
             })
@@ -131,6 +131,12 @@ class CopyTest {
         assertEquals(state, error.getSQLState());
         assertTrue(error.toString().contains(location), error::toString);
         assertEquals("", export("COPY t TO STDOUT"));
+    }
+
+    @Test
+    void readsQuotesInsideCsvField() throws SQLException {
+        load("COPY t FROM STDIN CSV", "1,a\"b,\"c\n2, \"x\"\"y\" \n");
+        assertEquals("1\tab,c\n2\t x\"y \n", export("COPY t TO STDOUT"));
     }
 
     @Test

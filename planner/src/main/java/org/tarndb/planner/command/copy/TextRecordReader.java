@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.tarndb.storage.type.Utf8;
 
 /** A reader for PostgreSQL's text format, in which a backslash escapes special characters. */
-final class TextRecordReader extends RecordReader {
+final class TextRecordReader extends LineRecordReader {
     /** The letters that follow a backslash to represent the corresponding {@link #CONTROLS}. */
     static final String LETTERS = "bfnrtv";
 
@@ -19,74 +19,30 @@ final class TextRecordReader extends RecordReader {
     private static final Pattern ESCAPE =
             Pattern.compile("((?:\\\\[0-7]{1,3}|\\\\x\\p{XDigit}{1,2})++)|\\\\(.?)", Pattern.DOTALL);
 
-    private final Reader input;
-    private final char[] buffer = new char[8192];
-    private final StringBuilder raw = new StringBuilder();
-    private int position;
-    private int limit;
-    private long line;
-    private long nextLine = 1;
-
     TextRecordReader(Reader input, CopyOptions options) {
-        super(options);
-        this.input = input;
+        super(input, options);
     }
 
     @Override
-    long line() {
-        return line;
+    boolean isEndMarker() {
+        return "\\.".contentEquals(field);
     }
 
     @Override
-    boolean read() throws IOException {
-        line = nextLine++;
-        if (peek() < 0) {
-            return false;
-        }
-        int end = readField();
-        if (end != options.delimiter && "\\.".contentEquals(raw)) {
-            return false;
-        }
-        addField();
-        while (end == options.delimiter) {
-            end = readField();
-            addField();
-        }
-        if (end == '\r' && peek() == '\n') {
-            position++;
-        }
-        return true;
-    }
-
-    /** Reads a field without decoding it. Returns the character that ends it, or -1. */
-    private int readField() throws IOException {
-        raw.setLength(0);
+    int readField() throws IOException {
+        field.setLength(0);
         boolean escaped = false;
-        for (int c; (c = peek()) >= 0; ) {
-            position++;
-            if (!escaped && (c == options.delimiter || c == '\n' || c == '\r')) {
-                return c;
-            }
-            if (raw.length() == MAX_FIELD_CHARS) {
-                throw badFormat("field is longer than " + MAX_FIELD_CHARS + " characters");
-            }
-            nextLine += c == '\n' ? 1 : 0;
+        int c;
+        while ((c = take()) >= 0 && (escaped || !endsField(c))) {
             escaped = !escaped && c == '\\';
-            raw.append((char) c);
+            append(c);
         }
-        return -1;
+        return c;
     }
 
-    private int peek() throws IOException {
-        while (position == limit) {
-            position = 0;
-            limit = input.read(buffer);
-        }
-        return limit < 0 ? -1 : buffer[position];
-    }
-
-    private void addField() {
-        String text = raw.toString();
+    @Override
+    void addField(int index) {
+        String text = field.toString();
         if (text.equals(options.nullText)) {
             add(null, false);
         } else {
