@@ -213,3 +213,11 @@ SELECT "?column?", bit::text FROM (SELECT B'101', bit '1') s;
 --> 101|1
 SELECT 1 UNION (SELECT 2 FROM pg_am FOR UPDATE);
 --> ERROR 0A000
+
+-- Most reserved words can be a column alias without AS, but a few other words cannot.
+SELECT 1 all, 2 and, 3 is, 4 not, 5 null, 6 case, true AND false or FROM (SELECT) t;
+--> 1|2|3|4|5|6|false
+SELECT 1 year;
+--> ERROR 42601
+SELECT interval '1' year, 1 "year", 1 AS day;
+--> 1 year|1|1

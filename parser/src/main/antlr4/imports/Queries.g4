@@ -6,7 +6,7 @@ query
     ;
 
 orderedQuery
-    : queryBody orderBy? (rowLimit lockClause* | lockClause+ rowLimit?)?
+    : queryBody orderBy? (rowLimit (lockClause* | FOR READ ONLY) | (lockClause+ | FOR READ ONLY) rowLimit?)?
     ;
 
 with

@@ -32,7 +32,7 @@ final class UnsupportedFeatures {
             new Feature("(FETCH|MOVE) (PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|BACKWARD|-)", "$1 $2"),
             new Feature("(PREPARE TRANSACTION|SECURITY LABEL)", "$1"),
             new Feature("(IMPORT FOREIGN SCHEMA|COMMIT PREPARED|ROLLBACK PREPARED)", "$1"),
-            new Feature("(SET TRANSACTION SNAPSHOT|REINDEX SYSTEM)", "$1"),
+            new Feature("(SET TRANSACTION SNAPSHOT|SET (?:LOCAL |SESSION )?XML OPTION|REINDEX SYSTEM)", "$1"),
             new Feature("ALTER DATABASE \\S+ (SET TABLESPACE|REFRESH)", "ALTER DATABASE ... $1"),
             new Feature("CREATE SCHEMA (\\S+ ){1,3}(CREATE|GRANT)", "a statement within CREATE SCHEMA"),
             new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ \\(", "a column privilege"),
@@ -73,8 +73,6 @@ final class UnsupportedFeatures {
             new Feature("RETURNING WITH", "RETURNING WITH"),
             new Feature("ROWS FROM \\( .*", "this item of ROWS FROM"),
             new Feature("IS (?:NOT )?DOCUMENT( \\S+)?", "IS DOCUMENT"),
-            new Feature("(XML[A-Z]+) \\( .*", "$1"),
-            new Feature("(FOR READ ONLY)", "$1"),
             new Feature("USING \\( [^)]*\\) AS", "an alias for JOIN USING"));
 
     /** A pattern over upper-case tokens that are each enclosed in spaces, and a name that can refer to its groups. */
@@ -101,9 +99,27 @@ final class UnsupportedFeatures {
     static @Nullable String find(List<Token> tokens, int error) {
         String statement = find(STATEMENTS, " " + words(tokens, 0, CONTEXT_TOKENS), 0);
         String before = " " + words(tokens, Math.max(0, error - CONTEXT_TOKENS), error);
-        return statement != null
-                ? statement
+        String feature = statement != null ? statement : enclosingXmlCall(tokens, error);
+        return feature != null
+                ? feature
                 : find(CLAUSES, before + words(tokens, error, error + CONTEXT_TOKENS), before.length());
+    }
+
+    /** Returns the XML construct whose parentheses contain a token, or null. */
+    private static @Nullable String enclosingXmlCall(List<Token> tokens, int index) {
+        int depth = 0;
+        for (int i = index - 1; i > 0; i--) {
+            String text = tokens.get(i).getText();
+            depth += text.equals(")") ? 1 : text.equals("(") ? -1 : 0;
+            if (depth < 0) {
+                String name = tokens.get(i - 1).getText().toUpperCase(Locale.ROOT);
+                if (name.matches("XML(ELEMENT|EXISTS|FOREST|PARSE|PI|ROOT|SERIALIZE|TABLE)")) {
+                    return name;
+                }
+                depth = 0;
+            }
+        }
+        return null;
     }
 
     private static @Nullable String find(List<Feature> features, String text, int offset) {

@@ -107,7 +107,12 @@ class KeywordTest {
     @MethodSource("nonReserved")
     @Tag("slow")
     void acceptsNonReservedKeywordAsIdentifier(String word) {
+        boolean needsAs = word.matches(
+                "CHAR(ACTER)?|YEAR|MONTH|DAY|HOUR|MINUTE|SECOND|FILTER|OVER|PRECISION|VARYING|WITH(IN|OUT)");
         for (String template : TEMPLATES) {
+            if (needsAs && template.matches("SELECT a (AS )?zzz.*|.*RETURNING .*zzz zzz.*")) {
+                continue;
+            }
             String expected = TEMPLATE_TREES
                     .computeIfAbsent(template, text -> Trees.format(PARSER.parse(text)))
                     .replace(PLACEHOLDER, word.toLowerCase(Locale.ROOT));

@@ -57,6 +57,11 @@ final class CallBuilder {
     }
 
     Expression function(FunctionCallContext context) {
+        // The keywords of these constructs can look like typed literals, as in XMLPARSE(DOCUMENT '<a/>').
+        String word = context.functionName().getText();
+        if (word.equalsIgnoreCase("xmlparse") || word.equalsIgnoreCase("xmlroot")) {
+            throw builders.source.unsupported(context, word.toUpperCase(Locale.ROOT));
+        }
         QualifiedName name = builders.names.called(context.functionName());
         CallArgumentsContext arguments = context.callArguments();
         Window over = context.window() == null ? null : window(context.window());

@@ -3,6 +3,7 @@ package org.tarndb.parser.build;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
@@ -33,6 +34,7 @@ import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.query.Values;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.CommonTableContext;
 import org.tarndb.parser.grammar.TarnParser.DataStatementContext;
@@ -62,6 +64,22 @@ import org.tarndb.parser.grammar.TarnParser.WithContext;
 
 /** Builder for queries and their clauses, except FROM. */
 final class QueryBuilder {
+    /** The non-reserved words that are a column alias only after AS. */
+    private static final Set<Integer> LABELS_WITH_AS = Set.of(
+            TarnLexer.CHAR,
+            TarnLexer.CHARACTER,
+            TarnLexer.DAY,
+            TarnLexer.FILTER,
+            TarnLexer.HOUR,
+            TarnLexer.MINUTE,
+            TarnLexer.MONTH,
+            TarnLexer.OVER,
+            TarnLexer.PRECISION,
+            TarnLexer.SECOND,
+            TarnLexer.VARYING,
+            TarnLexer.WITHIN,
+            TarnLexer.WITHOUT,
+            TarnLexer.YEAR);
 
     private final AstBuilder builders;
 
@@ -373,6 +391,13 @@ final class QueryBuilder {
             return new SelectItem.AllColumns(null, position);
         }
         Expression expression = builders.expressions.expression(context.expression());
+        if (context.bareLabel() != null
+                && LABELS_WITH_AS.contains(context.getStop().getType())) {
+            throw builders.source.error(
+                    context.getStop(),
+                    "syntax error at or near \"" + context.getStop().getText() + "\"",
+                    "Write AS before this column alias.");
+        }
         Identifier alias = context.getChildCount() == 1 ? null : builders.names.identifier(context.getStop());
         return expression instanceof WholeRow row
                 ? new SelectItem.AllColumns(row.table(), position)

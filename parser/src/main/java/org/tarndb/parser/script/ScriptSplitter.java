@@ -9,8 +9,8 @@ import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.Tokenizer;
 
 /**
- * A splitter that divides a script into statements at semicolons outside strings, quoted identifiers, comments and
- * BEGIN ATOMIC.
+ * A splitter that divides a script into statements at semicolons outside strings, quoted identifiers, comments,
+ * BEGIN ATOMIC and the action list of a rule.
  */
 public final class ScriptSplitter {
 
@@ -65,6 +65,7 @@ public final class ScriptSplitter {
 
         private int previous = TarnLexer.SEMICOLON;
         private boolean inCreate;
+        private boolean inRule;
         private int parentheses;
 
         /** The number of BEGIN ATOMIC and CASE constructs of a routine body that have not reached their END. */
@@ -75,10 +76,15 @@ public final class ScriptSplitter {
                 return false;
             }
             int type = previous == TarnLexer.DOT || previous == TarnLexer.AS ? label(token) : token.getType();
-            if (previous == TarnLexer.SEMICOLON && depth == 0) {
+            if (previous == TarnLexer.SEMICOLON && !isNested()) {
+                inRule = false;
                 inCreate = type == TarnLexer.CREATE;
                 parentheses = 0;
             }
+            inRule |= inCreate
+                    && parentheses == 0
+                    && (previous == TarnLexer.CREATE || previous == TarnLexer.REPLACE)
+                    && token.getText().equalsIgnoreCase("rule");
             switch (type) {
                 case TarnLexer.LPAREN -> parentheses++;
                 case TarnLexer.RPAREN -> parentheses--;
@@ -89,7 +95,11 @@ public final class ScriptSplitter {
                 default -> {}
             }
             previous = type;
-            return type == TarnLexer.SEMICOLON && depth == 0;
+            return type == TarnLexer.SEMICOLON && !isNested();
+        }
+
+        private boolean isNested() {
+            return depth > 0 || (inRule && parentheses > 0);
         }
 
         private static int label(Token token) {

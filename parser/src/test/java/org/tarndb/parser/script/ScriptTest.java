@@ -31,6 +31,16 @@ class ScriptTest {
     }
 
     @Test
+    void keepsActionsOfRuleTogether() {
+        String rule = "CREATE RULE r AS ON INSERT TO t DO (SELECT 1; SELECT 2; SELECT 3)";
+        assertEquals(
+                List.of(rule, "SELECT (", "END"),
+                ScriptSplitter.split(rule + "; SELECT (; END").stream()
+                        .map(ScriptStatement::text)
+                        .toList());
+    }
+
+    @Test
     void skipsEmptyStatements() {
         assertEquals(List.of(), ScriptSplitter.split(" ;; -- a\n /* b */ ;"));
         assertEquals(List.of(), ScriptSplitter.split(""));
