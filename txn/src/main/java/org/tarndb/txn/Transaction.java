@@ -63,6 +63,8 @@ public final class Transaction {
     private boolean registered;
     private boolean journalsOutcome;
     private boolean writing;
+
+    private boolean allowsWrites;
     private boolean active = true;
     /** The current attempt of the innermost statement, or null between statements. */
     private @Nullable StatementScope running;
@@ -120,6 +122,14 @@ public final class Transaction {
 
     public boolean isReadOnly() {
         return state.isReadOnly();
+    }
+
+    /**
+     * Lets a read-only transaction execute writing statements. Its reads are not validated, so the caller must admit
+     * only statements that change no data that other sessions can see.
+     */
+    public void allowPrivateWrites() {
+        allowsWrites = true;
     }
 
     /** Returns the table that a running ALTER TABLE is rewriting, or null. Its rows are incomplete meanwhile. */
@@ -721,7 +731,7 @@ public final class Transaction {
 
     private void requireWritable() {
         requireActive();
-        if (state.isReadOnly()) {
+        if (state.isReadOnly() && !allowsWrites) {
             throw new TarnException(ErrorCode.READ_ONLY_TRANSACTION, "cannot write in a read-only transaction");
         }
         if (!writing) {

@@ -17,6 +17,7 @@ import org.tarndb.planner.exec.scan.InvertedScan;
 import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.SnapshotScan;
 import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.RowsPlan;
@@ -96,6 +97,13 @@ public record PlannedStatement(
     /** Returns the plan that accesses the database, which for COPY TO is its query. */
     public StatementPlan executable() {
         return plan instanceof ExportPlan export ? export.source() : plan;
+    }
+
+    /** Returns whether the statement is not DDL, and changes or locks only rows of temporary tables. */
+    public boolean writesOnlyTemporaryTables() {
+        return !((plan instanceof ExplainPlan explain ? explain.explained() : executable()) instanceof CommandPlan)
+                && !targets.isEmpty()
+                && targets.stream().allMatch(table -> table.name().isTemporary());
     }
 
     public boolean usesTable(long id) {

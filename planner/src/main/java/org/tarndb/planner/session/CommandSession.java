@@ -261,7 +261,7 @@ final class CommandSession implements SessionControl {
 
     @Override
     public boolean readOnly() {
-        return session.readOnly();
+        return session.readOnly() && !session.ignoresAccessMode(parsed.statement());
     }
 
     @Override

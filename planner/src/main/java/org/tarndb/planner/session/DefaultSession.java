@@ -15,6 +15,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.statement.Reindex;
+import org.tarndb.parser.ast.statement.ReindexAll;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.FunctionInfo;
@@ -344,7 +347,7 @@ public final class DefaultSession implements Session {
         transaction.begin(null, null);
         inheritedModes = modes;
         if (modes != null) {
-            transaction.setNext(modes.isolation, modes.readOnly);
+            transaction.setModes(modes.isolation, modes.readOnly);
             transaction.setNextDurability(modes.durability);
             settings.setInTransaction(SessionSettings.DEFERRABLE, modes.deferrable, false);
         }
@@ -439,7 +442,7 @@ public final class DefaultSession implements Session {
         transaction.requireNotStarted("transaction read-write mode");
         transaction.setSessionReadOnly(readOnly);
         if (transaction.isInBlock()) {
-            transaction.setNext(null, readOnly);
+            transaction.setModes(null, readOnly);
         }
         readOnlyConnection = readOnly;
     }
@@ -448,10 +451,15 @@ public final class DefaultSession implements Session {
     void setTransactionModes(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
         requireAccessMode(readOnly);
         if (!transaction.commitsEachStatement()) {
-            transaction.setNext(isolation, readOnly);
+            transaction.setModes(isolation, readOnly);
         } else if (isolation != null || readOnly != null) {
             warn("SET TRANSACTION can only be used in transaction blocks");
         }
+    }
+
+    /** Returns whether a statement only rebuilds indexes, which a read-only transaction may do on this connection. */
+    boolean ignoresAccessMode(Statement statement) {
+        return !readOnlyConnection && (statement instanceof Reindex || statement instanceof ReindexAll);
     }
 
     /** Sets the default access mode on behalf of a statement. Null restores the mode of the connection. */

@@ -271,14 +271,15 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     private SequenceDef writable(String name, String function, Cancellation cancellation) {
-        SequenceDef sequence = sequence(name);
-        if (session.readOnly()) {
-            throw new TarnException(
-                    ErrorCode.READ_ONLY_TRANSACTION, "cannot execute " + function + "() in a read-only transaction");
-        }
-        while (!session.transaction().lockSequence(sequence, cancellation)) {
+        SequenceDef sequence;
+        do {
             sequence = sequence(name);
-        }
+            if (session.readOnly() && !sequence.name().isTemporary()) {
+                throw new TarnException(
+                        ErrorCode.READ_ONLY_TRANSACTION,
+                        "cannot execute " + function + "() in a read-only transaction");
+            }
+        } while (!session.transaction().lockSequence(sequence, cancellation));
         return sequence;
     }
 }

@@ -119,6 +119,9 @@ final class SessionCommands {
 
     private void setDeferrable(TransactionModes modes, String prefix) {
         if (modes.deferrable() != null) {
+            if (prefix.isEmpty()) {
+                session.transaction().requireNotStarted("transaction modes");
+            }
             session.settings()
                     .setInTransaction(
                             prefix + SessionSettings.DEFERRABLE,

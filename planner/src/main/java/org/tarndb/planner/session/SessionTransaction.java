@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -79,6 +80,10 @@ final class SessionTransaction {
     private @Nullable Durability nextDurability;
 
     private @Nullable Transaction open;
+
+    /** Whether {@link #open} was made read-only after its start. The end of a savepoint restores the earlier value. */
+    private boolean becameReadOnly;
+
     private MigrationRules.@Nullable RowLimit rowLimit;
 
     private long rowsRead;
@@ -417,7 +422,9 @@ final class SessionTransaction {
 
     boolean readOnly() {
         Transaction transaction = open;
-        return transaction != null ? transaction.isReadOnly() : nextReadOnly != null ? nextReadOnly : sessionReadOnly;
+        return transaction != null
+                ? transaction.isReadOnly() || becameReadOnly
+                : nextReadOnly != null ? nextReadOnly : sessionReadOnly;
     }
 
     /** Returns the durability mode of the open transaction, or else of the next one. */
@@ -452,9 +459,26 @@ final class SessionTransaction {
         sessionReadOnly = readOnly;
     }
 
-    /** Sets modes for the next transaction only. A null argument leaves that mode unchanged. */
-    void setNext(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
-        requireNotStarted("transaction modes");
+    boolean becameReadOnly() {
+        return becameReadOnly;
+    }
+
+    void restoreAccessMode(boolean becameReadOnly) {
+        this.becameReadOnly = becameReadOnly && open != null;
+    }
+
+    /**
+     * Sets modes for the open or next transaction only. A null argument leaves that mode unchanged. The only possible
+     * change after the first query is to become read-only.
+     */
+    void setModes(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
+        if ((isolation != null && isolation != isolation()) || (Boolean.FALSE.equals(readOnly) && readOnly())) {
+            requireNotStarted("transaction modes");
+        }
+        if (open != null) {
+            becameReadOnly |= Boolean.TRUE.equals(readOnly);
+            return;
+        }
         if (isolation != null) {
             nextIsolation = isolation;
         }
@@ -477,7 +501,7 @@ final class SessionTransaction {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
         }
         if (isolation != null || readOnly != null) {
-            setNext(isolation, readOnly);
+            setModes(isolation, readOnly);
         }
         inBlock = true;
         recordStart();
@@ -561,6 +585,11 @@ final class SessionTransaction {
         Transaction transaction = beginNew();
         implicit = transaction;
         return transaction;
+    }
+
+    /** Returns the transaction of the writing statement that is running. */
+    Transaction running() {
+        return Objects.requireNonNull(open != null ? open : implicit);
     }
 
     boolean hasImplicitTransaction() {
@@ -752,6 +781,7 @@ final class SessionTransaction {
 
     private void end() {
         open = null;
+        becameReadOnly = false;
         rowLimit = null;
         startTime = null;
         keepSavepoints(0);
@@ -806,6 +836,7 @@ final class SessionTransaction {
                 locks.transactionLockCount(),
                 settings,
                 lastPortalNumber,
+                becameReadOnly,
                 totalBytes);
 
         retained.resize(savepointBytes(), totalBytes);
@@ -829,12 +860,15 @@ final class SessionTransaction {
         int index = indexOf(savepoint);
         current().rollbackTo(savepoints.get(index).undoPoint());
         locks.releaseTransactionLocksAfter(savepoints.get(index).lockCount());
+        restoreAccessMode(savepoints.get(index).becameReadOnly());
         keepSavepoints(index + 1);
         blockFailure = null;
     }
 
     void release(SessionSavepoint savepoint) {
-        keepSavepoints(indexOf(savepoint));
+        int index = indexOf(savepoint);
+        restoreAccessMode(savepoints.get(index).becameReadOnly());
+        keepSavepoints(index);
     }
 
     private int indexOf(SessionSavepoint savepoint) {
@@ -859,6 +893,7 @@ final class SessionTransaction {
             int lockCount,
             SessionSettings.Snapshot settings,
             long lastPortalNumber,
+            boolean becameReadOnly,
             long totalBytes)
             implements SessionSavepoint {}
 }

@@ -662,8 +662,12 @@ final class StatementExecutor {
         }
     }
 
-    private static Transaction requireWritable(Transaction current, DefaultPreparedSql prepared) {
-        if (current.isReadOnly()) {
+    private Transaction requireWritable(Transaction current, DefaultPreparedSql prepared) {
+        if (!current.isReadOnly() && !transaction.becameReadOnly()) {
+            return current;
+        }
+        if (!prepared.planned().writesOnlyTemporaryTables()
+                && !session.ignoresAccessMode(prepared.parsed().statement())) {
             String command = prepared.planned().plan() instanceof LockingPlan
                     ? "SELECT with locks or changes"
                     : StatementTable.tag(prepared.parsed().statement()).replace("INSERT 0", "INSERT");
@@ -672,6 +676,7 @@ final class StatementExecutor {
                             "cannot execute " + command + " in a read-only transaction")
                     .withHint("Use a read-write connection and a READ WRITE transaction.");
         }
+        current.allowPrivateWrites();
         return current;
     }
 
@@ -687,8 +692,8 @@ final class StatementExecutor {
             }
             throw e;
         }
-        // The plan may have newer domains than the rows that it copies, so the locks verify the definitions of the
-        // view.
+        requireWritable(transaction.running(), prepared); // The new plan may have other targets.
+        // The plan may have newer domains than the rows that it copies, so the locks verify the view's definitions.
         Catalog read = scope.view().catalog();
         boolean isSame = read == prepared.planned().catalog();
         List<TableDef> targets = prepared.planned().targets();
@@ -888,7 +893,7 @@ final class StatementExecutor {
                 transaction.recordStart();
             }
             if (chain) {
-                transaction.setNext(isolation, readOnly);
+                transaction.setModes(isolation, readOnly);
             }
         }
 
@@ -1005,6 +1010,7 @@ final class StatementExecutor {
             }
             Runnable undo = readOnly ? readOnlyUndoPoint() : undoPoint();
             TarnException error;
+            boolean becameReadOnly = transaction.becameReadOnly();
             subtransactions++;
             try {
                 action.run();
@@ -1013,6 +1019,7 @@ final class StatementExecutor {
                 error = e;
             } finally {
                 subtransactions--;
+                transaction.restoreAccessMode(becameReadOnly);
             }
             undo.run();
             handler.accept(error);
