@@ -134,3 +134,9 @@ SELECT regexp_replace('café olé' COLLATE pg_c_utf8, '\y', '|', 'g'), 'éa' COL
 --> |café| |olé||false
 SELECT 'aaa' ~ '(?x)^a{ 1 , 3 }$';
 --> true
+
+-- A search by name does not reach the longer names, for which a final backslash is an error.
+SELECT relname FROM pg_class WHERE relname LIKE 'pg\';
+PREPARE named AS SELECT nspname FROM pg_namespace n, pg_class c WHERE relnamespace = n.oid AND relname LIKE $1;
+EXECUTE named('pg\');
+EXECUTE named('\');

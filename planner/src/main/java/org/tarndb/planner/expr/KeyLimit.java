@@ -64,13 +64,19 @@ public record KeyLimit(Kind kind, boolean upper, Expr operand) implements Compos
                 return null;
             }
             return switch (kind) {
-                case PATTERN -> ofPrefix(LikePattern.prefix((String) value));
+                case PATTERN -> ofPattern((String) value);
                 case PREFIX -> ofPrefix((String) value);
                 case FLOAT -> (Object) (upper ? Math.nextUp((Double) value) : Math.nextDown((Double) value));
                 case LOCAL_TIME ->
                     (Object) localTime((Long) value, context.session().zone());
             };
         });
+    }
+
+    /** As in PostgreSQL, a search for an unfinished literal skips the longer keys, for which matching would fail. */
+    private @Nullable String ofPattern(String pattern) {
+        String prefix = LikePattern.prefix(pattern);
+        return LikePattern.isUnfinishedLiteral(pattern) ? prefix : ofPrefix(prefix);
     }
 
     private @Nullable String ofPrefix(String prefix) {

@@ -35,6 +35,15 @@ public final class LikePattern {
         return prefix.toString();
     }
 
+    /** Returns whether a pattern has no wildcard and ends with an escape character, so that it matches nothing. */
+    public static boolean isUnfinishedLiteral(String pattern) {
+        int i = 0;
+        while (i < pattern.length() && pattern.charAt(i) != '%' && pattern.charAt(i) != '_') {
+            i += pattern.charAt(i) == '\\' ? 2 : 1;
+        }
+        return i > pattern.length();
+    }
+
     /**
      * Matches from left to right. After a mismatch, only the last {@code %} needs to consume more text.
      *
