@@ -167,3 +167,13 @@ ALTER TABLE covered DROP a CASCADE;
 CREATE VIEW by_join AS SELECT j::text FROM (covered CROSS JOIN (SELECT 1 d) s) j;
 ALTER TABLE covered DROP c CASCADE;
 --> ERROR 0A000
+SELECT xmlparse(DOCUMENT '<a/>');
+--> ERROR 0A000
+SELECT xmlroot('<a/>', VERSION '1.0');
+--> ERROR 0A000
+SELECT xmlforest(a, b, c, a, b, c, abs(a) AS x) FROM covered;
+--> ERROR 0A000
+SET XML OPTION DOCUMENT;
+--> ERROR 0A000
+SELECT pg_terminate_backend(1, 100);
+--> ERROR 0A000

@@ -27,19 +27,21 @@ final class UnsupportedFunctions {
             "(bt)?" + TYPE + "{1,2}_?" + OPERATION + "(_?" + TYPE + ")?|hash_?" + TYPE + "(_?extended)?"
                     + "|jsonb?_(array_element|object_field)(_text)?|jsonb_delete|(not)?like|bool(and|or)_statefunc|anytextcat"
                     + "|d(cbrt|exp|log10?|pow|round|sqrt|trunc)|float8_(corr|(covar|regr|stddev|var)_\\w+)|ts_match_\\w+|in_range"
-                    + "|tsq_mcontain(s|ed)|mul_d_interval",
+                    + "|tsq_mcontain(s|ed)|mul_d_interval|char|[tcx]id|(int2|oid)vector|acl(item|insert|remove)"
+                    + "|(any[a-z]*|int2vector|jsonpath|shell|unknown|void)_?(out|send)|(any_value|(multi)?range_intersect_agg)_transfn",
             "the type money",
             "money|cash_words",
             "this PostgreSQL function",
             "pg_\\w+|txid_\\w+|has_\\w+_privilege|to_reg\\w+|hashtext\\w*"
                     + "|erfc?|l?gamma|array_(sample|shuffle)|to_ascii|current_query|(icu_)?unicode_(version|assigned)"
-                    + "|brin_(de)?summarize_\\w+|gin_clean_pending_list|getpgusername|similar_escape",
+                    + "|brin_(de)?summarize_\\w+|gin_clean_pending_list|getpgusername|similar_escape"
+                    + "|system_user|amvalidate|currtid2|satisfies_hash_partition|binary_upgrade_\\w+",
             "the comparison of rows by their binary images",
             "\\*(=|<>|<=?|>=?)",
             "large objects",
             "lo_\\w+|lo(read|write)",
             "XML",
-            "xml\\w+|xpath\\w*|(cursor|database|query|schema|table)_to_xml\\w*");
+            "xml\\w*|xpath\\w*|(cursor|database|query|schema|table)_to_xml\\w*");
 
     private UnsupportedFunctions() {}
 

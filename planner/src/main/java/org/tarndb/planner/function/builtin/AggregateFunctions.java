@@ -203,6 +203,6 @@ final class AggregateFunctions implements FunctionLibrary {
     private static String extremum(String name) {
         return name
                 + "(T) -> T for smallint, integer, bigint, numeric, real, float8, text, bpchar, oid, tid, bytea, date, time, timetz,"
-                + " timestamp, timestamptz, interval, inet, anyenum, anyarray, record";
+                + " timestamp, timestamptz, interval, inet, pg_lsn, anyenum, anyarray, record";
     }
 }

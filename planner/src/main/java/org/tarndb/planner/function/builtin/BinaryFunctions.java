@@ -119,6 +119,8 @@ final class BinaryFunctions implements FunctionLibrary {
                 "convert_from(bytea, encoding text) -> text",
                 "Decodes from a character set.",
                 a -> convertFrom(a.bytes(0), a.text(1)));
+        d.scalar("length(bytea, encoding text) -> integer", "Number of characters in a character set.", a ->
+                (long) TextFunctions.length(convertFrom(a.bytes(0), a.text(1))));
         d.scalar(
                 "convert(bytea, from text, to text) -> bytea",
                 "Converts between character sets.",

@@ -59,9 +59,16 @@ final class ConnectionFunctions implements FunctionLibrary {
                         a -> signal(a, ClientConnection::cancel))
                 .volatileResult();
         d.scalar(
-                        "pg_terminate_backend(pid integer) -> boolean",
-                        "Closes a network connection.",
-                        a -> signal(a, ConnectionFunctions::terminate))
+                        "pg_terminate_backend(pid integer, timeout bigint = 0) -> boolean",
+                        "Closes a network connection. The timeout must be 0.",
+                        a -> {
+                            if (!a.value(1).equals(0L)) {
+                                throw new TarnException(
+                                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                                        "pg_terminate_backend with a timeout is not supported");
+                            }
+                            return signal(a, ConnectionFunctions::terminate);
+                        })
                 .volatileResult();
         d.scalar(
                         "pg_blocking_pids(pid integer) -> integer[]",
