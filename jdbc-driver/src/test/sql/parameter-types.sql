@@ -177,3 +177,46 @@ SELECT to_regprocedure('kind');
 --> NULL
 SELECT pg_input_is_valid('1', '1');
 --> ERROR 42601
+
+-- The columns of a row give parameters their types after all of its values are bound.
+DEALLOCATE ALL;
+RESET search_path;
+CREATE TABLE mixed (a int, b bigint, c text, d varchar(3), e varchar(5));
+PREPARE p AS INSERT INTO mixed (a, b) VALUES ($1, $1);
+--> ERROR 42P08
+PREPARE p AS INSERT INTO mixed (b, a) VALUES ($1, $1 + 1);
+--> ERROR 42P08
+PREPARE p AS INSERT INTO mixed (d) SELECT $1 WHERE NOT EXISTS (SELECT FROM mixed WHERE d = $1);
+--> ERROR 42P08
+PREPARE p AS UPDATE mixed SET c = $1, d = $1;
+--> ERROR 42P08
+PREPARE p AS MERGE INTO mixed USING (SELECT) s ON true WHEN NOT MATCHED THEN INSERT (a, b) VALUES ($1, $1);
+--> ERROR 42P08
+PREPARE two_rows AS INSERT INTO mixed (a, b) VALUES ($1, 1), (2, $1);
+PREPARE typed_first AS INSERT INTO mixed (a, b) VALUES ($1 + 1, $1);
+PREPARE two_lengths AS UPDATE mixed SET d = $1, e = $1;
+EXECUTE two_rows(1);
+--> COUNT 2
+
+-- A type name is a function for a parameter. A frame is bound last, and DISTINCT makes an argument text.
+PREPARE p AS SELECT int4($1);
+--> ERROR 42725
+PREPARE p AS SELECT uuid($1);
+--> ERROR 42883
+PREPARE cast_calls AS SELECT text($1), date($2), oid($3);
+PREPARE framed AS SELECT sum(a) OVER w, nth_value(a, $1) OVER w FROM mixed WINDOW w AS (ORDER BY a ROWS $1 PRECEDING);
+EXECUTE framed(1);
+--> 1|1
+--> 3|1
+PREPARE repeated AS SELECT DISTINCT sum(nextval($1)) FROM mixed ORDER BY sum(nextval($1));
+PREPARE distinct_keys AS SELECT jsonb_object_agg(DISTINCT $1, b), count(DISTINCT $2) FROM mixed;
+EXECUTE distinct_keys('k', 'x');
+--> {"k": 1}|1
+SELECT name, parameter_types FROM pg_prepared_statements WHERE from_sql ORDER BY 1;
+--> cast_calls|{text,"timestamp with time zone",bigint}
+--> distinct_keys|{text,text}
+--> framed|{integer}
+--> repeated|{regclass}
+--> two_lengths|{"character varying"}
+--> two_rows|{integer}
+--> typed_first|{integer}

@@ -629,6 +629,11 @@ public final class BindContext {
         return names.catalog().extension(name);
     }
 
+    /** Returns whether a built-in function accepts any type without giving one to a parameter. */
+    public static boolean leavesArgumentsUntyped(String function) {
+        return UNTYPED_ARGUMENTS.contains(function);
+    }
+
     private ResolvedCall checked(ResolvedCall call, List<Expr> arguments, List<String> argumentNames) {
         String name = call.definition().sqlName();
         if (call.resultType().baseType().kind() == TypeKind.ROW && !name.equals("nullif")) {
@@ -637,7 +642,7 @@ public final class BindContext {
                         arguments.get(i).type(), call.argumentTypes().get(i));
             }
         }
-        for (int i = 0; i < arguments.size() && UNTYPED_ARGUMENTS.contains(name); i++) {
+        for (int i = 0; i < arguments.size() && leavesArgumentsUntyped(name); i++) {
             if (call.definition().parameterType(i).equals("ANY")) {
                 parameters().requireType(arguments.get(i));
             }

@@ -368,7 +368,7 @@ public final class Coercer {
 
     /** Checks that a value can be stored in a column. The value is converted to the column's type during execution. */
     public Expr assign(Expr value, ColumnDef target, Node node) {
-        Expr expr = parameters.inferFrom(value, target);
+        Expr expr = parameters.assign(value, target);
         StatementErrors.locate(node, () -> requireConstructor(expr, target.type(), Coercions.Context.ASSIGNMENT));
         if (!Coercions.isAllowed(expr.type(), target.type(), Coercions.Context.ASSIGNMENT)) {
             throw errorAt(

@@ -76,7 +76,10 @@ import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.Numbers;
+import org.tarndb.storage.type.OidAlias;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -392,12 +395,28 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                     "function " + function + " with a type modifier or another extra argument", node);
         }
         SqlType target = bound.size() == 1 && names.isEmpty() ? castTarget(function) : null;
+        if (target != null && context.parameters().awaitsType(bound.get(0))) {
+            return cast(coercer.coerce(bound.get(0), castSource(target)), target);
+        }
         if (target != null
                 && bound.get(0).type().kind() != TypeKind.ROW
                 && Casts.exists(bound.get(0).type(), target)) {
             return cast(bound.get(0), target);
         }
-        Expr call = call(context.resolve(node.name(), bound, names), arguments, bound);
+        if (function.equals("nullif") && mixesSystemStrings(Exprs.types(bound))) {
+            List<Expr> texts = coercer.coerce(bound, List.of(SqlType.TEXT, SqlType.TEXT));
+            Expr result = context.call(function, texts);
+            return bound.get(0).type().equals(SqlType.NAME) ? coercer.coerce(result, SqlType.NAME) : result;
+        }
+        ResolvedCall overload = context.resolve(node.name(), bound, names);
+        if (!bound.isEmpty()
+                && context.parameters().awaitsType(bound.get(0))
+                && OidAlias.REGCLASS.type().equals(overload.nameType(0))) {
+            // A repetition of the call must be an equal expression, although its parameter then has a type.
+            bound.set(0, coercer.coerce(bound.get(0), OidAlias.REGCLASS.type()));
+            overload = context.resolve(node.name(), bound, names);
+        }
+        Expr call = call(overload, arguments, bound);
         return function.equals("nullif") ? adjustNullIf(call, bound) : call;
     }
 
@@ -430,6 +449,14 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         return context.call(call, bound);
     }
 
+    /** Returns whether a {@code name} or {@code "char"} meets another string type, with which it compares as text. */
+    private static boolean mixesSystemStrings(List<SqlType> types) {
+        return types.size() == 2
+                && !types.get(0).equals(types.get(1))
+                && types.stream().allMatch(type -> type.kind().isCharacter() || ExtensionType.isString(type))
+                && types.stream().anyMatch(type -> type.kind().isCharacter() && !Coercions.isGeneralString(type));
+    }
+
     /** Gives NULLIF the type that its first argument has as an operand of PostgreSQL's equality operator. */
     private Expr adjustNullIf(Expr call, List<Expr> arguments) {
         SqlType first = arguments.get(0).type();
@@ -458,6 +485,27 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     private static @Nullable SqlType castTarget(String function) {
         SqlType type = BuiltinTypes.names().contains(function) ? BuiltinTypes.find(function, List.of()) : null;
         return type != null && type.shortName().equals(function) ? type : null;
+    }
+
+    /** Returns the type of an untyped parameter in a call such as {@code date($1)}, which must match a cast function. */
+    private static SqlType castSource(SqlType target) {
+        if (target instanceof RangeType range && range.equals(range.multirangeType())) {
+            return range.rangeType();
+        }
+        String call = "function " + target.shortName() + "(unknown)";
+        return switch (target.shortName()) {
+            case "text", "varchar", "bpchar", "name" -> target;
+            case "regclass" -> SqlType.TEXT;
+            case "date", "timestamp", "timetz" -> SqlType.of(TypeKind.TIMESTAMP_WITH_TIME_ZONE);
+            case "interval" -> SqlType.of(TypeKind.TIME);
+            case "oid" -> SqlType.BIGINT;
+            case "cidr" -> SqlType.of(TypeKind.INET);
+            case "macaddr" -> SqlType.of(TypeKind.MACADDR8);
+            case "macaddr8" -> SqlType.of(TypeKind.MACADDR);
+            case "bool", "bytea", "int2", "int4", "int8", "float4", "float8", "numeric", "time", "timestamptz" ->
+                throw new TarnException(ErrorCode.AMBIGUOUS_FUNCTION, call + " is not unique");
+            default -> throw new TarnException(ErrorCode.UNDEFINED_FUNCTION, call + " does not exist");
+        };
     }
 
     private Expr coalesce(FunctionCall node) {

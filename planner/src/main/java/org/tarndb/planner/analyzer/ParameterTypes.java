@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
@@ -30,6 +31,9 @@ public final class ParameterTypes {
     private final List<SqlType> types = new ArrayList<>();
     private final List<Integer> uses = new ArrayList<>();
     private final Map<Integer, ColumnDef> targets;
+
+    /** The untyped parameters in the row that is being bound, with their columns. Null outside {@link #inRow}. */
+    private @Nullable List<Map.Entry<ParameterRef, ColumnDef>> assignments;
 
     /**
      * Starts from the types that the caller supplied, by parameter index. Null or missing entries are inferred. So are
@@ -132,12 +136,52 @@ public final class ParameterTypes {
         }
         Expr typed = infer(parameter.index(), type);
         if (!Coercions.isAllowed(typed.type(), type, Coercions.Context.IMPLICIT)) {
-            throw new TarnException(
-                            ErrorCode.AMBIGUOUS_PARAMETER,
-                            "inconsistent types deduced for parameter $" + (parameter.index() + 1))
-                    .withDetail("The types are " + typed.type() + " and " + type + ".");
+            throw inconsistent(parameter, typed.type(), type);
         }
         return typed;
+    }
+
+    private static TarnException inconsistent(ParameterRef parameter, SqlType first, SqlType second) {
+        return new TarnException(
+                        ErrorCode.AMBIGUOUS_PARAMETER,
+                        "inconsistent types deduced for parameter $" + (parameter.index() + 1))
+                .withDetail("The types are " + first + " and " + second + ".");
+    }
+
+    /**
+     * Binds the values that are stored in one row. As in PostgreSQL, the columns give parameters their types only after
+     * all values are bound.
+     *
+     * @throws TarnException AMBIGUOUS_PARAMETER if a parameter has received another type by then
+     */
+    public <T> T inRow(Supplier<T> binding) {
+        List<Map.Entry<ParameterRef, ColumnDef>> outer = assignments;
+        List<Map.Entry<ParameterRef, ColumnDef>> own = new ArrayList<>(0);
+        assignments = own;
+        try {
+            T result = binding.get();
+            for (Map.Entry<ParameterRef, ColumnDef> assignment : own) {
+                ParameterRef parameter = assignment.getKey();
+                inferFrom(parameter, assignment.getValue());
+                ColumnDef inferred = declarationOf(parameter);
+                if (inferred.typeOid() != assignment.getValue().typeOid()) {
+                    throw inconsistent(parameter, inferred.type(), parameter.type());
+                }
+            }
+            return result;
+        } finally {
+            assignments = outer;
+        }
+    }
+
+    /** Like {@link #inferFrom(Expr, ColumnDef)}, but other references remain untyped until {@link #inRow} ends. */
+    Expr assign(Expr expr, ColumnDef column) {
+        if (assignments == null || !awaitsType(expr)) {
+            return inferFrom(expr, column);
+        }
+        ParameterRef parameter = new ParameterRef(((ParameterRef) expr).index(), withoutModifiers(column.type()));
+        assignments.add(Map.entry(parameter, column));
+        return parameter;
     }
 
     /** Returns the type and domain that a parameter was declared with or has received so far. */

@@ -11,6 +11,7 @@ import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.DataType;
 import org.tarndb.storage.type.ExtensionType;
+import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
@@ -45,8 +46,29 @@ public final class Coercions {
 
     /** Returns whether a conversion is allowed. It can still fail for individual values. */
     public static boolean isAllowed(SqlType from, SqlType to, Context context) {
-        if (context == Context.EXPLICIT || to.kind() == TypeKind.OID_ALIAS) {
+        if (context == Context.EXPLICIT) {
             return Casts.exists(from, to);
+        }
+        if (from.kind() == TypeKind.UNKNOWN) {
+            return true;
+        }
+        if (to.kind() == TypeKind.OID_ALIAS) {
+            return category(from) == TypeKind.TEXT
+                    ? to.equals(OidAlias.REGCLASS.type()) && isGeneralString(from) && from.kind() != TypeKind.CHAR
+                    : Casts.exists(from, to);
+        }
+        if (isByte(to) && !isByte(from)) {
+            return context == Context.ASSIGNMENT && isGeneralString(from);
+        }
+        if (context == Context.IMPLICIT
+                && category(from) == TypeKind.TEXT
+                && to.kind().isCharacter()) {
+            // Of the other strings, name and "char" become only text, and only the general ones become a name.
+            if (isName(to)) {
+                return isName(from) || isGeneralString(from);
+            } else if (isName(from) || isByte(from)) {
+                return isByte(to) || to.kind() == TypeKind.TEXT;
+            }
         }
         if (Casts.isExcluded(from, to)) {
             return false;
@@ -61,13 +83,6 @@ public final class Coercions {
                         || (declared != null && Context.valueOf(declared.name()).compareTo(context) <= 0);
             }
         }
-        // A string converts to one byte only on assignment.
-        if (context == Context.IMPLICIT
-                && !from.equals(to)
-                && from.kind() != TypeKind.UNKNOWN
-                && to.equals(SqlType.BYTE_CHAR)) {
-            return false;
-        }
         if (from.equals(SystemType.NODE_TREE) && to.equals(SqlType.TEXT)) {
             return true;
         }
@@ -81,6 +96,19 @@ public final class Coercions {
             case ROW -> isRowAllowed(from, to, context);
             default -> true;
         };
+    }
+
+    /** Returns whether a type is {@code text}, {@code varchar} or {@code char(n)}. */
+    public static boolean isGeneralString(SqlType type) {
+        return type.kind().isCharacter() && !isName(type) && !isByte(type);
+    }
+
+    private static boolean isName(SqlType type) {
+        return type.kind() == TypeKind.TEXT && type.precision() == SqlType.NAME.precision();
+    }
+
+    private static boolean isByte(SqlType type) {
+        return type.equals(SqlType.BYTE_CHAR);
     }
 
     /** A text field of a record may have been an untyped literal, so it converts to any field of a named type. */
@@ -98,8 +126,7 @@ public final class Coercions {
     }
 
     private static Context requiredContext(TypeKind from, TypeKind to) {
-        if (from == TypeKind.UNKNOWN
-                || (from.isCharacter() && to.isCharacter())
+        if ((from.isCharacter() && to.isCharacter())
                 || (from.isBitString() && to.isBitString())
                 || (from.isMacAddress() && to.isMacAddress())
                 || (from.isInteger() && (to == TypeKind.REGCONFIG || to == TypeKind.REGDICTIONARY))) {

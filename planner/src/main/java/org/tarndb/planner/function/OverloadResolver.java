@@ -89,7 +89,7 @@ final class OverloadResolver {
         for (int i = 0; i < types.size(); i++) {
             DeclaredType declared = signature.typeOf(i);
             boolean accepted = declared instanceof Concrete concrete
-                    ? Coercions.isAllowed(types.get(i), concrete.type(), Coercions.Context.IMPLICIT)
+                    ? converts(i, concrete.type())
                     : isUnknown(i)
                             ? declared != Pseudo.ANYENUM || !identical.isEmpty()
                             : ((Pseudo) declared).accepts(types.get(i));
@@ -102,6 +102,14 @@ final class OverloadResolver {
                 && common != null
                 && rangeInputs(signature, true).stream()
                         .allMatch(range -> range.subtype().equals(common));
+    }
+
+    /** Returns whether an argument converts implicitly. A {@code reg*} parameter can stand for an overload on text. */
+    private boolean converts(int argument, SqlType type) {
+        return Coercions.isAllowed(types.get(argument), type, Coercions.Context.IMPLICIT)
+                || (type.kind() == TypeKind.OID_ALIAS
+                        && SqlType.TEXT.equals(ResolvedCall.nameType(name, types.size(), argument))
+                        && converts(argument, SqlType.TEXT));
     }
 
     /** Returns the known types at the range parameters of one family. Ranges are never converted to a common type. */
@@ -260,6 +268,15 @@ final class OverloadResolver {
         if (count(i -> ExtensionType.isString(types.get(i))) == 1
                 && count(i -> types.get(i).kind().isCharacter()) == 1) {
             common = SqlType.TEXT;
+        }
+        if (common == null && count(i -> converts(i, SqlType.TEXT)) == 2) {
+            return List.of(SqlType.TEXT, SqlType.TEXT);
+        }
+        if (count(i -> types.get(i).kind() == TypeKind.ARRAY
+                                && types.get(i).element().kind() != TypeKind.ROW)
+                        == 2
+                && !types.get(0).unconstrained().equals(types.get(1).unconstrained())) {
+            throw undefined();
         }
         if (common == null
                 && count(i -> Coercions.isAllowed(types.get(i), SqlType.INTERVAL, Coercions.Context.IMPLICIT)) == 2) {

@@ -68,8 +68,10 @@ public record ResolvedCall(
 
     /** Returns PostgreSQL's type for an argument that names an object, an encoding or a weight, and otherwise null. */
     public @Nullable SqlType nameType(int position) {
-        String function = definition.sqlName();
-        int count = argumentTypes.size();
+        return nameType(definition.sqlName(), argumentTypes.size(), position);
+    }
+
+    static @Nullable SqlType nameType(String function, int count, int position) {
         if (function.startsWith("has_") && function.endsWith("_privilege")) {
             int object = count - (function.equals("has_column_privilege") ? 3 : 2);
             return position < object ? SqlType.NAME : position == object ? SqlType.TEXT : null;
@@ -80,7 +82,7 @@ public record ResolvedCall(
                 position == 0 ? SqlType.TEXT : null;
             case "pg_database_size", "pg_tablespace_size" -> SqlType.NAME;
             case "pg_has_role" -> position < count - 1 ? SqlType.NAME : null;
-            case "obj_description", "shobj_description", "convert", "convert_from", "convert_to" ->
+            case "obj_description", "shobj_description", "convert", "convert_from", "convert_to", "length" ->
                 position > 0 ? SqlType.NAME : null;
             case "setweight" -> position == 1 ? SqlType.BYTE_CHAR : null;
             case "ts_filter" -> position == 1 ? SqlType.array(SqlType.BYTE_CHAR) : null;

@@ -26,7 +26,7 @@ public final class Casts {
                         || ExtensionType.declaredCast(from, to) != null);
     }
 
-    /** Returns whether a system type lacks a cast that the other integers, strings or arrays have. */
+    /** Returns whether SQL lacks a cast that similar types have. {@link #cast} may still perform the conversion. */
     public static boolean isExcluded(SqlType from, SqlType to) {
         if (from.equals(SqlType.BYTE_CHAR) || to.equals(SqlType.BYTE_CHAR)) {
             SqlType other = from.equals(SqlType.BYTE_CHAR) ? to : from;
@@ -34,6 +34,13 @@ public final class Casts {
         }
         if (isText(from) || isText(to) || from.equals(to)) {
             return false;
+        }
+        if (from.kind() == TypeKind.UUID || to.kind() == TypeKind.UUID) {
+            return from.kind() == TypeKind.BYTEA || to.kind() == TypeKind.BYTEA;
+        }
+        if (from.kind() == TypeKind.BOOLEAN || to.kind() == TypeKind.BOOLEAN) {
+            SqlType other = from.kind() == TypeKind.BOOLEAN ? to : from;
+            return other.kind().isInteger() && !other.equals(SqlType.INTEGER);
         }
         return isOid(from)
                 ? !isOid(to) && !to.equals(SqlType.INTEGER) && !to.equals(SqlType.BIGINT)

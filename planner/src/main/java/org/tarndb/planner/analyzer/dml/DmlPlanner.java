@@ -192,7 +192,9 @@ public final class DmlPlanner {
     }
 
     private Plan insertQuery(Insert node, Query query, ModifyScope scope) {
-        PlannedQuery planned = planner.plan(query, target.targetsOf(node.columns(), subscriptBinder()));
+        PlannedQuery planned = planner.context()
+                .parameters()
+                .inRow(() -> planner.plan(query, target.targetsOf(node.columns(), subscriptBinder())));
         Plan source = planned.plan();
         List<SqlType> types = source.outputTypes();
         actions = List.of(insertAction(

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -180,6 +181,22 @@ public final class TargetTable {
             ExpressionBinder binder,
             UnaryOperator<Expr> placement,
             Node node) {
+        Supplier<List<ColumnValue>> binding =
+                () -> bindInsert(names, overriding, width, values, binder, placement, node);
+        // A subscript sees the parameter types of the earlier columns.
+        return names.stream().allMatch(name -> name.steps().isEmpty())
+                ? context.parameters().inRow(binding)
+                : binding.get();
+    }
+
+    private List<ColumnValue> bindInsert(
+            List<ColumnTarget> names,
+            Overriding overriding,
+            int width,
+            ValueBinder values,
+            ExpressionBinder binder,
+            UnaryOperator<Expr> placement,
+            Node node) {
         List<Integer> ordinals = ordinalsOf(names);
         if (width > ordinals.size() || width < names.size()) {
             throw errorAt(
@@ -275,6 +292,14 @@ public final class TargetTable {
 
     /** Binds a SET clause. {@code placement} translates each bound expression to the numbering of the plan. */
     List<ColumnValue> updateValues(
+            List<Assignment> assignments,
+            List<OutputColumn> oldRow,
+            ExpressionBinder binder,
+            UnaryOperator<Expr> placement) {
+        return context.parameters().inRow(() -> bindUpdate(assignments, oldRow, binder, placement));
+    }
+
+    private List<ColumnValue> bindUpdate(
             List<Assignment> assignments,
             List<OutputColumn> oldRow,
             ExpressionBinder binder,

@@ -62,6 +62,9 @@ final class CallBinder {
             BindContext.checkLimit(arguments.size(), Integer.SIZE - 1, "arguments of GROUPING");
             return new BoundCall(kind, null, arguments, false, List.of(), null, null, false, null, 0);
         }
+        if (node.distinct() && routine == null && BindContext.leavesArgumentsUntyped(context.functionName(node))) {
+            arguments.replaceAll(argument -> context.parameters().inferFrom(argument, SqlType.TEXT));
+        }
         int directArgumentCount = arguments.size();
         node.withinGroup().forEach(item -> arguments.add(binder.bindOperand(item.expression())));
         // A user-defined aggregate accepts the same clauses as array_agg over the row of its arguments.

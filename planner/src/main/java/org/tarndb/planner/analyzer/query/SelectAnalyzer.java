@@ -94,6 +94,7 @@ final class SelectAnalyzer {
         pipeline.filter(qualify);
         result.expandSets(pipeline);
         AnalyzedQuery query = result.apply(pipeline);
+        calls.windows().inferOffsets();
         return isEmptyOnlyWithoutRows(clauses, grouping)
                 ? new AnalyzedQuery(query.input(), query.columns(), source)
                 : query;

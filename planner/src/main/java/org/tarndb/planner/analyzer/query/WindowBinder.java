@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.expression.Window;
 import org.tarndb.parser.ast.expression.Window.WindowSpecification;
 import org.tarndb.parser.ast.expression.WindowFrame;
@@ -34,6 +35,9 @@ final class WindowBinder {
     private final QueryScope scope;
     private final Coercer coercer;
     private final Map<String, BoundWindow> named = new HashMap<>();
+
+    /** The parameters that had no type when a ROWS or GROUPS frame used them, by index. */
+    private final Map<Integer, Expression> untypedOffsets = new HashMap<>();
 
     WindowBinder(QueryScope scope) {
         this.scope = scope;
@@ -72,6 +76,13 @@ final class WindowBinder {
         }
         return new BoundWindow(
                 partition, order, node.frame() == null ? BoundWindow.Frame.DEFAULT : frame(node.frame(), order));
+    }
+
+    /** Gives types to the parameters in frames, which PostgreSQL considers after all other clauses. */
+    void inferOffsets() {
+        untypedOffsets
+                .values()
+                .forEach(node -> scope.restrict("a window frame").binder().bind(node, SqlType.BIGINT));
     }
 
     private Expr key(Expression node) {
@@ -120,6 +131,12 @@ final class WindowBinder {
                     node, ErrorCode.INVALID_COLUMN_REFERENCE, "argument of " + unit + " must not contain variables");
         }
         if (unit != Unit.RANGE) {
+            if (node instanceof Parameter parameter
+                    && (scope.environment().context().parameters().awaitsType(offset)
+                            || untypedOffsets.containsKey(parameter.index()))) {
+                untypedOffsets.put(parameter.index(), node);
+                return new ParameterRef(parameter.index(), SqlType.BIGINT);
+            }
             return coercer.require(offset, SqlType.BIGINT, unit.name(), node);
         }
         if (order.size() != 1) {
