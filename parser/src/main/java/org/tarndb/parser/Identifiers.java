@@ -16,6 +16,8 @@ import org.tarndb.parser.grammar.Tokenizer;
 /** Conversions between names and their SQL text. */
 public final class Identifiers {
     private static final Pattern PLAIN = Pattern.compile("[a-z_][a-z0-9_]*");
+    private static final Pattern NAME_PART = nameBefore('.');
+    private static final Pattern LIST_ITEM = nameBefore(',');
 
     /** The keywords that PostgreSQL quotes, because it restricts their use as names. */
     private static final Set<String> RESTRICTED = Set.of("""
@@ -34,6 +36,11 @@ public final class Identifiers {
             xmlforest xmlnamespaces xmlparse xmlpi xmlroot xmlserialize xmltable""".split("\\s"));
 
     private Identifiers() {}
+
+    private static Pattern nameBefore(char separator) {
+        return Pattern.compile(
+                "\\G\\s*+(?:\"((?:[^\"]++|\"\")*+)\"|([^\\s\"" + separator + "]++))\\s*+([" + separator + "]|\\z)");
+    }
 
     /** Returns an identifier that is quoted only if necessary. */
     public static Identifier of(String name) {
@@ -77,9 +84,7 @@ public final class Identifiers {
      * @return null if the text is malformed
      */
     public static @Nullable List<String> split(String text, char separator) {
-        Matcher matcher = Pattern.compile("\\G\\s*+(?:\"((?:[^\"]++|\"\")*+)\"|([^\\s\"" + separator + "]++))\\s*+(["
-                        + separator + "]|\\z)")
-                .matcher(text);
+        Matcher matcher = (separator == '.' ? NAME_PART : LIST_ITEM).matcher(text);
         List<String> names = new ArrayList<>();
         while (matcher.find()) {
             String quoted = matcher.group(1);

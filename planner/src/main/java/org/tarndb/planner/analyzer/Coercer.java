@@ -156,7 +156,7 @@ public final class Coercer {
     Expr sequenceName(Expr name) {
         Expr text = coerce(name, SqlType.TEXT);
         if (!isUnknown(name) || !(text instanceof Literal literal)) {
-            return coerce(coerce(text, OidAlias.REGCLASS.type()), SqlType.TEXT);
+            return Call.of("$sequence_name", text);
         }
         if (literal.value() instanceof String written && !context.hasCheckedNames()) {
             context.requireSchemaUsage(written);

@@ -26,6 +26,17 @@ final class CatalogFunctions implements FunctionLibrary {
                         a -> SystemFunctions.services(a)
                                 .nextValue(a.print(0), a.context().cancellation()))
                 .volatileResult(Input.LEADER);
+        d.scalar("$sequence_name(text) -> text", "Checks `USAGE` on the schema in a computed name.", a -> {
+                    if (a.text(0).contains(".")) {
+                        a.context()
+                                .session()
+                                .searchPath()
+                                .requireUsage(
+                                        PgNames.split(a.text(0), 3), session(a).catalog());
+                    }
+                    return a.text(0);
+                })
+                .stable();
         d.scalar(
                         "$next_identity(sequence text) -> bigint",
                         "Implements the default of an identity column.",
