@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -127,6 +128,9 @@ final class QueryDeparser {
     /** The FROM items inside each aliased join, which are visible only there. */
     private final Map<Join, List<Alias>> hidden = new IdentityHashMap<>();
 
+    /** The names to print in the USING clause of each join. */
+    private final Map<Join, List<String>> usingNames = new IdentityHashMap<>();
+
     private int depth;
 
     private boolean omitsQualifiers;
@@ -243,8 +247,8 @@ final class QueryDeparser {
                 .findFirst()
                 .orElseThrow();
         nested(() -> {
-            declare(target.getKey(), Set.of());
-            DmlDeparser.sources(statement).forEach(item -> declare(item, Set.of()));
+            declare(target.getKey(), Map.of());
+            DmlDeparser.sources(statement).forEach(item -> declare(item, Map.of()));
             with(with);
             inserted = statement instanceof Insert ? aliasFor(target.getKey()) : null;
             insertedRows = statement instanceof Insert insert && insert.source() != null
@@ -377,7 +381,7 @@ final class QueryDeparser {
         List<OutputColumn> columns = columnsOf(query);
         List<Target> targets = new ArrayList<>();
         if (clauses.body() instanceof Select select) {
-            select.from().forEach(item -> declare(item, Set.of()));
+            select.from().forEach(item -> declare(item, Map.of()));
         }
         with(clauses.with());
         if (clauses.body() instanceof Select select) {
@@ -426,12 +430,21 @@ final class QueryDeparser {
                 : new QueryExpression(null, query, List.of(), null, List.of(), query.position());
     }
 
-    /** Chooses the names of a FROM item, which is part of joins on the columns in {@code using}. */
-    private void declare(TableReference item, Set<String> using) {
+    /**
+     * Chooses the names of a FROM item.
+     *
+     * @param using the printed names, by label, of the columns that the enclosing joins merge
+     */
+    private void declare(TableReference item, Map<String, String> using) {
         if (item instanceof Join join) {
-            Set<String> all = new HashSet<>(using);
-            usingOf(join).forEach(name -> all.add(name.text()));
-            joined.addAll(all);
+            Map<String, String> all = new HashMap<>(using);
+            List<String> printed = new ArrayList<>();
+            for (Identifier name : usingOf(join)) {
+                all.putIfAbsent(name.text(), unique(name.text(), all::containsValue));
+                printed.add(all.get(name.text()));
+            }
+            usingNames.put(join, printed);
+            joined.addAll(all.keySet());
             declare(join.left(), all);
             declare(join.right(), all);
             return;
@@ -443,14 +456,14 @@ final class QueryDeparser {
         Join join = joinOf(item);
         if (join != null) {
             int first = aliases.size();
-            declare(join, Set.of());
+            declare(join, usingAliases((DerivedTable) item, join, using));
             List<Alias> inner = aliases.subList(first, aliases.size());
             hidden.put(join, List.copyOf(inner));
             inner.replaceAll(child -> child.withStored(""));
             // The query cannot refer to the columns that the joined tables have gained.
             List<Expr> selected = selectedBy((DerivedTable) item);
             Iterator<OutputColumn> column = columnsOf(join).iterator();
-            List<String> all = columnNames(join, Alias::labels);
+            List<String> all = columnNames(join, false);
             for (int i = 0; i < all.size(); i++) {
                 if (all.get(i).isEmpty() || !selected.contains(column.next().expr())) {
                     labels.add(i, "");
@@ -461,12 +474,43 @@ final class QueryDeparser {
         List<String> columns = new ArrayList<>(ownColumns(item));
         for (int i = 0, position = 1; i < columns.size(); i++) {
             String label = labels.get(i);
-            if (!label.isEmpty() && (position++ < written || using.contains(label))) {
-                columns.set(i, label);
+            if (!label.isEmpty() && (position++ < written || using.containsKey(label))) {
+                columns.set(i, using.getOrDefault(label, label));
             }
         }
         makeUnique(columns, labels, using);
         add(item, stored, written > 0 ? stored : ownName(item), labels, columns);
+    }
+
+    /**
+     * Returns the names that the alias of a join gives to its USING columns, which PostgreSQL moves to the joined items.
+     * Returns none if that could change the meaning of an unqualified name inside the join.
+     */
+    private Map<String, String> usingAliases(DerivedTable item, Join join, Map<String, String> outer) {
+        Map<String, String> renamed = new HashMap<>();
+        Iterator<String> labels = labelsOf(item).iterator();
+        for (Identifier name : usingOf(join)) {
+            String label = labels.next();
+            renamed.put(name.text(), unique(outer.getOrDefault(label, label), renamed::containsValue));
+        }
+        SqlPrinter.rewrite(item.query(), new SqlRewriter() {
+            @Override
+            public List<SelectItem> selectItem(SelectItem selected) {
+                return ((Select) item.query()).items().contains(selected) ? List.of() : List.of(selected);
+            }
+
+            @Override
+            public QualifiedName column(QualifiedName name) {
+                String text = name.last().text();
+                if (name.isSimple()
+                        && bindings.sources().get(name) == null
+                        && (renamed.containsKey(text) || renamed.containsValue(text))) {
+                    renamed.clear();
+                }
+                return name;
+            }
+        });
+        return renamed;
     }
 
     private Alias add(
@@ -477,8 +521,8 @@ final class QueryDeparser {
     }
 
     /** Numbers the repeated labels, and the names that repeat or that an unqualified name in the query would denote. */
-    private void makeUnique(List<String> columns, List<String> labels, Set<String> using) {
-        Set<String> reserved = new HashSet<>(using);
+    private void makeUnique(List<String> columns, List<String> labels, Map<String, String> using) {
+        Set<String> reserved = new HashSet<>(using.values());
         bindings.sources().forEach((name, source) -> {
             if (source == null && name.isSimple()) {
                 reserved.add(name.last().text());
@@ -492,9 +536,12 @@ final class QueryDeparser {
                 .toList()) {
             String label = labels.get(i);
             boolean repeats = !label.isEmpty() && !seen.add(label);
-            boolean keeps = !repeats && columns.get(i).equals(label) && !taken.contains(label);
-            columns.set(
-                    i, keeps ? label : unique(columns.get(i), name -> taken.contains(name) || reserved.contains(name)));
+            boolean keeps = !repeats
+                    && (using.containsKey(label)
+                            || (columns.get(i).equals(label) && !taken.contains(label) && !using.containsValue(label)));
+            if (!keeps) {
+                columns.set(i, unique(columns.get(i), name -> taken.contains(name) || reserved.contains(name)));
+            }
             taken.add(columns.get(i));
             labels.set(i, repeats ? label + "\0" + i : label);
         }
@@ -504,7 +551,7 @@ final class QueryDeparser {
     private List<String> ownColumns(TableReference item) {
         Join join = joinOf(item);
         if (join != null) {
-            return columnNames(join, Alias::columns);
+            return columnNames(join, true);
         }
         return isRelation(item)
                 ? columnsOf(item).stream().map(column -> column.column().name()).toList()
@@ -512,14 +559,17 @@ final class QueryDeparser {
     }
 
     /** Returns the stored or printed column names of a declared FROM item, in the order of {@code *}. */
-    private List<String> columnNames(TableReference item, Function<Alias, List<String>> names) {
+    private List<String> columnNames(TableReference item, boolean printed) {
         if (!(item instanceof Join join)) {
-            return names.apply(Objects.requireNonNull(aliasFor(item)));
+            Alias alias = Objects.requireNonNull(aliasFor(item));
+            return printed ? alias.columns : alias.labels;
         }
-        List<String> using = usingOf(join).stream().map(Identifier::text).toList();
+        List<String> using = printed
+                ? Objects.requireNonNull(usingNames.get(join))
+                : usingOf(join).stream().map(Identifier::text).toList();
         List<String> columns = new ArrayList<>(using);
         for (TableReference side : List.of(join.left(), join.right())) {
-            columnNames(side, names).stream()
+            columnNames(side, printed).stream()
                     .filter(name -> !using.contains(name))
                     .forEach(columns::add);
         }
@@ -977,7 +1027,10 @@ final class QueryDeparser {
         }
         boolean listsColumns = !declared.columns.equals(ownColumns(item))
                 || item instanceof TableFunction
-                || (!isRelation(item) && alias != null && !alias.columns().isEmpty());
+                || (!isRelation(item)
+                        && aliased == null
+                        && alias != null
+                        && !alias.columns().isEmpty());
         if (listsColumns
                 || (alias != null && alias.written() > 0)
                 || item instanceof DerivedTable
@@ -1055,7 +1108,9 @@ final class QueryDeparser {
 
     private void join(Join join) {
         boolean nested = out.pretty && join.right() instanceof Join;
-        List<Identifier> using = usingOf(join);
+        List<Identifier> using = Objects.requireNonNull(usingNames.get(join)).stream()
+                .map(Identifiers::of)
+                .toList();
         boolean cross = join.on() == null
                 && using.isEmpty()
                 && (join.type() == Join.Type.INNER || join.type() == Join.Type.CROSS);
