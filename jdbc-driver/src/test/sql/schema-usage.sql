@@ -6,7 +6,7 @@ CREATE SEQUENCE s.q;
 CREATE TYPE s.e AS ENUM ('a');
 CREATE FUNCTION s.f() RETURNS int RETURN 1;
 CREATE VIEW names AS SELECT 's.t'::regclass::text a, 's.e[]'::regtype::text b, 's.f'::regproc::text c,
-  's.f()'::regprocedure::text d, '{s.t}'::regclass[]::text e, pg_relation_size('s.t') >= 0 f;
+  's.f()'::regprocedure::text d, ARRAY['s.t']::regclass[]::text e, pg_relation_size('s.t') >= 0 f;
 CREATE VIEW late AS SELECT 's.t'::text::regclass::text;
 CREATE VIEW through AS SELECT * FROM s.t;
 CREATE DOMAIN d AS text CHECK (VALUE = 's.t'::regclass::text);
@@ -75,7 +75,7 @@ SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef;
 --> nextval('s.q'::regclass)
 --> nextval('s.t_a_seq'::regclass)
 SELECT length(pg_get_viewdef('names'));
---> 234
+--> 237
 INSERT INTO t DEFAULT VALUES RETURNING *;
 --> 2|s.t
 INSERT INTO t (r) VALUES ('s.t');

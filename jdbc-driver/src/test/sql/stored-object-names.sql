@@ -5,7 +5,7 @@ DROP TABLE r;
 --> ERROR 2BP01
 CREATE TYPE e AS ENUM ('a');
 CREATE FUNCTION f(e, int) RETURNS int RETURN 1;
-CREATE FUNCTION others(a regclass[] DEFAULT '{r,NULL}', t regtype DEFAULT 'e[]', p regproc DEFAULT 'f', s regprocedure DEFAULT 'f(e, int)') RETURNS text RETURN concat_ws(' ', a, t, p, s);
+CREATE FUNCTION others(a regclass[] DEFAULT ARRAY['r', NULL]::regclass[], t regtype DEFAULT 'e[]', p regproc DEFAULT 'f', s regprocedure DEFAULT 'f(e, int)') RETURNS text RETURN concat_ws(' ', a, t, p, s);
 CREATE VIEW v AS SELECT pg_relation_size('r') >= 0 a, df('r') b, (ARRAY['r']::regclass[])::text c, (regclass 'r')::text d, coalesce(NULL::regclass, 'r')::text e, regclass('r')::text f;
 CREATE TABLE t (a bool DEFAULT pg_relation_size('r') >= 0 CHECK (a = (pg_relation_size('r') >= 0)));
 CREATE FUNCTION body() RETURNS bool RETURN pg_relation_size('r') >= 0;

@@ -52,3 +52,12 @@ SELECT count(pg_stat_reset());
 --> 1
 SELECT tup_inserted, temp_files, temp_bytes FROM pg_stat_database WHERE datname = current_database();
 --> 0|0|0
+-- System views have no definitions, and their row types cannot be stored.
+SELECT definition IS NULL, view_definition IS NULL FROM pg_views JOIN information_schema.views ON table_name = viewname WHERE viewname = 'pg_tables';
+--> true|true
+CREATE VIEW system_rows AS SELECT c FROM pg_class c;
+--> ERROR 0A000
+-- An array literal would not follow a rename without also preventing a drop.
+CREATE TABLE listed ();
+CREATE VIEW listing AS SELECT '{listed}'::regclass[];
+--> ERROR 0A000

@@ -60,9 +60,8 @@ class CatalogComparisonTest {
     private static final Pattern IGNORED = Pattern.compile(
             "rel(filenode|pages|tuples|toastrelid|frozenxid|minmxid)" + "|ev_(qual|action)|(rol)?passw(or)?d");
 
-    /** The known differences: the key types of GiST indexes, and redundant dependencies. */
-    private static final Pattern KNOWN = Pattern.compile("pg_catalog.(pg_attribute: words\\|"
-            + "|pg_depend: pg_(attrdef.*type small|type.type small.*positive|class.computed.0.pg_class.parent.1))");
+    /** The known differences: redundant dependencies. */
+    private static final Pattern KNOWN = Pattern.compile("pg_catalog.pg_depend: pg_(attrdef.*type small|type.type small.*positive|class.computed.0.pg_class.parent.1)");
 
     /** The relations that PostgreSQL fills with descriptions of its implementation, and that are empty in Tarn. */
     private static final Pattern INTERNAL =
@@ -206,9 +205,9 @@ class CatalogComparisonTest {
         StringBuilder report = new StringBuilder();
         for (String relation : added.get(tarn).keySet()) {
             report.append(compare(relation, """
-                    SELECT attnum, attname, coalesce(nullif(typbasetype, 0), atttypid)::regtype
+                    SELECT attnum, attname, coalesce(nullif(typbasetype, 0), atttypid)::regtype, attcollation, attalign, attstorage
                     FROM pg_attribute JOIN pg_type t ON t.oid = atttypid
-                    WHERE attrelid = '%s'::regclass AND attrelid::regclass::text !~ '^pg_stat(s|istic)' AND attname <> 'attmissingval'""".formatted(relation)));
+                    WHERE attrelid = '%s'::regclass""".formatted(relation)));
         }
         assertEquals("", report.toString());
     }

@@ -31,10 +31,8 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.ResolvedCall;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
-import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -296,15 +294,6 @@ public final class ExpressionBinder {
         return values;
     }
 
-    /** Returns the system view that a FROM item of this query level reads, or null. */
-    @Nullable
-    ObjectName systemViewOf(QualifiedName item) {
-        RowScope.Relation relation = scope.row().relation(item);
-        return relation != null && relation.schema() != null && Catalog.isSystemSchema(relation.schema())
-                ? relation.columns().get(0).column().table()
-                : null;
-    }
-
     /** Returns the FROM item whose columns are the fields of a row value, or null. */
     @Nullable
     QualifiedName relationOf(Expression node, Expr row) {
@@ -340,7 +329,7 @@ public final class ExpressionBinder {
             requireExpandable(variable.expr(), node);
         }
         List<OutputColumn> columns = columnsOf(relation, node);
-        columns.forEach(column -> context.references().add(column.column(), node));
+        columns.forEach(column -> context.references().add(column, node));
         return columns;
     }
 
@@ -384,7 +373,7 @@ public final class ExpressionBinder {
             return computed;
         }
         if (column != null) {
-            context.references().add(column.column(), node);
+            context.references().add(column, node);
             return column;
         }
         if (scope.columns(name) != null) {

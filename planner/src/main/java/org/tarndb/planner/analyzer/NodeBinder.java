@@ -68,7 +68,6 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
-import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -356,10 +355,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         if (bound.size() == 1 && bound.get(0).type().kind() == TypeKind.ROW && names.isEmpty()) {
             QualifiedName relation = binder.relationOf(arguments.get(0), bound.get(0));
-            ObjectName view = relation != null && function.equals("pg_typeof") ? binder.systemViewOf(relation) : null;
-            if (view != null) {
-                return Call.of("regtype", new Literal(SqlType.TEXT, NameResolver.print(view)));
-            }
+
             // f(row) is another notation for (row).f, unless a function matches.
             OutputColumn field = RowScope.find(
                     relation == null ? OutputColumn.fieldsOf(bound.get(0)) : binder.columnsOf(relation, node),

@@ -13,8 +13,17 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.SqlType;
 
-/** A named value: an item of a select list, or a column that a FROM clause makes visible. */
-public record OutputColumn(Expr expr, ResultColumn column) {
+/**
+ * A named value: an item of a select list, or a column that a FROM clause makes visible.
+ *
+ * @param field the field of a table function's result from which the column comes, or null
+ */
+public record OutputColumn(
+        Expr expr, ResultColumn column, @Nullable RowField field) {
+    public OutputColumn(Expr expr, ResultColumn column) {
+        this(expr, column, null);
+    }
+
     /** Creates a column that does not come from a table. */
     public static OutputColumn of(String label, Expr expr) {
         return new OutputColumn(expr, new ResultColumn(label, label, expr.type(), expr.nullable(), null));
@@ -34,7 +43,11 @@ public record OutputColumn(Expr expr, ResultColumn column) {
     }
 
     public OutputColumn withDomain(DomainDef.@Nullable Use domain) {
-        return new OutputColumn(expr, column.withDomain(domain));
+        return new OutputColumn(expr, column.withDomain(domain), field);
+    }
+
+    public OutputColumn withField(RowField origin) {
+        return new OutputColumn(expr, column, origin);
     }
 
     /** Returns a reference to each column of a row, the first of which has the index {@code offset}. */
@@ -79,7 +92,8 @@ public record OutputColumn(Expr expr, ResultColumn column) {
                         column.nullable(),
                         column.table(),
                         column.autoIncrement(),
-                        column.domain()));
+                        column.domain()),
+                field);
     }
 
     public OutputColumn map(UnaryOperator<Expr> change) {
@@ -97,6 +111,7 @@ public record OutputColumn(Expr expr, ResultColumn column) {
                         value.nullable(),
                         column.table(),
                         column.autoIncrement(),
-                        value.type().equals(column.type()) ? column.domain() : null));
+                        value.type().equals(column.type()) ? column.domain() : null),
+                field);
     }
 }

@@ -42,8 +42,6 @@ public final class References {
     private final List<OutputColumn> wholeRowColumns = new ArrayList<>(0);
     private final List<ObjectAddress> rowTypeUses = new ArrayList<>(0);
 
-    /** The fields that are columns of functions in FROM, by the string instance that names the column. */
-    private final IdentityHashMap<String, List<RowField>> functionColumns = new IdentityHashMap<>(0);
     /** The nodes that list the columns of aliased joins. */
     private final Set<Node> joinLists = Collections.newSetFromMap(new IdentityHashMap<>(0));
 
@@ -66,7 +64,7 @@ public final class References {
     private void addRecordFields() {
         wholeRowColumns.stream()
                 .filter(column -> recordFields.contains(column.label()))
-                .forEach(column -> add(column.column()));
+                .forEach(this::add);
     }
 
     /** Returns the columns of tables and views that aliased joins contain, whether or not they are used. */
@@ -108,7 +106,7 @@ public final class References {
 
     /** Records the columns of a FROM item that a {@code *} or a field selection stands for. */
     void addColumns(Expression node, QualifiedName relation, List<OutputColumn> columns) {
-        columns.forEach(column -> add(column.column()));
+        columns.forEach(this::add);
         expansions.put(
                 node,
                 columns.stream()
@@ -162,27 +160,12 @@ public final class References {
         }
     }
 
-    /**
-     * Records a column of a function in FROM that is a field of its result.
-     *
-     * @param name the string instance that names the column, which distinguishes it from others with the same name
-     */
-    public void addFunctionColumn(String name, RowField field, boolean aliased) {
+    /** Records a column of a function in FROM that is a field of its result. */
+    public void addFunctionColumn(RowField field, boolean aliased) {
         SqlType row = field.row().type();
-        functionColumns.computeIfAbsent(name, unused -> new ArrayList<>(1)).add(field);
         TypeDef.addressesOf(row).forEach(address -> rowTypeUses.add(address.inFunctionResult()));
         if (aliased) {
             addField(row, field.index(), false);
-        }
-    }
-
-    /** Keeps track of the columns of functions when the alias of a join renames them. */
-    public void addAliases(List<OutputColumn> columns, List<OutputColumn> renamed) {
-        for (int i = 0; i < columns.size(); i++) {
-            List<RowField> fields = functionColumns.get(columns.get(i).column().name());
-            if (fields != null) {
-                functionColumns.put(renamed.get(i).column().name(), fields);
-            }
         }
     }
 
@@ -278,17 +261,19 @@ public final class References {
     }
 
     /** Records the use of a column if it comes from a table, a view or a row type. */
-    public void add(ResultColumn column) {
+    public void add(OutputColumn column) {
         add(column, null);
     }
 
     /** Records a column that a node names. The list of an aliased join does not count as a use. */
-    void add(ResultColumn column, @Nullable Node node) {
+    void add(OutputColumn output, @Nullable Node node) {
+        ResultColumn column = output.column();
+        RowField field = output.field();
         boolean used = !joinLists.contains(node);
         if (column.table() == null) {
-            functionColumns
-                    .getOrDefault(column.name(), List.of())
-                    .forEach(field -> addField(field.row().type(), field.index(), used));
+            if (field != null) {
+                addField(field.row().type(), field.index(), used);
+            }
         } else if (used) {
             relations
                     .computeIfAbsent(column.table(), unused -> new LinkedHashSet<>())

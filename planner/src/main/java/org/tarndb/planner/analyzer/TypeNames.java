@@ -2,13 +2,14 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.error.Suggestions;
+import org.tarndb.planner.catalog.ArrayTypeNames;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -80,21 +81,26 @@ public final class TypeNames {
     /** Rewrites {@code _t}, the catalog name of an array of a user-defined type, as {@code t[]}. */
     public static TypeName expandArrayName(TypeName name, NameResolver names) {
         String last = name.name().last().text();
-        if (name.array() || last.length() < 2 || !last.startsWith("_") || find(name, names) != null) {
+        if (name.array() || !last.startsWith("_")) {
             return name;
         }
-        List<Identifier> parts = new ArrayList<>(name.name().parts());
-        parts.set(parts.size() - 1, new Identifier(last.substring(1), true, name.position()));
-        TypeName array = new TypeName(
-                new QualifiedName(parts, name.position()),
-                name.modifiers(),
-                null,
-                true,
-                name.collation(),
-                0,
-                name.position());
-        SchemaObject element = find(array, names);
-        return element != null && definesType(element) ? array : name;
+        ArrayTypeNames arrays = new ArrayTypeNames(names.catalog());
+        Predicate<ObjectName> isType =
+                candidate -> exists(candidate, names) || exists(arrays.elementOf(candidate), names);
+        ObjectName system = new ObjectName(Catalog.PG_CATALOG, name.builtinName()); // An extension may be there.
+        ObjectName element = arrays.elementOf(isType.test(system) ? system : names.resolve(name.name(), isType));
+        if (element == null) {
+            return name;
+        }
+        QualifiedName written = Identifiers.qualified(List.of(element.schema(), element.name()));
+        TypeName array = new TypeName(written, name.modifiers(), null, true, name.collation(), 0, name.position());
+        SchemaObject found = find(array, names);
+        return found != null && definesType(found) ? array : name;
+    }
+
+    private static boolean exists(@Nullable ObjectName type, NameResolver names) {
+        SchemaObject object = type == null ? null : names.catalog().object(type);
+        return object != null && definesType(object);
     }
 
     /** Returns the object that a type name denotes, or null if the name is built in or undefined. */

@@ -94,7 +94,8 @@ public record PgConstraint(
     /** Returns the table or the domain. */
     public SchemaObject owner(Catalog catalog) {
         return onDomain
-                ? Objects.requireNonNull(table.id() < 0 ? SystemDomains.find(table.name()) : catalog.object(table.id()))
+                ? Objects.requireNonNullElseGet(
+                        catalog.object(table.id()), () -> Objects.requireNonNull(SystemDomains.find(table.name())))
                 : table;
     }
 

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,9 +58,7 @@ import org.tarndb.storage.type.TypeOids;
  * column number.
  */
 public final class PgObjects {
-    /** The pseudo-types that only the signatures of input and output functions contain. */
-    public static final long CSTRING_OID = 2275;
-
+    /** The pseudo-type that only the signatures of support functions contain. */
     public static final long INTERNAL_OID = 2281;
 
     public static final long PG_CATALOG_OID = 11;
@@ -90,7 +89,6 @@ public final class PgObjects {
     private static final long INITIAL_SCHEMA_OID = 2200;
 
     private static final long FIRST_OWN_VIEW_OID = 13001;
-    private static final long FIRST_ROW_TYPE_OID = 14000;
 
     /** An object as PostgreSQL identifies it: the OID of the view that lists it, its OID, and a column number or 0. */
     public record Location(long classOid, long oid, long column) {}
@@ -107,6 +105,7 @@ public final class PgObjects {
         private final Map<Object, List<PgType>> typesByKey = new HashMap<>();
 
         public BuiltIns(Map<ObjectName, List<ColumnDef>> systemViews) {
+            ArrayTypeNames arrayNames = new ArrayTypeNames(Catalog.empty());
             systemViews.forEach((name, columns) -> relations.add(new PgRelation(
                     Optional.ofNullable(SystemRelation.find(name.name()))
                             .map(SystemRelation::oid)
@@ -117,8 +116,8 @@ public final class PgObjects {
                     null)));
             for (TypeOids.Entry type : TypeOids.entries()) {
                 ObjectName name = new ObjectName(Catalog.PG_CATALOG, type.name());
-                types.addAll(
-                        withArray(new PgType(type.oid(), name, type.type(), type.length(), type.arrayOid(), null)));
+                types.addAll(withArray(
+                        new PgType(type.oid(), name, type.type(), type.length(), type.arrayOid(), null), arrayNames));
             }
             for (PseudoType type : PseudoType.values()) {
                 if (type != PseudoType.RECORD && type != PseudoType.VOID) {
@@ -126,13 +125,19 @@ public final class PgObjects {
                 }
             }
             types.add(pseudoType(INTERNAL_OID, "internal", 8));
-            SystemDomains.ALL.forEach(domain -> types.addAll(typesOf(domain)));
-            long oid = FIRST_ROW_TYPE_OID;
+            SystemDomains.ALL.forEach(domain -> types.addAll(typesOf(domain, arrayNames)));
+            int position = SystemRelation.all().size();
             for (PgRelation view : relations) {
-                SqlType row = SqlType.row(view.columns().stream()
-                        .map(column -> new SqlType.Field(column.name(), column.type()))
-                        .toList());
-                types.addAll(withArray(new PgType(oid++, view.name(), row, -1, oid++, null, null, view.oid())));
+                SystemRelation declared = SystemRelation.find(view.name().name());
+                SqlType row = declared != null
+                        ? declared.rowType()
+                        : SystemRelation.rowType(
+                                view.name().name(),
+                                position++,
+                                view.columns().stream().map(column -> new SqlType.Field(column.name(), column.type())));
+                long oid = TypeOids.of(row);
+                types.addAll(
+                        withArray(new PgType(oid, view.name(), row, -1, oid + 1, null, null, view.oid()), arrayNames));
             }
             relationsByKey.putAll(relations.stream().collect(groupingBy(PgRelation::oid)));
             relationsByKey.putAll(
@@ -237,6 +242,7 @@ public final class PgObjects {
     }
 
     private final Catalog catalog;
+    private final ArrayTypeNames arrayNames;
     private final Supplier<BuiltIns> builtIns;
     private final Map<String, Long> schemas =
             new TreeMap<>(Map.of(Catalog.PG_CATALOG, PG_CATALOG_OID, Catalog.INFORMATION_SCHEMA, 13000L));
@@ -248,6 +254,7 @@ public final class PgObjects {
 
     public PgObjects(Catalog catalog, Supplier<BuiltIns> builtIns) {
         this.catalog = catalog;
+        this.arrayNames = new ArrayTypeNames(catalog);
         this.builtIns = builtIns;
         Set<Long> used = new HashSet<>();
         for (String name : catalog.schemas()) {
@@ -273,10 +280,13 @@ public final class PgObjects {
 
     /** Selects the objects of all schemas that have a name, or whose index, constraint or array type has it. */
     public Selection withName(String name) {
-
         List<SchemaObject> objects = catalog.objectsWithName(name);
-        if (name.startsWith("_")) {
-            objects = distinct(Stream.concat(objects.stream(), catalog.objectsWithName(name.substring(1)).stream()));
+        if (name.startsWith("_") || IndexKeyTypes.extensionOf(name) != null) {
+            objects = distinct(Stream.concat(
+                    objects.stream(),
+                    schemas.keySet().stream()
+                            .flatMap(schema ->
+                                    withTypeName(new ObjectName(schema, name)).objects())));
         }
         return new Selection(objects, name);
     }
@@ -383,43 +393,50 @@ public final class PgObjects {
         return object.hasRowType() ? TypeOids.ofRowType(object.id()) : TypeOids.ofObject(object.id());
     }
 
-    public static List<PgType> typesOf(SchemaObject object) {
+    public List<PgType> typesOf(SchemaObject object) {
+        return typesOf(object, arrayNames);
+    }
+
+    private static List<PgType> typesOf(SchemaObject object, ArrayTypeNames arrayNames) {
         long oid = typeOid(object);
         if (object instanceof TypeDef || object.hasRowType()) {
             SqlType type = object instanceof TypeDef definition ? definition.type() : object.rowType();
-            return withArray(new PgType(
-                    oid,
-                    object.name(),
-                    type,
-                    TypeOids.length(type),
-                    TypeOids.of(SqlType.array(type)),
-                    null,
-                    object,
-                    object.hasRowType() ? TypeOids.ofObject(object.id()) : 0));
+            return withArray(
+                    new PgType(
+                            oid,
+                            object.name(),
+                            type,
+                            TypeOids.length(type),
+                            TypeOids.of(SqlType.array(type)),
+                            null,
+                            object,
+                            object.hasRowType() ? TypeOids.ofObject(object.id()) : 0),
+                    arrayNames);
         }
         if (object instanceof ExtensionDef extension) {
-            return extension.types().stream()
+            Stream<PgType> declared = extension.types().stream()
                     .map(extension::type)
-                    .flatMap(type -> withArray(new PgType(
-                                    TypeOids.of(type),
-                                    new ObjectName(object.name().schema(), type.shortName()),
-                                    type,
-                                    -1,
-                                    TypeOids.of(SqlType.array(type)),
-                                    object))
-                            .stream())
+                    .map(type -> new PgType(
+                            TypeOids.of(type),
+                            new ObjectName(object.name().schema(), type.shortName()),
+                            type,
+                            -1,
+                            TypeOids.of(SqlType.array(type)),
+                            object));
+            return Stream.concat(declared, IndexKeyTypes.of(extension))
+                    .flatMap(type -> withArray(type, arrayNames).stream())
                     .toList();
         }
         if (object instanceof DomainDef domain) {
             SqlType base = domain.value().type();
             long arrayOid = base.kind() == TypeKind.ARRAY ? 0 : oid + 1;
-            return withArray(new PgType(oid, object.name(), base, TypeOids.length(base), arrayOid, object));
+            return withArray(new PgType(oid, object.name(), base, TypeOids.length(base), arrayOid, object), arrayNames);
         }
         return List.of();
     }
 
-    private static List<PgType> withArray(PgType type) {
-        return type.arrayOid() == 0 ? List.of(type) : List.of(type, type.array());
+    private static List<PgType> withArray(PgType type, ArrayTypeNames names) {
+        return type.arrayOid() == 0 ? List.of(type) : List.of(type, type.array(names.arrayOf(type.name())));
     }
 
     /** Returns the identity of an object in {@code pg_catalog}, or null if no view lists it. */
@@ -585,7 +602,7 @@ public final class PgObjects {
     }
 
     public @Nullable PgRelation relation(ObjectName name) {
-        return inSchema(name, name.name()).relation(relation -> relation.name().equals(name));
+        return withRelationName(name).relation(relation -> relation.name().equals(name));
     }
 
     public @Nullable RoutineDef routine(long oid) {
@@ -614,13 +631,16 @@ public final class PgObjects {
     }
 
     public @Nullable PgType type(ObjectName name) {
-        PgType type =
-                first(inSchema(name, name.name()).types(), found -> found.name().equals(name));
-        return type != null || !name.name().startsWith("_")
-                ? type
-                : first(
-                        inSchema(name, name.name().substring(1)).types(),
-                        found -> found.name().equals(name));
+        return first(withTypeName(name).types(), found -> found.name().equals(name));
+    }
+
+    /** Selects the object that may define a type or an array type. */
+    private Selection withTypeName(ObjectName name) {
+        ObjectName element = Objects.requireNonNullElse(arrayNames.elementOf(name), name);
+        String extension = IndexKeyTypes.extensionOf(element.name());
+        SchemaObject object = catalog.object(element);
+        object = object == null && extension != null ? catalog.extension(extension) : object;
+        return new Selection(object == null ? List.of() : List.of(object), name.name());
     }
 
     public @Nullable Description description(long oid, long column) {
@@ -628,12 +648,10 @@ public final class PgObjects {
                 withOid(oid).descriptions(), found -> found.location.oid == oid && found.location.column == column);
     }
 
-    /** Selects the objects with a name in the schema of {@code sibling}. */
-    private Selection inSchema(ObjectName sibling, String name) {
+    private Selection withRelationName(ObjectName name) {
         List<SchemaObject> objects = new ArrayList<>(1);
-        catalog.find(Namespace.RELATION, new ObjectName(sibling.schema(), name))
-                .forEach(address -> objects.add(catalog.containerOf(address)));
-        return new Selection(objects, name);
+        catalog.find(Namespace.RELATION, name).forEach(address -> objects.add(catalog.containerOf(address)));
+        return new Selection(objects, name.name());
     }
 
     private static <T> @Nullable T first(Stream<T> items, Predicate<T> test) {

@@ -77,6 +77,7 @@ public record PgRelation(
                 ColumnDef column = table.columns().get(ordinal);
                 columns.add(new ColumnDef(unique(column.name(), columns), column.type(), true, null)
                         .withDomain(column.domain())
+                        .withDimensions(column.dimensions())
                         .withTuning(PgTuning.only(column.tuning(), Kind.STORAGE, Kind.COMPRESSION)));
             }
         }

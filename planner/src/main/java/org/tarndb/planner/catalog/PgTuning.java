@@ -5,6 +5,7 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
@@ -33,7 +34,10 @@ public final class PgTuning {
 
     /** Returns {@code pg_type.typstorage}. */
     public static char storage(SqlType type) {
-        if (TypeOids.length(type) != -1 || type.isVector() || type.kind() == TypeKind.TSQUERY) {
+        if (TypeOids.length(type) != -1
+                || type.isVector()
+                || type.kind() == TypeKind.TSQUERY
+                || type.equals(SystemType.GTSVECTOR)) {
             return 'p';
         }
         return type.kind() == TypeKind.DECIMAL || type.kind().isNetwork() ? 'm' : 'x';

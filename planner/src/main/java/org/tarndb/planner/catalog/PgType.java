@@ -28,16 +28,8 @@ public record PgType(
         this(oid, name, type, length, arrayOid, null, definition, 0);
     }
 
-    PgType array() {
-        return new PgType(
-                arrayOid,
-                new ObjectName(name.schema(), "_" + name.name()),
-                SqlType.array(type),
-                -1,
-                0,
-                this,
-                definition,
-                0);
+    PgType array(ObjectName arrayName) {
+        return new PgType(arrayOid, arrayName, SqlType.array(type), -1, 0, this, definition, 0);
     }
 
     /** Returns whether this is a composite type or the row type of a relation. */

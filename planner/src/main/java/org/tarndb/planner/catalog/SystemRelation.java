@@ -20,8 +20,10 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -34,9 +36,13 @@ public record SystemRelation(
         long oid,
         String name,
         List<Column> columns,
+        SqlType rowType,
         @Nullable String query) {
     /** The first OID that PostgreSQL does not assign permanently. */
     public static final long FIRST_VIEW_OID = 12001;
+
+    private static final int FIRST_ROW_TYPE_OID = 14000;
+    private static final String COLLATE_C = " COLLATE C";
 
     private static final Map<String, SystemRelation> ALL = load();
 
@@ -87,21 +93,28 @@ public record SystemRelation(
                 .filter(line -> !line.isEmpty() && !line.startsWith("#"))
                 .map(line -> line.split(": | AS ", 3))
                 .forEach(parts -> entries.put(parts[0], parts));
-        Map<String, SqlType> types = new HashMap<>();
+        Map<String, SqlType> types = new HashMap<>(Map.of("anyarray", SystemType.ANYARRAY));
         Map<String, SystemRelation> relations = new LinkedHashMap<>();
         for (String[] parts : entries.values()) {
             String[] head = parts[0].split(" ", -1);
             String list = parts[1].startsWith("LIKE ")
                     ? Objects.requireNonNull(entries.get(parts[1].substring("LIKE ".length())))[1]
                     : parts[1];
+            List<Column> columns = Stream.of(list.split(",", -1))
+                    .map(column -> column(column.strip(), head.length > 1 || head[0].startsWith("_pg_"), types))
+                    .toList();
+            SqlType rowType = rowType(
+                    head[0],
+                    relations.size(),
+                    columns.stream().map(column -> new SqlType.Field(column.name, column.type, column.domain)));
+            types.put(head[0] + "[]", SqlType.array(rowType));
             relations.put(
                     head[0],
                     new SystemRelation(
                             head.length > 1 ? Long.parseLong(head[1]) : FIRST_VIEW_OID + relations.size(),
                             head[0],
-                            Stream.of(list.split(",", -1))
-                                    .map(column -> column(column.strip(), types))
-                                    .toList(),
+                            columns,
+                            rowType,
                             parts.length < 3
                                     ? null
                                     : parts[2].replace("FROM pg_", "FROM pg_catalog.pg_")
@@ -110,13 +123,21 @@ public record SystemRelation(
         return Collections.unmodifiableMap(relations);
     }
 
-    private static Column column(String declaration, Map<String, SqlType> types) {
+    /** Creates the row type of the relation at a position. Tarn's own views follow the declared relations. */
+    static SqlType rowType(String name, int position, Stream<SqlType.Field> fields) {
+        return SqlType.systemRow(name, FIRST_ROW_TYPE_OID + 2 * position, fields.toList());
+    }
+
+    private static Column column(String declaration, boolean inCatalog, Map<String, SqlType> types) {
         String[] sides = declaration.split("=", 2);
-        String[] words = sides[0].split(" ", 2);
+        String[] words = sides[0].replace(COLLATE_C, "").split(" ", 2);
         DomainDef domain = SystemDomains.find(new ObjectName(Catalog.INFORMATION_SCHEMA, words[1]));
         SqlType type = domain != null
                 ? domain.value().type()
                 : types.computeIfAbsent(words[1].replace("!", ""), BuiltinTypes::parse);
+        if (sides[0].endsWith(COLLATE_C) || (inCatalog && type.baseType().equals(SqlType.TEXT))) {
+            type = Collation.C.applyTo(type);
+        }
         Object constant = sides.length == 1
                 ? null
                 : type.kind() == TypeKind.OID_ALIAS ? NamedOid.NONE : type.parse(sides[1], ZoneOffset.UTC);

@@ -62,13 +62,12 @@ import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.catalog.PgNames;
-import org.tarndb.planner.catalog.PgRelation;
-import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.builtin.OidCasts;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ExtensionDef;
@@ -351,15 +350,13 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         if (text == null) {
             return "NULL";
         }
-        if (type.equals(OidAlias.REGCLASS.type())) {
-            PgRelation relation = text.matches("\\d+")
-                    ? null
-                    : new PgNames(names.objects(), context.names().path()).findRelation(text);
-            return SqlPrinter.quoteLiteral(relation == null ? text : names.printRelation(relation.name()));
-        }
-        if (type.equals(OidAlias.REGTYPE.type())) {
-            PgType named = new PgNames(names.objects(), context.names().path()).findType(text);
-            return SqlPrinter.quoteLiteral(named == null ? text : names.printType(named, null));
+        if (type.baseType().kind() == TypeKind.OID_ALIAS) {
+            OidCasts casts = new OidCasts(
+                    OidAlias.of(type.baseType()),
+                    new PgNames(names.objects(), context.names().path()));
+            UnaryOperator<String> print = name -> casts.tryFind(name).isEmpty() ? name : casts.translate(name, names);
+            return SqlPrinter.quoteLiteral(
+                    type.kind() == TypeKind.ARRAY ? OidCasts.mapElements(text, print) : print.apply(text));
         }
         if (type.isPseudoType()) {
             return SqlPrinter.quoteLiteral(text);

@@ -68,7 +68,7 @@ public final class Coercions {
                 && to.equals(SqlType.BYTE_CHAR)) {
             return false;
         }
-        if (from.equals(SystemType.NODE_TREE) && to.equals(SqlType.TEXT)) {
+        if (SystemType.isSerialized(from) && to.equals(SqlType.TEXT)) {
             return true;
         }
         if (from.kind() != to.kind()) {

@@ -37,18 +37,18 @@ final class DomainViews {
     private static ViewBuilder<?> domains() {
         ViewBuilder<DomainDef> view = view("domains", DomainViews::visible).name("domain", DomainDef::name);
         InformationSchema.addModifiers(view, DomainViews::column).column("data_type", DomainViews::dataType);
-        return InformationSchema.addUnderlyingType(view, DomainViews::column)
+        return InformationSchema.addUnderlyingType(view, "udt", DomainViews::column)
                 .column("domain_default", (domain, scan) -> scan.definitions().defaultOf(domain.value(), null))
                 .key(Key.NAME, "domain_name");
     }
 
     /** Unlike a column, a domain over an array is not described as ARRAY. */
-    private static String dataType(DomainDef domain) {
+    private static String dataType(DomainDef domain, ViewBuilder.Scan scan) {
         SqlType type = domain.value().type();
         if (type.kind() != TypeKind.ARRAY) {
             return InformationSchema.dataType(column(domain));
         }
-        return InformationSchema.underlyingType(column(domain)).schema().equals(Catalog.PG_CATALOG)
+        return InformationSchema.underlyingType(column(domain), scan).schema().equals(Catalog.PG_CATALOG)
                 ? InformationSchema.dataType(type.baseType()) + "[]"
                 : "USER-DEFINED";
     }

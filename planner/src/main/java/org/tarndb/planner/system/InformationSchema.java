@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -45,10 +46,9 @@ import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.Collation;
-import org.tarndb.storage.type.CompositeDef;
-import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.SystemType;
+import org.tarndb.storage.type.TypeOids;
 import org.tarndb.txn.Database;
 
 /**
@@ -58,6 +58,7 @@ import org.tarndb.txn.Database;
 public final class InformationSchema {
     private static final int CACHED_CATALOGS = 4;
     private static final StoredSql NO_QUERY = new StoredSql("");
+    private static volatile PgObjects.@Nullable BuiltIns builtIns;
 
     private record Listed(ObjectName name, String type) {}
 
@@ -84,7 +85,6 @@ public final class InformationSchema {
             .maximumSize(CACHED_CATALOGS)
             .executor(Runnable::run)
             .build();
-    private volatile PgObjects.@Nullable BuiltIns builtIns;
 
     /**
      * Creates the views.
@@ -125,17 +125,27 @@ public final class InformationSchema {
     public PgObjects describe(Catalog catalog) {
         PgObjects objects = descriptions.getIfPresent(catalog);
         if (objects == null) {
-            objects = new PgObjects(catalog, this::builtIns);
+            objects = describeOnce(catalog);
             descriptions.put(catalog, objects);
         }
         return objects;
     }
 
-    private PgObjects.BuiltIns builtIns() {
+    /** Like {@link #describe}, but does not cache the result. */
+    public static PgObjects describeOnce(Catalog catalog) {
+        return new PgObjects(catalog, InformationSchema::builtIns);
+    }
+
+    /** Returns the type of a whole row of a system view. */
+    public static SqlType rowType(ObjectName view) {
+        return Objects.requireNonNull(describeOnce(Catalog.empty()).type(view)).type();
+    }
+
+    private static PgObjects.BuiltIns builtIns() {
         PgObjects.BuiltIns result = builtIns;
         if (result == null) {
             Map<ObjectName, List<ColumnDef>> views = new LinkedHashMap<>();
-            Stream.concat(PgCatalog.VIEWS.values().stream(), tables.values().stream())
+            Stream.concat(PgCatalog.VIEWS.values().stream(), new InformationSchema(null).tables.values().stream())
                     .forEach(view -> views.put(view.qualifiedName(), columnsOf(view)));
             result = new PgObjects.BuiltIns(views);
             builtIns = result;
@@ -228,11 +238,17 @@ public final class InformationSchema {
     }
 
     private static ViewBuilder<?> views() {
-        return view("views", scan -> scan.visible(ViewDef.class))
+        return view(
+                        "views",
+                        scan -> Stream.concat(
+                                scan.visible(ViewDef.class),
+                                systemRelations(scan)
+                                        .filter(relation -> relation.kind() == 'v')
+                                        .map(InformationSchema::asView)))
                 .name("table", ViewDef::name)
                 .column(
                         "view_definition",
-                        (view, scan) -> scan.services().authorizer().owns(ObjectAddress.of(view))
+                        (view, scan) -> !view.query().equals(NO_QUERY) && scan.owns(view)
                                 ? scan.definitions().query(view, false, 0)
                                 : null)
                 .text("check_option", view -> view.checkOption().name())
@@ -313,7 +329,7 @@ public final class InformationSchema {
                     DomainDef domain = c.column.scalarDomain();
                     return domain == null ? null : domain.name();
                 });
-        return addUnderlyingType(view, TableColumn::column)
+        return addUnderlyingType(view, "udt", TableColumn::column)
                 .text("is_generated", c -> c.column.isGenerated() ? "ALWAYS" : "NEVER")
                 .column(
                         "generation_expression",
@@ -339,7 +355,11 @@ public final class InformationSchema {
 
     /** Returns the selected system relations as read-only views, whose queries are never read. */
     static Stream<ViewDef> systemViews(ViewBuilder.Scan scan) {
-        return systemRelations(scan).map(relation -> new ViewDef(0, relation.name(), relation.columns(), NO_QUERY));
+        return systemRelations(scan).map(InformationSchema::asView);
+    }
+
+    private static ViewDef asView(PgRelation relation) {
+        return new ViewDef(0, relation.name(), relation.columns(), NO_QUERY);
     }
 
     private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
@@ -374,9 +394,9 @@ public final class InformationSchema {
         Function<TableColumn, ColumnDef> declared = c -> c.column.scalarDomain() == null
                 ? c.column
                 : c.column.withDomain(new DomainDef.Use(new DomainDef(0, c.table.name(), c.column, List.of()), false));
+        addUnderlyingType(view, "attribute_udt", declared);
         return addModifiers(view, TableColumn::column)
                 .column("data_type", c -> dataType(declared.apply(c)))
-                .name("attribute_udt", c -> underlyingType(declared.apply(c)))
                 .key(Key.NAME, "udt_name");
     }
 
@@ -419,13 +439,21 @@ public final class InformationSchema {
 
     static String dataType(SqlType type) {
         return switch (type.kind()) {
+            case ARRAY ->
+                type.equals(SystemType.ANYARRAY) ? type.toString() : type.kind().sqlName();
             case TEXT, BIGINT, SYSTEM, OID_ALIAS -> type.unconstrained().toString();
             default -> type.kind().sqlName();
         };
     }
 
-    static <T> ViewBuilder<T> addUnderlyingType(ViewBuilder<T> view, Function<T, ColumnDef> column) {
-        return view.name("udt", column.andThen(InformationSchema::underlyingType));
+    static <T> ViewBuilder<T> addUnderlyingType(ViewBuilder<T> view, String prefix, Function<T, ColumnDef> column) {
+        return view.catalogName(prefix + "_catalog", item -> true)
+                .column(
+                        prefix + "_schema",
+                        (item, scan) -> underlyingType(column.apply(item), scan).schema())
+                .column(
+                        prefix + "_name",
+                        (item, scan) -> underlyingType(column.apply(item), scan).name());
     }
 
     /** The underlying type is the immediate base of a domain, which may be another domain. */
@@ -434,23 +462,10 @@ public final class InformationSchema {
         return domain == null ? column.domain() : domain.value().domain();
     }
 
-    static ObjectName underlyingType(ColumnDef column) {
+    static ObjectName underlyingType(ColumnDef column, ViewBuilder.Scan scan) {
         DomainDef.Use domain = underlyingDomain(column);
-        if (domain != null) {
-            ObjectName name = domain.definition().name();
-            return new ObjectName(name.schema(), (domain.array() ? "_" : "") + name.name());
-        }
-        SqlType base = column.type().baseType();
-        CompositeDef row = base.compositeDef();
-        return new ObjectName(
-                row != null
-                        ? row.schema()
-                        : base.kind() == TypeKind.ENUM
-                                ? base.enumDef().schema()
-                                : base instanceof ExtensionType added
-                                        ? added.name().schema()
-                                        : Catalog.PG_CATALOG,
-                column.type().shortName());
+        return Objects.requireNonNull(scan.objects().type(domain != null ? domain.oid() : TypeOids.of(column.type())))
+                .name();
     }
 
     private static ViewBuilder<?> indexes() {

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.catalog.IndexKeyTypes;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Coercions;
@@ -45,21 +47,22 @@ final class OperatorViews {
 
     /** Returns the OID of an operator class. A null name stands for the default class of the type. */
     static long classOid(IndexMethod method, @Nullable String name, SqlType type) {
-        return oidOf(
-                method,
-                name != null
-                        ? name
-                        : OperatorClasses.find(
-                                        Stream.concat(
-                                                        OperatorClasses.of(List.of()).stream(),
-                                                        AvailableExtension.all().stream()
-                                                                .flatMap(extension ->
-                                                                        extension.operatorClasses().stream()))
-                                                .toList(),
-                                        method,
-                                        null,
-                                        type)
-                                .name());
+        return oidOf(method, className(method, name, type));
+    }
+
+    static String className(IndexMethod method, @Nullable String name, SqlType type) {
+        return name != null
+                ? name
+                : OperatorClasses.find(
+                                Stream.concat(
+                                                OperatorClasses.of(List.of()).stream(),
+                                                AvailableExtension.all().stream()
+                                                        .flatMap(extension -> extension.operatorClasses().stream()))
+                                        .toList(),
+                                method,
+                                null,
+                                type)
+                        .name();
     }
 
     private static Stream<IndexClass> classesOf(List<OperatorClass> classes, String schema) {
@@ -95,6 +98,10 @@ final class OperatorViews {
                 .column("opcnamespace", (c, scan) -> scan.objects().schemas().get(c.schema))
                 .column("opcfamily", c -> oidOf(c.method, c.definition.name()))
                 .column("opcintype", c -> inputType(c.definition))
+                .column("opckeytype", (c, scan) -> {
+                    PgType key = IndexKeyTypes.ofClass(c.method, c.definition.name(), scan.objects());
+                    return key == null ? 0 : key.oid();
+                })
                 .column("opcdefault", c -> c.definition.isDefault());
     }
 

@@ -239,7 +239,7 @@ final class PgConstraintViews {
             OperatorViews.membersOf(extension)
                     .forEach(member -> edges.add(new Edge(member, own, Dependency.Type.EXTENSION)));
             Stream.concat(
-                            PgObjects.typesOf(extension).stream()
+                            objects.typesOf(extension).stream()
                                     .map(member -> new Location(PgObjects.PG_TYPE_OID, member.oid(), 0)),
                             PgFunctions.of(extension).keySet().stream()
                                     .map(oid -> new Location(PgObjects.PG_PROC_OID, oid, 0)))

@@ -10,21 +10,25 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
+import org.tarndb.planner.catalog.IndexKeyTypes;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgTuning;
+import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.planner.optimizer.statistics.TableStatistics.ColumnSample;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.planner.system.ViewBuilder.Scan;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
@@ -32,11 +36,13 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.storage.type.TypedElement;
 import org.tarndb.txn.view.TableView;
 
 /** The views of {@code pg_catalog} that describe tables, views, sequences and their columns. */
@@ -66,35 +72,37 @@ final class PgRelationViews {
             return column.type();
         }
 
-        /** Returns the column with the type that PostgreSQL's hash and GIN indexes store. */
-        ColumnDef stored() {
+        /** Returns the type that PostgreSQL's index stores for this column, or null if it is the column's type. */
+        @Nullable
+        PgType keyType(PgObjects objects) {
             IndexShape shape =
                     relation.index() == null ? null : relation.index().shape();
-            if (shape == null || (shape.method() != IndexMethod.HASH && shape.method() != IndexMethod.GIN)) {
-                return column;
+            if (shape == null || number > shape.columns().size()) {
+                return null;
             }
-            String operatorClass =
-                    Objects.toString(shape.columns().get(number - 1).operatorClass());
-            SqlType key = shape.method() == IndexMethod.HASH || operatorClass.matches("jsonb_path_ops|gin_trgm_ops")
-                    ? SqlType.INTEGER
-                    : type().kind() == TypeKind.ARRAY
-                            ? type().element().unconstrained()
-                            : type().shortName().matches("jsonb|tsvector|hstore") ? SqlType.TEXT : type();
-            return column.withType(key).withDomain(null);
-        }
-
-        /** Returns whether this is a {@code name} in the key of a B-tree, which PostgreSQL stores as {@code cstring}. */
-        boolean isCstring() {
-            return relation.index() != null
-                    && relation.requireIndex().shape().method() == IndexMethod.BTREE
-                    && number <= relation.requireIndex().columns().size()
-                    && type().equals(SqlType.NAME);
+            PgType key = shape.method() == IndexMethod.HASH
+                    ? objects.type(TypeOids.of(SqlType.INTEGER))
+                    : IndexKeyTypes.ofClass(
+                            shape.method(),
+                            OperatorViews.className(
+                                    shape.method(),
+                                    shape.columns().get(number - 1).operatorClass(),
+                                    type()),
+                            objects);
+            if (key != null && key.oid() == PseudoType.ANYELEMENT.oid()) {
+                DomainDef.Use domain = column.domain();
+                return objects.type(
+                        domain != null && domain.array()
+                                ? PgObjects.typeOid(domain.definition())
+                                : TypeOids.of(type().element()));
+            }
+            return key == null || key.oid() == column.typeOid() ? null : key;
         }
 
         /** Returns the OID of the collation, which is 0 for a non-key column of an index. */
         long collation() {
             if (relation.index() == null) {
-                return PgTypeViews.collation(type());
+                return SystemType.isSerialized(type()) ? Collation.C.oid() : PgTypeViews.collation(type());
             }
             List<IndexColumn> key = relation.requireIndex().columns();
             return number > key.size() ? 0 : PgConstraintViews.collation(key.get(number - 1), type());
@@ -289,36 +297,38 @@ final class PgRelationViews {
         return new Attribute(relation, number, new ColumnDef(name, SqlType.INTEGER, true, null), true);
     }
 
+    /** Returns a property of the {@linkplain Attribute#keyType key type} if there is one, and otherwise of the column. */
+    private static ViewBuilder.ScanProperty<Attribute> stored(
+            ViewBuilder.Property<PgType> ofKey, ViewBuilder.Property<Attribute> ofColumn) {
+        return (attribute, scan) -> {
+            PgType key = attribute.keyType(scan.objects());
+            return key != null ? ofKey.of(key) : ofColumn.of(attribute);
+        };
+    }
+
     private static ViewBuilder<?> attributes() {
         return view("pg_attribute", PgRelationViews::allAttributes)
                 .column("attrelid", Attribute::relationOid)
                 .column("attname", a -> a.column.name())
-                .column(
-                        "atttypid",
-                        a -> a.dropped
-                                ? 0
-                                : a.isCstring()
-                                        ? PgObjects.CSTRING_OID
-                                        : a.stored().typeOid())
-                .column(
-                        "attlen",
-                        a -> a.isCstring() ? -2 : TypeOids.length(a.stored().type()))
+                .column("atttypid", stored(PgType::oid, a -> a.dropped ? 0 : a.column.typeOid()))
+                .column("attlen", stored(PgType::length, a -> TypeOids.length(a.type())))
                 .column("attnum", Attribute::number)
                 .column(
                         "atttypmod",
-                        a -> a.column.domain() == null
-                                ? TypeOids.modifier(a.stored().type())
-                                : -1)
+                        stored(key -> -1, a -> a.column.domain() == null ? TypeOids.modifier(a.type()) : -1))
                 .column(
                         "attndims",
                         a -> a.relation.object() == null
                                         && a.relation.kind() == 'r'
                                         && a.type().kind() == TypeKind.ARRAY
+                                        && !a.type().equals(SystemType.ANYARRAY)
                                 ? 1
                                 : a.column.dimensions())
-                .column("attbyval", a -> PgTypeViews.isByValue(a.stored().type()))
-                .column("attalign", a -> PgTypeViews.alignment(a.stored().type()))
-                .column("attstorage", a -> PgTuning.storage(a.stored().type(), a.column.tuning()))
+                .column(
+                        "attbyval",
+                        stored(key -> PgTypeViews.isByValue(key.type()), a -> PgTypeViews.isByValue(a.type())))
+                .column("attalign", stored(PgTypeViews::alignment, a -> PgTypeViews.alignment(a.type())))
+                .column("attstorage", stored(PgTypeViews::storage, a -> PgTuning.storage(a.type(), a.column.tuning())))
                 .column("attcompression", a -> {
                     String method = PgTuning.value(a.column.tuning(), Kind.COMPRESSION);
                     return method == null ? "" : method.substring(0, 1);
@@ -334,15 +344,9 @@ final class PgRelationViews {
                 .column("attnotnull", a -> !a.column.nullable())
                 .column("atthasdef", Attribute::hasDefault)
                 .column("atthasmissing", a -> a.missingValue() != null)
-                .column("attmissingval", (a, scan) -> {
+                .column("attmissingval", a -> {
                     Object value = a.missingValue();
-                    return value == null
-                            ? null
-                            : List.of(a.type()
-                                    .format(
-                                            value,
-                                            scan.context().session().zone(),
-                                            scan.context().session().style()));
+                    return value == null ? null : List.of(new TypedElement(a.type(), value).pack());
                 })
                 .column("attidentity", a -> switch (a.column.generation()) {
                     case IDENTITY_ALWAYS -> "a";

@@ -68,8 +68,7 @@ final class PgTypeViews {
                                 ? 'P'
                                 : t.isComposite() || t.type().compositeDef() != null
                                         ? 'C'
-                                        : t.type().equals(SqlType.BYTE_CHAR)
-                                                        || t.type().equals(SystemType.NODE_TREE)
+                                        : t.type().equals(SqlType.BYTE_CHAR) || SystemType.isSerialized(t.type())
                                                 ? 'Z'
                                                 : ExtensionType.isString(t.type())
                                                         ? 'S'
@@ -109,10 +108,8 @@ final class PgTypeViews {
                 .column("typoutput", t -> support(t, "out"))
                 .column("typreceive", t -> support(t, "recv"))
                 .column("typsend", t -> support(t, "send"))
-                .column(
-                        "typalign",
-                        t -> isPseudo(t) ? (t.length() == 4 ? 'i' : t.length() == -2 ? 'c' : 'd') : alignment(t.type()))
-                .column("typstorage", t -> isPseudo(t) && t.length() == -1 ? 'x' : PgTuning.storage(t.type()))
+                .column("typalign", t -> alignment(t))
+                .column("typstorage", PgTypeViews::storage)
                 .column("typnotnull", ofDomain(domain -> domain.notNull() != null, false))
                 .column("typbasetype", ofDomain(domain -> domain.value().typeOid(), 0))
                 .column(
@@ -143,7 +140,7 @@ final class PgTypeViews {
 
     private static NamedOid support(PgType type, String action) {
         String kind = type.domain() != null && action.matches("in|recv") ? "domain" : supportKind(type);
-        return kind.equals("aclitem") && action.matches("recv|send")
+        return kind.matches("aclitem|gtsvector") && action.matches("recv|send")
                 ? NamedOid.NONE
                 : PgFunctions.support(kind, action);
     }
@@ -158,6 +155,8 @@ final class PgTypeViews {
                     case ENUM -> "enum";
                     case REFCURSOR -> "text";
                     case UNKNOWN -> type.name().name();
+                    case SYSTEM ->
+                        type.domain() == null ? type.name().name() : type.type().shortName();
                     default -> type.type().shortName();
                 };
     }
@@ -180,6 +179,16 @@ final class PgTypeViews {
         return Set.of(1, 2, 4, 8).contains(TypeOids.length(type)) && type.kind() != TypeKind.MACADDR8;
     }
 
+    static char storage(PgType type) {
+        boolean extended =
+                isPseudo(type) ? type.length() == -1 : type.name().name().equals("gbtreekey_var");
+        return extended ? 'x' : PgTuning.storage(type.type());
+    }
+
+    static char alignment(PgType type) {
+        return isPseudo(type) ? (type.length() == 4 ? 'i' : type.length() == -2 ? 'c' : 'd') : alignment(type.type());
+    }
+
     static char alignment(SqlType type) {
         if (type.kind() == TypeKind.ARRAY || type instanceof RangeType) {
             return alignment(type instanceof RangeType range ? range.subtype() : type.element()) == 'd' ? 'd' : 'i';
@@ -195,6 +204,7 @@ final class PgTypeViews {
                     "timestamptz",
                     "interval",
                     "record",
+                    "anyelement",
                     "aclitem",
                     "pg_lsn" -> 'd';
             default -> 'i';
@@ -204,7 +214,7 @@ final class PgTypeViews {
     /** Returns the OID of a type's collation, or 0 if it has none. */
     static long collation(SqlType type) {
         return (type.baseType().kind().isCharacter() && !type.baseType().equals(SqlType.BYTE_CHAR))
-                        || type.equals(SystemType.NODE_TREE)
+                        || SystemType.isSerialized(type)
                         || ExtensionType.isString(type.baseType())
                 ? Collation.of(type).oid()
                 : 0;

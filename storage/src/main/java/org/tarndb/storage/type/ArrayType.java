@@ -210,11 +210,13 @@ final class ArrayType extends NestedType {
 
     @Override
     public String shortName() {
-        return isVector ? toString() : "_" + element.shortName();
+        return isVector || element.equals(SystemType.ANYELEMENT) ? toString() : "_" + element.shortName();
     }
 
     @Override
     public String toString() {
-        return isVector ? element.shortName() + "vector" : element + "[]";
+        return isVector
+                ? element.shortName() + "vector"
+                : element.equals(SystemType.ANYELEMENT) ? "anyarray" : element + "[]";
     }
 }

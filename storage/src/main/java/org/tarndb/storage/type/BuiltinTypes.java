@@ -160,7 +160,7 @@ public final class BuiltinTypes {
                     return alias.type();
                 }
             }
-            List<SqlType> others = new ArrayList<>(SystemType.ALL);
+            List<SqlType> others = new ArrayList<>(SystemType.NAMED);
             others.addAll(List.of(SqlType.BYTE_CHAR, SqlType.INT2VECTOR, SqlType.OIDVECTOR));
             for (SqlType other : others) {
                 if (other.toString().equals(name)) {

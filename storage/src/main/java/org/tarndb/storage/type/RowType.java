@@ -21,8 +21,14 @@ final class RowType extends NestedType {
     private final List<Field> fields;
     private final @Nullable CompositeDef definition;
 
-    RowType(List<Field> fields, @Nullable CompositeDef definition) {
+    /** The name and the type OID of a system view, whose rows otherwise behave as records. */
+    record SystemName(String name, int oid) {}
+
+    final @Nullable SystemName systemName;
+
+    RowType(List<Field> fields, @Nullable CompositeDef definition, @Nullable SystemName systemName) {
         super(TypeKind.ROW);
+        this.systemName = systemName;
         this.fields = List.copyOf(fields);
         this.definition = definition;
     }
@@ -49,12 +55,12 @@ final class RowType extends NestedType {
 
     @Override
     Object identity() {
-        return definition == null ? fields : definition;
+        return definition != null ? definition : systemName != null ? systemName : fields;
     }
 
     @Override
     public SqlType unconstrained() {
-        return definition != null
+        return definition != null || systemName != null
                 ? this
                 : row(fields.stream()
                         .map(field -> new Field(field.name(), field.type().unconstrained()))
@@ -190,11 +196,11 @@ final class RowType extends NestedType {
 
     @Override
     public String shortName() {
-        return definition == null ? super.shortName() : definition.name();
+        return definition != null ? definition.name() : systemName != null ? systemName.name : super.shortName();
     }
 
     @Override
     public String toString() {
-        return definition == null ? super.toString() : printName(definition.schema(), definition.name());
+        return definition == null ? shortName() : printName(definition.schema(), definition.name());
     }
 }

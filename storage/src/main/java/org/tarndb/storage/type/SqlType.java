@@ -233,11 +233,20 @@ public abstract class SqlType {
 
     /** Returns an anonymous row type. */
     public static SqlType row(List<Field> fields) {
-        return new RowType(fields, null);
+        return new RowType(fields, null, null);
+    }
+
+    /** Returns the row type of a system view. The OID of its array type follows {@code oid}. */
+    public static SqlType systemRow(String name, int oid, List<Field> fields) {
+        return new RowType(fields, null, new RowType.SystemName(name, oid));
+    }
+
+    public final boolean isSystemRow() {
+        return this instanceof RowType row && row.systemName != null;
     }
 
     public static SqlType composite(CompositeDef definition) {
-        return new RowType(definition.fields(), definition);
+        return new RowType(definition.fields(), definition, null);
     }
 
     public static SqlType enumOf(EnumDef definition) {

@@ -13,6 +13,7 @@ import org.tarndb.storage.error.TarnException;
 /** A type of PostgreSQL's system columns and catalogs. Each value is its text form. */
 public final class SystemType extends TextType {
     private static final int OFFSET_BITS = 16;
+    private static final String NO_INPUT = "(?!)";
 
     /** A row address. Tarn's contains the row key, and may therefore exceed PostgreSQL's 48 bits. */
     public static final SystemType TID = new SystemType(0, "tid", 27, 1010, 6, "\\( *-?\\d{1,40000}, *\\d{1,5}\\)");
@@ -20,12 +21,27 @@ public final class SystemType extends TextType {
     public static final SystemType XID = new SystemType(1, "xid", 28, 1011, 4, "");
     public static final SystemType CID = new SystemType(2, "cid", 29, 1012, 4, "");
     public static final SystemType ACLITEM = new SystemType(3, "aclitem", 1033, 1034, 16, ".*=[a-zA-Z*]*/.+");
-    public static final SystemType NODE_TREE = new SystemType(4, "pg_node_tree", 194, 0, -1, "(?!)");
-    public static final SystemType LSN = new SystemType(5, "pg_lsn", 3220, 3221, 8, "(?!)");
+    public static final SystemType NODE_TREE = new SystemType(4, "pg_node_tree", 194, 0, -1, NO_INPUT);
+    public static final SystemType LSN = new SystemType(5, "pg_lsn", 3220, 3221, 8, NO_INPUT);
     public static final SystemType CSTRING = new SystemType(6, "cstring", 2275, 1263, -2, "(?s).*");
+    public static final SystemType GTSVECTOR = new SystemType(7, "gtsvector", 3642, 3644, -1, NO_INPUT);
+    private static final SystemType NDISTINCT = new SystemType(8, "pg_ndistinct", 3361, 0, -1, NO_INPUT);
+    private static final SystemType DEPENDENCIES = new SystemType(9, "pg_dependencies", 3402, 0, -1, NO_INPUT);
+    private static final SystemType MCV_LIST = new SystemType(10, "pg_mcv_list", 5017, 0, -1, NO_INPUT);
+
+    /** The type of a {@linkplain TypedElement#pack packed value}. SQL cannot name it. */
+    public static final SystemType ANYELEMENT = new SystemType(11, "anyelement", 2283, 2277, -1, NO_INPUT);
+
+    /** The type of a catalog column whose element type differs from row to row. */
+    public static final SqlType ANYARRAY = array(ANYELEMENT);
 
     /** The types by their scale, which files store. */
-    static final List<SystemType> ALL = List.of(TID, XID, CID, ACLITEM, NODE_TREE, LSN, CSTRING);
+    static final List<SystemType> ALL = List.of(
+            TID, XID, CID, ACLITEM, NODE_TREE, LSN, CSTRING, GTSVECTOR, NDISTINCT, DEPENDENCIES, MCV_LIST, ANYELEMENT);
+
+    /** The types that SQL can name. */
+    static final List<SystemType> NAMED =
+            ALL.stream().filter(type -> !type.equals(ANYELEMENT)).toList();
 
     private final String name;
     private final String syntax;
@@ -42,6 +58,26 @@ public final class SystemType extends TextType {
         this.syntax = syntax;
     }
 
+    /** Returns whether a type holds an internal structure of PostgreSQL, which converts to text and has a collation. */
+    public static boolean isSerialized(SqlType type) {
+        return type instanceof SystemType
+                && List.of(NODE_TREE, NDISTINCT, DEPENDENCIES, MCV_LIST).contains(type);
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone) {
+        return format(value, zone, TextStyle.DEFAULT);
+    }
+
+    @Override
+    public String format(Object value, ZoneId zone, TextStyle style) {
+        if (!equals(ANYELEMENT)) {
+            return (String) value;
+        }
+        TypedElement element = TypedElement.unpack(value);
+        return element.type().format(element.value(), zone, style);
+    }
+
     @Override
     public SqlType unconstrained() {
         return this;
@@ -49,7 +85,7 @@ public final class SystemType extends TextType {
 
     @Override
     Object input(String text, ZoneId zone) {
-        if (equals(NODE_TREE) || equals(LSN)) {
+        if (syntax.equals(NO_INPUT)) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot accept a value of type " + name);
         }
         if (equals(XID) || equals(CID)) {

@@ -59,7 +59,9 @@ public final class TypeOids {
         add(19, 1003, 64, SqlType.NAME);
         add(26, 1028, 4, SqlType.OID);
         add(30, 0, -1, SqlType.OIDVECTOR);
-        SystemType.ALL.forEach(type -> add(type.oid, type.arrayOid, type.length, type));
+        SystemType.NAMED.forEach(type -> add(type.oid, type.arrayOid, type.length, type));
+        SystemType any = SystemType.ANYELEMENT;
+        BY_TYPE.put(any, new Entry(any.oid, any.arrayOid, any.shortName(), any.length, any));
     }
 
     private TypeOids() {}
@@ -106,6 +108,9 @@ public final class TypeOids {
         }
         if (base instanceof ExtensionType added) {
             return (int) ofObject(added.id()) + (array ? 1 : 0);
+        }
+        if (base instanceof RowType row && row.systemName != null) {
+            return row.systemName.oid() + (array ? 1 : 0);
         }
         CompositeDef composite = base.compositeDef();
         if (composite != null) {

@@ -1,5 +1,7 @@
 package org.tarndb.server.protocol;
 
+import org.tarndb.storage.type.TypedElement;
+import org.tarndb.storage.type.SystemType;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.List;
@@ -180,7 +182,12 @@ public final class ValueWriter {
             DomainDef.@Nullable Use domain,
             List<@Nullable Object> values,
             ZoneId zone) {
-        ArrayShape shape = ArrayShape.of(values);
+        if (element.equals(SystemType.ANYELEMENT) && values.size() == 1 && values.get(0) instanceof String packed) {
+TypedElement only = TypedElement.unpack(packed);
+writeArray(out, only.type(), null, List.of(only.value()), zone);
+return;
+}
+ArrayShape shape = ArrayShape.of(values);
         out.int32(shape.dimensions())
                 .int32(values.stream().anyMatch(Objects::isNull) ? 1 : 0)
                 .int32(

@@ -56,6 +56,7 @@ import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -143,6 +144,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                     alias,
                     name.schema(),
                     node,
+                    () -> InformationSchema.rowType(name),
                     environment);
         }
         SchemaObject relation = names.requireRelation(node.name());
@@ -155,7 +157,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                     alias,
                     node.alias() == null ? name.schema() : null,
                     node,
-                    table.rowType(),
+                    table::rowType,
                     environment);
         }
         if (relation instanceof TableDef table) {
@@ -169,7 +171,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 alias,
                 node.alias() == null ? name.schema() : null,
                 node,
-                names.find(node.name()) instanceof ViewDef ? relation.rowType() : null,
+                () -> names.find(node.name()) instanceof ViewDef ? relation.rowType() : null,
                 environment);
     }
 
@@ -273,14 +275,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             environment.context().references().addJoinList(((Select) node.query()).items());
         }
         AnalyzedQuery query = new QueryAnalyzer(node.lateral() ? lateral : environment).analyzeTyped(node.query());
-        FromItem item = FromItem.of(query, node.alias(), null, node, environment);
-        if (node.join() != null) {
-            environment
-                    .context()
-                    .references()
-                    .addAliases(query.columns(), item.row().relations().get(0).columns());
-        }
-        return item;
+        return FromItem.of(query, node.alias(), null, node, environment);
     }
 
     @Override
@@ -289,27 +284,24 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
         TableAlias alias = FromItem.alias(node.alias(), TableFunctionAnalyzer.defaultName(node));
         References references = environment.context().references();
         SqlType rowType = null;
+        List<OutputColumn> columns = new ArrayList<>(query.columns());
         for (int i = 0; i < query.columns().size(); i++) {
             if (query.columns().get(i).expr() instanceof RowField field) {
                 SqlType row = field.row().type();
-                boolean aliased = i < alias.columns().size();
-                references.addFunctionColumn(
-                        aliased
-                                ? alias.columns().get(i).text()
-                                : query.columns().get(i).column().name(),
-                        field,
-                        aliased);
+                columns.set(i, columns.get(i).withField(field));
+                references.addFunctionColumn(field, i < alias.columns().size());
                 if (field.index() == row.fields().size() - 1
                         && i + 1 < alias.columns().size()) {
                     references.addConstructor(row); // Another field would shift the later aliases.
                 }
-                rowType = !row.isPseudoType()
+                rowType = (!row.isPseudoType() || row.isSystemRow())
                                 && row.fields().size() == query.columns().size()
                         ? row
                         : null;
             }
         }
-        return FromItem.of(query, alias, null, node, rowType, environment);
+        SqlType wholeRow = rowType;
+        return FromItem.of(new AnalyzedQuery(query.input(), columns), alias, null, node, () -> wholeRow, environment);
     }
 
     @Override
@@ -434,7 +426,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                     ErrorCode.UNDEFINED_COLUMN,
                     "column \"" + name + "\" specified in USING clause does not exist in " + side + " table");
         }
-        environment.context().references().add(column.column());
+        environment.context().references().add(column);
         return column;
     }
 }

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer.query;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.apache.calcite.rel.RelNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
@@ -10,6 +11,7 @@ import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.RowScope.Relation;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
@@ -29,7 +31,7 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
             @Nullable String schema,
             @Nullable TableReference source,
             Environment environment) {
-        return of(query, alias, schema, source, null, environment);
+        return of(query, alias, schema, source, () -> null, environment);
     }
 
     /** Creates an item whose whole-row value has a named type, unless that is null. */
@@ -38,16 +40,19 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
             @Nullable TableAlias alias,
             @Nullable String schema,
             @Nullable TableReference source,
-            @Nullable SqlType rowType,
+            Supplier<@Nullable SqlType> rowType,
             Environment environment) {
-        List<OutputColumn> columns = RowScope.rename(
-                OutputColumn.references(OutputColumn.columns(query.columns()), 0),
-                alias == null ? List.of() : alias.columns());
+        List<OutputColumn> outputs = new ArrayList<>();
+        for (OutputColumn output : query.columns()) {
+            ResultColumn column = output.column();
+            outputs.add(output.withExpr(new ColumnRef(outputs.size(), column.type(), column.nullable())));
+        }
+        List<OutputColumn> columns = RowScope.rename(outputs, alias == null ? List.of() : alias.columns());
         List<Expr> values = new ArrayList<>(OutputColumn.exprs(query.columns()));
         values.add(Literal.TRUE);
         List<Expr> hidden = List.of(new ColumnRef(columns.size(), SqlType.BOOLEAN, false));
         Relation relation = new Relation(
-                alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, () -> rowType);
+                alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, rowType);
         return new FromItem(
                 environment.subqueries().project(query.input(), values), new RowScope().add(relation, false), false);
     }

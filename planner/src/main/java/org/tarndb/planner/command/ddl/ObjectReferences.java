@@ -1,13 +1,14 @@
 package org.tarndb.planner.command.ddl;
 
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -36,6 +37,8 @@ import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
+import org.tarndb.planner.function.builtin.OidCasts;
+import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -51,10 +54,11 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
 
 /**
  * A rewriter that collects the objects that expressions refer to, and writes their names with the schema. Stored
@@ -204,14 +208,15 @@ class ObjectReferences implements SqlRewriter {
     }
 
     @Override
-    public TypeName type(TypeName type) {
+    public TypeName type(TypeName written) {
+        // Stored SQL has no names of array types.
+        TypeName type = coercer == null ? written : TypeNames.expandArrayName(written, names);
         SchemaObject object = BuiltinTypes.names().contains(type.builtinName()) ? null : find(type.name());
         if (object == null) {
             object = TypeNames.find(type, names);
         }
         if (object == null || !TypeNames.definesType(object)) {
-            TypeName array = TypeNames.expandArrayName(type, names);
-            return array == type ? type : type(array);
+            return type;
         }
         if (!SystemDomains.contains(object)) {
             uses.add(ObjectAddress.of(object));
@@ -275,14 +280,44 @@ class ObjectReferences implements SqlRewriter {
 
     /** Qualifies the names of users' objects in a literal of an OID alias type, or of an array of one. */
     private String objectNames(String text, TypeName type) {
-        if (!type.array()) {
-            return objectName(text, type.builtinName());
+        OidAlias alias = OidAlias.valueOf(type.builtinName().toUpperCase(Locale.ROOT));
+        UnaryOperator<String> store =
+                name -> objectName(coercer == null ? name : lookUp(name, alias, type.array()), type.builtinName());
+        return type.array() ? OidCasts.mapElements(text, store) : store.apply(text);
+    }
+
+    /** Requires the object that a literal names to exist, and returns its qualified name. */
+    private String lookUp(String literal, OidAlias alias, boolean inArray) {
+        PgObjects objects = InformationSchema.describeOnce(names.catalog());
+        OidCasts casts = new OidCasts(alias, new PgNames(objects, names.path()).unchecked());
+        boolean namesContainer =
+                (alias == OidAlias.REGCLASS || (alias == OidAlias.REGTYPE && BuiltinTypes.parse(literal) == null))
+                        && namesContainer(literal);
+        // In PostgreSQL, an array creates no dependencies, and keeps the OID of a dropped object.
+        if (inArray && (namesContainer || casts.require(literal).oid() >= TypeOids.FIRST_USER_OID)) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "storing an array literal that names the user-defined object \"" + literal
+                                    + "\" is not supported")
+                    .withHint("Use an ARRAY constructor.");
         }
-        SqlType texts = SqlType.array(SqlType.TEXT);
-        List<?> array = (List<?>) texts.parse(text, ZoneOffset.UTC);
-        List<@Nullable String> elements = new ArrayList<>();
-        array.forEach(name -> elements.add(name == null ? null : objectName((String) name, type.builtinName())));
-        return texts.format(ArrayShape.of(array).apply(elements), ZoneOffset.UTC);
+        if (namesContainer) {
+            return NameResolver.print(Objects.requireNonNull(container));
+        }
+        // A name alone does not identify one of several overloads.
+        boolean keepsOid = (alias == OidAlias.REGPROC || alias == OidAlias.REGOPER) && literal.matches("\\d+");
+        return keepsOid ? literal : casts.translate(literal, new PgNames(objects, SearchPath.of()));
+    }
+
+    private boolean namesContainer(String literal) {
+        List<String> words = Identifiers.split(literal, '.');
+        return words != null
+                && !words.isEmpty()
+                && names.resolve(
+                                Identifiers.qualified(words),
+                                candidate -> candidate.equals(container)
+                                        || names.catalog().isNameInUse(candidate))
+                        .equals(container);
     }
 
     private String objectName(String literal, String type) {
@@ -296,19 +331,6 @@ class ObjectReferences implements SqlRewriter {
             case "regclass", "regtype" -> {
                 boolean isType = type.equals("regtype");
                 SchemaObject object = isType && BuiltinTypes.parse(parts.group(1)) != null ? null : find(name);
-                if (object == null && !isType && coercer != null) {
-                    ObjectName relation = names.resolve(
-                            name,
-                            candidate -> candidate.equals(container)
-                                    || names.catalog().isNameInUse(candidate));
-                    if (relation.equals(container)) {
-                        yield NameResolver.print(relation);
-                    }
-                    if (!Catalog.isSystemSchema(relation.schema())
-                            && !names.catalog().isNameInUse(relation)) {
-                        throw names.undefined(name, ObjectKind.TABLE);
-                    }
-                }
                 if (object == null || (isType != TypeNames.definesType(object) && !object.hasRowType())) {
                     yield requireTrackable(
                             literal, !isType && names.catalog().isNameInUse(names.resolveIndex(name)), type);
@@ -344,7 +366,7 @@ class ObjectReferences implements SqlRewriter {
         List<String> types = Stream.of(signature.replaceAll("^\\(|\\)$", "").split(",(?![^(]*\\))"))
                 .filter(text -> !text.isBlank())
                 .toList();
-        PgNames lookup = new PgNames(new PgObjects(catalog, () -> new PgObjects.BuiltIns(Map.of())), names.path());
+        PgNames lookup = new PgNames(InformationSchema.describeOnce(catalog), names.path());
         List<Long> oids = types.stream()
                 .map(text -> Optional.ofNullable(lookup.findType(text.strip()))
                         .map(PgType::oid)

@@ -46,6 +46,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.IndexSpec;
@@ -204,7 +205,12 @@ public final class TableCommands {
                 names.add(new Identifier(result.label(), true, statement.position()));
             }
             SqlType type = result.type();
+            if (type.baseType().isSystemRow()) {
+                throw StatementErrors.unsupported("a column with the row type of a system view", statement);
+            }
+            boolean isAny = type.baseType().equals(SystemType.ANYELEMENT);
             if (statement instanceof CreateTableAs
+                    && !isAny
                     && (type.baseType().kind() == TypeKind.OID_ALIAS
                             || type.baseType().kind() == TypeKind.REFCURSOR
                             || type.baseType().kind() == TypeKind.SYSTEM
@@ -212,7 +218,7 @@ public final class TableCommands {
                 throw StatementErrors.unsupported("a column of type " + type, statement)
                         .withHint("Cast the value to text.");
             }
-            if (type.baseType().kind().category() == 'P' && type.isPseudoType()) {
+            if (isAny || (type.baseType().kind().category() == 'P' && type.isPseudoType())) {
                 throw errorAt(
                         statement,
                         ErrorCode.INVALID_TABLE_DEFINITION,

@@ -20,7 +20,9 @@ import org.tarndb.storage.type.JsonText;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypedElement;
 
 /** A builder of {@code json} or {@code jsonb} results from SQL values. Not thread-safe. */
 public final class JsonWriter {
@@ -54,6 +56,10 @@ public final class JsonWriter {
     public JsonWriter value(@Nullable Object value, SqlType type) {
         if (value == null) {
             return add("null");
+        }
+        if (type.equals(SystemType.ANYELEMENT)) {
+            TypedElement element = TypedElement.unpack(value);
+            return value(element.value(), element.type());
         }
         if (type.kind() == TypeKind.EXTENSION && ExtensionType.castContext(type, SqlType.JSON) != null) {
             return value(Casts.cast(value, type, SqlType.JSON), SqlType.JSON);

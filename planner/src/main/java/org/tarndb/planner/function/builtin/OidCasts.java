@@ -1,14 +1,17 @@
 package org.tarndb.planner.function.builtin;
 
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.catalog.PgNames;
@@ -22,6 +25,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
@@ -30,7 +34,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
 /** The conversions of names and OIDs to the OID alias types. */
-record OidCasts(OidAlias alias, PgNames names) {
+public record OidCasts(OidAlias alias, PgNames names) {
 
     private static final Pattern SIGNATURE = Pattern.compile("(?s)((?:[^(\"]++|\"[^\"]*+\")++)\\((.*)\\)");
 
@@ -38,7 +42,7 @@ record OidCasts(OidAlias alias, PgNames names) {
     private record Candidate(long oid, ObjectName name, List<Long> inputs) {}
 
     /** Converts a name or an OID, and fails for an unknown name. */
-    NamedOid require(Object value) {
+    public NamedOid require(Object value) {
         return find(value).orElseThrow(() -> switch (alias) {
             case REGCLASS -> undefined(ErrorCode.UNDEFINED_TABLE, "relation", value);
             case REGTYPE -> undefined(ErrorCode.UNDEFINED_OBJECT, "type", value);
@@ -57,6 +61,20 @@ record OidCasts(OidAlias alias, PgNames names) {
         });
     }
 
+    /** Returns the text that denotes the same object under another search path. Fails for an unknown name. */
+    public String translate(String text, PgNames reader) {
+        return new OidCasts(alias, reader).require(require(text).oid()).name();
+    }
+
+    /** Applies a function to each name in the text of an array. */
+    public static String mapElements(String text, UnaryOperator<String> change) {
+        SqlType texts = SqlType.array(SqlType.TEXT);
+        List<?> array = (List<?>) texts.parse(text, ZoneOffset.UTC);
+        List<@Nullable String> elements = new ArrayList<>();
+        array.forEach(name -> elements.add(name == null ? null : change.apply((String) name)));
+        return texts.format(ArrayShape.of(array).apply(elements), ZoneOffset.UTC);
+    }
+
     static TarnException undefined(ErrorCode code, String kind, Object name) {
         return new TarnException(code, kind + " \"" + name + "\" does not exist");
     }
@@ -67,7 +85,7 @@ record OidCasts(OidAlias alias, PgNames names) {
     }
 
     /** Like {@link #find}, but also returns nothing for a malformed name, or a signature with an unknown type. */
-    Optional<NamedOid> tryFind(Object value) {
+    public Optional<NamedOid> tryFind(Object value) {
         try {
             return find(value);
         } catch (TarnException e) {

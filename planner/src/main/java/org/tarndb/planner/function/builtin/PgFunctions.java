@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeOids;
 
 /** The OIDs of the functions, which are the positions of their overloads in the registry. Thread-safe. */
@@ -29,7 +30,7 @@ public final class PgFunctions {
     private static final long FIRST_SUPPORT_OID = 5000;
     /** The types whose input function is {@code xin} rather than {@code x_in}. */
     private static final Pattern JOINED = Pattern.compile(
-            "bool|bytea|char|name|int[248](vector)?|reg.*|text|oid(vector)?|[txc]id|float[48]|unknown|aclitem|bpchar|varchar|ts(vector|query)");
+            "bool|bytea|char|name|int[248](vector)?|reg.*|text|oid(vector)?|[txc]id|float[48]|unknown|aclitem|bpchar|varchar|g?ts(vector|query)");
     /** The functions that {@code pg_type} and {@code pg_am} name. They cannot be called. */
     private static final Map<String, Long> SUPPORT = new LinkedHashMap<>();
 
@@ -52,8 +53,8 @@ public final class PgFunctions {
                 .forEach(type -> addSupport(type + "_typanalyze", internal, List.of(), value(SqlType.BOOLEAN)));
         for (String type :
                 "bpchar varchar time timetz timestamp timestamptz interval bit varbit numeric".split(" ", -1)) {
-            addSupport(type + "typmodin", pseudoValue("cstring"), List.of(), value(SqlType.INTEGER));
-            addSupport(type + "typmodout", value(SqlType.INTEGER), List.of(), pseudoValue("cstring"));
+            addSupport(type + "typmodin", value(SystemType.CSTRING), List.of(), value(SqlType.INTEGER));
+            addSupport(type + "typmodout", value(SqlType.INTEGER), List.of(), value(SystemType.CSTRING));
         }
         Stream.of("heap_tableam_", "bt", "hash", "gist", "gin", "spg", "brin")
                 .forEach(method -> addSupport(method + "handler", internal, List.of(), internal));
@@ -67,8 +68,8 @@ public final class PgFunctions {
         List<FunctionInfo.Value> details = MODIFIED.matcher(type).matches()
                 ? List.of(value(SqlType.OID), value(SqlType.INTEGER))
                 : type.equals("enum") ? List.of(value(SqlType.OID)) : List.of();
-        addSupport(supportName(type, "in"), pseudoValue("cstring"), details, value);
-        addSupport(supportName(type, "out"), value, List.of(), pseudoValue("cstring"));
+        addSupport(supportName(type, "in"), value(SystemType.CSTRING), details, value);
+        addSupport(supportName(type, "out"), value, List.of(), value(SystemType.CSTRING));
         addSupport(supportName(type, "recv"), pseudoValue("internal"), details, value);
         addSupport(supportName(type, "send"), value, List.of(), value(SqlType.BYTEA));
     }
@@ -106,13 +107,10 @@ public final class PgFunctions {
         if (value.type() != null) {
             return TypeOids.of(value.type());
         }
-        return switch (value.typeName()) {
-            case "cstring" -> PgObjects.CSTRING_OID;
-            case "internal" -> PgObjects.INTERNAL_OID;
-            default ->
-                Objects.requireNonNullElse(PseudoType.find(value.typeName()), PseudoType.ANYELEMENT)
+        return value.typeName().equals("internal")
+                ? PgObjects.INTERNAL_OID
+                : Objects.requireNonNullElse(PseudoType.find(value.typeName()), PseudoType.ANYELEMENT)
                         .oid();
-        };
     }
 
     public static long resultOid(FunctionInfo function) {
