@@ -73,6 +73,7 @@ CREATE UNLOGGED TABLE volatile_data (
     n serial,
     up int REFERENCES volatile_data MATCH FULL
 ) WITH (fillfactor = 70, autovacuum_enabled = off);
+ALTER TABLE volatile_data REPLICA IDENTITY FULL;
 CREATE TABLE untuned (
     id int, body text STORAGE EXTERNAL COMPRESSION pglz NOT NULL, grid int[][], amount numeric,
     PRIMARY KEY (id) INCLUDE (amount), UNIQUE (amount) INCLUDE (body)

@@ -125,3 +125,23 @@ WHERE indrelid = 'repeats'::regclass ORDER BY indkey::text;
 --> 1 1 2 2|false|false|false|true
 --> 2 3 1 3|false|true|true|false
 --> 3 2 2|true|true|false|true
+
+-- REPLICA IDENTITY.
+CREATE TABLE ri_full (a int);
+ALTER TABLE ONLY ri_full REPLICA IDENTITY FULL, ALTER a TYPE text;
+CREATE TABLE ri_copy (LIKE ri_full INCLUDING ALL);
+CREATE MATERIALIZED VIEW ri_nothing AS SELECT 1;
+--> COUNT 1
+ALTER TABLE ri_nothing REPLICA IDENTITY NOTHING;
+CREATE VIEW ri_view AS SELECT 1;
+ALTER TABLE ri_view REPLICA IDENTITY FULL;
+--> ERROR 42809
+-- @reopen
+SELECT relname, relreplident FROM pg_class WHERE relname LIKE 'ri\_%' ORDER BY 1;
+--> ri_copy|d
+--> ri_full|f
+--> ri_nothing|n
+--> ri_view|n
+ALTER TABLE ri_full REPLICA IDENTITY DEFAULT;
+SELECT relreplident FROM pg_class WHERE relname = 'ri_full';
+--> d

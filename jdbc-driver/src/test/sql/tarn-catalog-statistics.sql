@@ -29,6 +29,8 @@ ALTER TABLE u ADD FOREIGN KEY (parent) REFERENCES t MATCH FULL ONLINE;
 ALTER TABLE u ALTER id TYPE text, ALTER parent TYPE smallint ONLINE;
 SELECT relpersistence, reloptions, confmatchtype FROM pg_class c JOIN pg_constraint ON conrelid = c.oid AND contype = 'f';
 --> u|{fillfactor=70}|f
+ALTER TABLE u REPLICA IDENTITY USING INDEX u_pkey;
+--> ERROR 0A000
 
 -- The counters of dropped tables are released, but stay in the totals. Those of an uncommitted table are kept.
 SELECT count(pg_stat_reset());

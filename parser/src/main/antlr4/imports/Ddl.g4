@@ -265,6 +265,7 @@ alterTableAction
         | ENABLE (REPLICA | ALWAYS) TRIGGER identifier)           # setTriggerMode
     | SET optionList                                              # setOptions
     | SET (UNLOGGED | LOGGED)                                     # setLogged
+    | REPLICA IDENTITY (DEFAULT | FULL | NOTHING)                 # setReplicaIdentity
     | RESET optionList                                            # resetOptions
     | RENAME CONSTRAINT identifier TO identifier                  # renameConstraint
     | RENAME COLUMN? identifier TO identifier                     # renameColumn

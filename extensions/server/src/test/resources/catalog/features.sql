@@ -75,6 +75,7 @@ CREATE INDEX hashed ON parent USING hash (name);
 CREATE INDEX documents ON parent USING gin (doc jsonb_path_ops);
 CREATE INDEX fields ON parent ((doc ->> 'a'), (price::int));
 CREATE INDEX words ON every_type USING gin (to_tsvector('simple', v), a);
+ALTER TABLE every_type REPLICA IDENTITY FULL;
 CREATE INDEX signatures ON every_type USING gist (to_tsvector('simple', v));
 
 CREATE VIEW plain AS SELECT id, name AS title, price * 2 AS twice, 'x' AS mark, NULL AS nothing FROM parent WHERE id > 1

@@ -52,7 +52,7 @@ final class UnsupportedFeatures {
             new Feature("EXCLUDE (USING|\\()", "an exclusion constraint"),
             new Feature("(ENABLE|DISABLE|FORCE|NO FORCE) ROW LEVEL SECURITY", "row-level security"),
             new Feature(
-                    "((?:ENABLE|DISABLE)(?: REPLICA| ALWAYS)? RULE|OWNER TO|REPLICA IDENTITY|CLUSTER ON|TABLESPACE)",
+                    "((?:ENABLE|DISABLE)(?: REPLICA| ALWAYS)? RULE|OWNER TO|REPLICA IDENTITY USING INDEX|CLUSTER ON|TABLESPACE)",
                     "$1"),
             new Feature("(TABLESAMPLE|SYSTEM_USER|COLLATION FOR|WITHOUT OVERLAPS)", "$1"),
             new Feature("(SEARCH) (DEPTH|BREADTH) FIRST", "the SEARCH clause"),

@@ -189,6 +189,13 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     }
 
     @Override
+    public AlterTableAction visitSetReplicaIdentity(TarnParser.SetReplicaIdentityContext context) {
+        return new AlterTableAction.SetReplicaIdentity(
+                context.DEFAULT() != null ? null : context.FULL() != null ? "FULL" : "NOTHING",
+                source.position(context));
+    }
+
+    @Override
     public AlterTableAction visitResetOptions(TarnParser.ResetOptionsContext context) {
         return new AlterTableAction.SetOptions(resetOptions(context.optionList()), source.position(context));
     }

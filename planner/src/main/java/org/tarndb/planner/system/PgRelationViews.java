@@ -33,6 +33,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.tree.KeyRange;
@@ -170,7 +171,10 @@ final class PgRelationViews {
                                 : 0)
                 .column("relhastriggers", PgRelationViews::hasTriggers)
                 .column("relispopulated", r -> !r.isStored() || r.table().isPopulated())
-                .column("relreplident", r -> r.isStored() ? 'd' : 'n')
+                .column("relreplident", r -> {
+                    String identity = r.isStored() ? r.table().option(TableOption.REPLICA_IDENTITY) : "NOTHING";
+                    return identity == null ? 'd' : Character.toLowerCase(identity.charAt(0));
+                })
                 .column("relacl", PgRelationViews::acl)
                 .column("reloptions", PgRelationViews::options)
                 .key(Key.OID, "oid")

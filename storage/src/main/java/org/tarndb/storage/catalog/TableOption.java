@@ -7,7 +7,9 @@ public enum TableOption {
     /** PostgreSQL's storage parameters, which have no effect, as {@code name=value} separated by commas. */
     PARAMETERS,
     /** Present if the table was declared UNLOGGED, which has no effect. */
-    UNLOGGED;
+    UNLOGGED,
+    /** FULL or NOTHING, which has no effect. */
+    REPLICA_IDENTITY;
 
     /** Returns the canonical text of a value. Throws INVALID_PARAMETER_VALUE for an unknown engine. */
     public String validate(String text) {

@@ -56,6 +56,7 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -130,6 +131,7 @@ final class AlterTableExecutor {
             } else if (current instanceof TableDef table
                     && (table.query() == null
                             || action instanceof AlterTableAction.SetOptions
+                            || action instanceof AlterTableAction.SetReplicaIdentity
                             || action instanceof AlterTableAction.TuneColumn)) {
                 if (action instanceof AlterTableAction.SetOptions set
                         && set.setsPersistence()
@@ -279,6 +281,12 @@ final class AlterTableExecutor {
             TriggerCommands.setMode(ddl, table, set);
         } else if (action instanceof AlterTableAction.SetOptions set) {
             TableCommands.setOptions(ddl, table, set.options());
+        } else if (action instanceof AlterTableAction.SetReplicaIdentity set) {
+            ddl.schema()
+                    .setTableOptions(
+                            table,
+                            Collections.<TableOption, @Nullable String>singletonMap(
+                                    TableOption.REPLICA_IDENTITY, set.keyword()));
         } else if (action instanceof AlterTableAction.AlterColumn alter) {
             alterColumn(alter, table.columns().get(NameResolver.requireColumn(table, alter.column())));
         }

@@ -96,6 +96,10 @@ final class TableHandler extends ObjectHandler<TableDef> {
                     "ALTER TABLE " + name + " SET "
                             + DdlGenerator.list(options.stream().map(option -> option.replace("=", " = '") + "'")));
         }
+        String identity = table.option(TableOption.REPLICA_IDENTITY);
+        if (identity != null) {
+            script.add(DdlScript.Section.OPTIONS, "ALTER TABLE " + name + " REPLICA IDENTITY " + identity);
+        }
         columns.stream()
                 .flatMap(column -> ColumnTunings.actions(quote(column.name()), column.tuning()))
                 .forEach(action -> script.add(DdlScript.Section.OPTIONS, "ALTER TABLE " + name + action));
