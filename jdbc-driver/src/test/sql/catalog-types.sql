@@ -85,6 +85,8 @@ SELECT pg_typeof(u)::text, u.amname FROM unnest((SELECT array_agg(a) FROM pg_am 
 --> pg_am|heap
 SELECT to_json(n) ->> 'nspname' FROM pg_namespace n (a, b) WHERE a = 11;
 --> pg_catalog
+SELECT (json_populate_record(n, '{"nspname":"x"}')).nspname FROM pg_namespace n WHERE oid = 11;
+--> x
 CREATE VIEW whole AS SELECT to_json(n) j, n::text t, n IS NULL e FROM pg_am n;
 SELECT pg_get_viewdef('whole');
 -->  SELECT to_json(n.*) AS j,\n    (n.*)::text AS t,\n    (n.* IS NULL) AS e\n   FROM pg_am n;

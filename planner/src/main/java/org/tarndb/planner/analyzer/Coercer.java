@@ -453,7 +453,7 @@ public final class Coercer {
 
     /** Returns whether a type is a row type without a name. */
     static boolean isRecord(SqlType type) {
-        return type.kind() == TypeKind.ROW && type.isPseudoType();
+        return type.kind() == TypeKind.ROW && type.isPseudoType() && !type.isSystemRow();
     }
 
     /** Gives each NULL in a row constructor the type that another alternative has in that field. */
