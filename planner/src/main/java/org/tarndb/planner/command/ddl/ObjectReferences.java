@@ -292,7 +292,7 @@ class ObjectReferences implements SqlRewriter {
         OidCasts casts = new OidCasts(alias, new PgNames(objects, names.path()).unchecked());
         boolean namesContainer =
                 (alias == OidAlias.REGCLASS || (alias == OidAlias.REGTYPE && BuiltinTypes.parse(literal) == null))
-                        && namesContainer(literal);
+                        && namesContainer(literal.replace("[]", ""));
         // In PostgreSQL, an array creates no dependencies, and keeps the OID of a dropped object.
         if (inArray && (namesContainer || casts.require(literal).oid() >= TypeOids.FIRST_USER_OID)) {
             throw new TarnException(
@@ -302,6 +302,7 @@ class ObjectReferences implements SqlRewriter {
                     .withHint("Use an ARRAY constructor.");
         }
         if (namesContainer) {
+            requireTrackable(literal, literal.endsWith("[]"), "regtype");
             return NameResolver.print(Objects.requireNonNull(container));
         }
         // A name alone does not identify one of several overloads.
