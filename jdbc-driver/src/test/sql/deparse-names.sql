@@ -56,3 +56,20 @@ SELECT regexp_replace(definition, '\s+', ' ', 'g') FROM pg_views WHERE viewname 
 -->  SELECT j.x, j.y, j.z, j.c, j.d FROM (((t t(x, b) JOIN u u(x, c, x_1) USING (x)) JOIN w ON ((t.x = w.d))) JOIN generate_series(1, 2) a(x) USING (x)) j(x, y, z, x_1, c, d);
 -->  SELECT j.a, j.b, j.c FROM (t t(a, b) JOIN u USING (a)) j;
 -->  SELECT j.d, j.b FROM ((t t(d, b) JOIN u u(d, c, x) USING (d)) j JOIN w USING (d));
+
+-- quote_all_identifiers also applies to cached statements.
+CREATE SEQUENCE q;
+SELECT quote_ident('a'), quote_ident('b') IN ('b', 'c'), format('%I', 'a'), 't'::regclass::text, nextval('public.q'::text);
+--> a|true|a|t|1
+SET quote_all_identifiers = on;
+SELECT quote_ident('a'), quote_ident('b') IN ('b', 'c'), format('%I', 'a'), 't'::regclass::text, nextval('public.q'::text);
+--> "a"|false|"a"|"t"|2
+SELECT '{int,text,bpchar,json,jsonb,date,e[],timetz,anyarray}'::regtype[]::text, format_type(1042, -1), nextval('q'::regclass);
+--> {integer,"\"text\"",character,json,"\"jsonb\"","\"date\"","\"e\"[]","time with time zone","\"anyarray\""}|"bpchar"|3
+SELECT relname FROM pg_class WHERE '"t"' = quote_ident(relname) OR relname LIKE quote_ident('u');
+--> t
+SELECT pg_get_viewdef('literals');
+-->  SELECT '"f"'::"regproc" AS "a",\n    '"f"("e",integer)'::"regprocedure" AS "b",\n    '"pi"'::"regproc" AS "c",\n    '{integer,NULL,character,"\"char\""}'::"regtype"[] AS "d",\n    '{"\"pg_class\""}'::"regclass"[] AS "e",\n    ARRAY['"f"'::"regproc"] AS "f",\n    '+(integer,integer)'::"regoperator" AS "g",\n    'integer'::"regtype" AS "h",\n    '-'::"regclass" AS "i",\n    '"pg_class"'::"regtype" AS "j",\n    '"C"'::"regcollation" AS "k";
+SELECT 'english'::regconfig::text, typinput::text, (SELECT data_type FROM information_schema.columns WHERE table_name = 'own2' AND column_name = 'a') FROM pg_type WHERE oid = 23;
+--> "english"|"int4in"|"text"
+RESET quote_all_identifiers;

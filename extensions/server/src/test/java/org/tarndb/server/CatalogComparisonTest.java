@@ -61,7 +61,8 @@ class CatalogComparisonTest {
             "rel(filenode|pages|tuples|toastrelid|frozenxid|minmxid)" + "|ev_(qual|action)|(rol)?passw(or)?d");
 
     /** The known differences: redundant dependencies. */
-    private static final Pattern KNOWN = Pattern.compile("pg_catalog.pg_depend: pg_(attrdef.*type small|type.type small.*positive|class.computed.0.pg_class.parent.1)");
+    private static final Pattern KNOWN = Pattern.compile(
+            "pg_catalog.pg_depend: pg_(attrdef.*type small|type.type small.*positive|class.computed.0.pg_class.parent.1)");
 
     /** The relations that PostgreSQL fills with descriptions of its implementation, and that are empty in Tarn. */
     private static final Pattern INTERNAL =
@@ -254,17 +255,17 @@ class CatalogComparisonTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, public", "true, public", "false, ''"})
-    void definitionsHaveSameText(boolean pretty, String path) throws SQLException {
+    @CsvSource({"false, public, off", "true, public, off", "false, '', off", "true, public, on"})
+    void definitionsHaveSameText(boolean pretty, String path, String quoteAll) throws SQLException {
         StringBuilder report = new StringBuilder();
         for (Connection connection : List.of(tarn, postgres)) {
-            TestServer.run(connection, "SET search_path = '" + path + "'");
+            TestServer.run(connection, "SET search_path = '" + path + "'; SET quote_all_identifiers = " + quoteAll);
         }
         for (String query : DEFINITIONS) {
             report.append(compare("", query.replace("$1", Boolean.toString(pretty))));
         }
         for (Connection connection : List.of(tarn, postgres)) {
-            TestServer.run(connection, "RESET search_path");
+            TestServer.run(connection, "RESET search_path; RESET quote_all_identifiers");
         }
         assertEquals("", report.toString());
     }
@@ -278,6 +279,8 @@ class CatalogComparisonTest {
     void dumpRestoresIntoPostgres(String format, @TempDir Path directory) throws IOException, SQLException {
         String url = server.url("user=tarn&password=" + TestServer.PASSWORD.replace(" ", "%20"));
         assertEquals("", differences("dump", dump(urlOf("features")), dump(url)));
+        String quoted = "--quote-all-identifiers";
+        assertEquals("", differences("quoted", dump(urlOf("features"), quoted), dump(url, quoted)));
         assertEquals(
                 "",
                 differences(
@@ -299,8 +302,10 @@ class CatalogComparisonTest {
         return target;
     }
 
-    private static List<String> dump(String url) throws IOException {
-        return ExternalPrograms.run("pg_dump", "--restrict-key=key", address(url)).stream()
+    private static List<String> dump(String url, String... options) throws IOException {
+        String[] arguments = Stream.concat(Stream.of(options), Stream.of("--restrict-key=key", address(url)))
+                .toArray(String[]::new);
+        return ExternalPrograms.run("pg_dump", arguments).stream()
                 .filter(line -> !line.startsWith("--") && !line.startsWith("COMMENT ON EXTENSION") && !line.isEmpty())
                 .map(CatalogComparisonTest::normalize)
                 .toList();

@@ -18,13 +18,14 @@ import org.tarndb.parser.ast.type.IntervalQualifier.IntervalField;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TextStyle;
 
 /** Conversion of the value in a SET statement or an option list to a string. */
 public final class SettingValues {
     private SettingValues() {}
 
     /** Returns the values of a SET statement as one comma-separated string, or null for DEFAULT. */
-    public static @Nullable String ofList(String name, List<Expression> values) {
+    public static @Nullable String ofList(String name, List<Expression> values, TextStyle style) {
         boolean identifiers = name.equals("search_path");
         if (values.size() > 1 && !identifiers && !name.equals("datestyle")) {
             throw errorAt(values.get(1), ErrorCode.INVALID_PARAMETER_VALUE, "SET " + name + " takes only one argument");
@@ -38,7 +39,7 @@ public final class SettingValues {
             if (text == null) {
                 return null;
             }
-            list.add(identifiers ? Identifiers.quote(text) : text);
+            list.add(!identifiers ? text : style.quotesAll() ? Identifiers.alwaysQuote(text) : Identifiers.quote(text));
         }
         return list.toString();
     }

@@ -46,6 +46,11 @@ public interface Definitions {
     /** Prints the unquoted body of a routine. */
     String body(RoutineDef routine);
 
+    /** Prints an identifier. */
+    default String quote(String name) {
+        return Identifiers.quote(name);
+    }
+
     /** Prints the name of an operator class. */
     String operatorClass(String name);
 

@@ -3,7 +3,6 @@ package org.tarndb.planner.catalog;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -99,11 +98,6 @@ public record PgConstraint(
                 : table;
     }
 
-    /** Returns the quoted name of the column of a NOT NULL constraint. */
-    public String notNullColumn() {
-        return Identifiers.quote(table.columns().get(columns().get(0)).name());
-    }
-
     public String check(Catalog catalog, Definitions definitions, boolean pretty) {
         return definitions.expression(
                 Objects.requireNonNull(check).sql(),
@@ -116,9 +110,14 @@ public record PgConstraint(
         if (index == null) {
             return type() == 'c'
                     ? "CHECK (" + check(names.objects().catalog(), definitions, pretty) + ")"
-                    : onDomain ? "NOT NULL" : "NOT NULL " + notNullColumn();
+                    : onDomain
+                            ? "NOT NULL"
+                            : "NOT NULL "
+                                    + names.quote(table.columns()
+                                            .get(columns().get(0))
+                                            .name());
         }
-        String columns = PgRelation.columnList(table, columns());
+        String columns = PgRelation.columnList(table, columns(), definitions);
         if (foreignKey == null) {
             return (index.isPrimaryKey() ? "PRIMARY KEY " : "UNIQUE ")
                     + (index.requireIndex().shape().nullsDistinct() ? "" : "NULLS NOT DISTINCT ")
@@ -127,10 +126,11 @@ public record PgConstraint(
                             ? ""
                             : " INCLUDE "
                                     + PgRelation.columnList(
-                                            table, index.requireIndex().shape().included()));
+                                            table, index.requireIndex().shape().included(), definitions));
         }
         return "FOREIGN KEY " + columns + " REFERENCES "
-                + names.printRelation(index.table().name()) + PgRelation.columnList(index.table(), indexColumns())
+                + names.printRelation(index.table().name())
+                + PgRelation.columnList(index.table(), indexColumns(), definitions)
                 + (foreignKey.matchFull() ? " MATCH FULL" : "") + action("UPDATE", foreignKey.onUpdate())
                 + action("DELETE", foreignKey.onDelete());
     }

@@ -1,7 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import static org.tarndb.parser.Identifiers.quote;
-
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,9 +27,21 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
-/** Conversions between objects and the names that denote them under a search path. */
-public record PgNames(PgObjects objects, SearchPath path) {
+/**
+ * Conversions between objects and the names that denote them under a search path.
+ *
+ * @param quotesAll whether printed names are quoted even if that is unnecessary
+ */
+public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
     private static final Pattern ARRAY_BOUNDS = Pattern.compile("(?i)(?:\\sarray|\\[\\d*+])(?:\\s*+\\[\\d*+])*+\\s*+$");
+
+    /** The names of built-in objects that have no quotes by default, and are not type keywords of the SQL standard. */
+    private static final Pattern BARE_NAME = Pattern.compile(
+            "(?!(boolean|smallint|integer|bigint|real|numeric|character|bit|interval|json)\\b)[a-z_]\\w*(?=(\\[])?$)");
+
+    public PgNames(PgObjects objects, SearchPath path) {
+        this(objects, path, false);
+    }
 
     /** Returns the schemas to search, including the implicit ones. */
     public static List<String> lookupOrder(SearchPath path, Catalog catalog) {
@@ -42,7 +52,17 @@ public record PgNames(PgObjects objects, SearchPath path) {
         return schemas;
     }
 
-    public static String qualified(ObjectName name) {
+    public String quote(String name) {
+        return quotesAll ? Identifiers.alwaysQuote(name) : Identifiers.quote(name);
+    }
+
+    /** Applies {@link #quotesAll} to the printed name of a built-in type or function. */
+    public String quoteBuiltIn(String text) {
+        Matcher name = quotesAll ? BARE_NAME.matcher(text) : null;
+        return name != null && name.lookingAt() ? quote(name.group()) + text.substring(name.end()) : text;
+    }
+
+    public String qualified(ObjectName name) {
         return quote(name.schema()) + "." + quote(name.name());
     }
 
@@ -57,7 +77,8 @@ public record PgNames(PgObjects objects, SearchPath path) {
 
     /** Returns names that search the same schemas, but need no privilege if they are qualified. */
     public PgNames unchecked() {
-        return new PgNames(objects, new SearchPath(path.lookupOrder(objects.catalog()), path.temporarySchema()));
+        return new PgNames(
+                objects, new SearchPath(path.lookupOrder(objects.catalog()), path.temporarySchema()), quotesAll);
     }
 
     private List<String> localName(String text) {
@@ -137,14 +158,16 @@ public record PgNames(PgObjects objects, SearchPath path) {
             return isVisible(type) ? quote(name) : qualified(type.name());
         }
         if (!name.equals(type.type().shortName())) {
-            return name;
+            return quoteBuiltIn(name);
         }
         if (type.type().kind() == TypeKind.BIT && modifier != null && modifier < 0) {
             return "\"bit\""; // BIT means BIT(1).
         }
-        return modifier == null
-                ? type.type().toString().replace("bpchar", "character")
-                : TypeOids.withModifier(type.type(), modifier.intValue()).toString();
+        return quoteBuiltIn(
+                modifier == null
+                        ? type.type().toString().replace("bpchar", "character")
+                        : TypeOids.withModifier(type.type(), modifier.intValue())
+                                .toString());
     }
 
     /** Returns the name of the type of a parameter. */
@@ -229,7 +252,10 @@ public record PgNames(PgObjects objects, SearchPath path) {
                 };
             case FUNCTION, PROCEDURE ->
                 new @Nullable Object[] {
-                    kind, schema, null, new PgNames(objects, SearchPath.of()).printSignature((RoutineDef) object)
+                    kind,
+                    schema,
+                    null,
+                    new PgNames(objects, SearchPath.of(), quotesAll).printSignature((RoutineDef) object)
                 };
             case DEFAULT ->
                 new @Nullable Object[] {"default value", null, null, "for " + qualified(object.name()) + "." + name};

@@ -1,7 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import static org.tarndb.parser.Identifiers.quote;
-
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -165,7 +163,7 @@ public record PgRelation(
         List<IndexColumn> key = requireIndex().columns();
         String sql = position < key.size() ? key.get(position).expression() : null;
         if (sql == null) {
-            return quote(table().columns()
+            return definitions.quote(table().columns()
                     .get(ordinals(requireIndex()).get(position))
                     .name());
         }
@@ -176,21 +174,21 @@ public record PgRelation(
     /** Returns the CREATE INDEX statement in PostgreSQL's format, from which psql extracts the part after USING. */
     public String indexDefinition(PgNames names, Definitions definitions, boolean pretty) {
         IndexShape shape = requireIndex().shape();
-        return "CREATE " + (shape.unique() ? "UNIQUE " : "") + "INDEX " + quote(name.name()) + " ON "
+        return "CREATE " + (shape.unique() ? "UNIQUE " : "") + "INDEX " + definitions.quote(name.name()) + " ON "
                 + (pretty
                         ? names.printRelation(table().name())
                         : table().name().schema().equals(names.path().temporarySchema())
-                                ? SearchPath.TEMPORARY_ALIAS + "."
-                                        + quote(table().name().name())
-                                : PgNames.qualified(table().name()))
+                                ? names.quote(SearchPath.TEMPORARY_ALIAS) + "."
+                                        + definitions.quote(table().name().name())
+                                : names.qualified(table().name()))
                 + " USING "
-                + shape.method().sqlName() + " "
+                + names.quote(shape.method().sqlName()) + " "
                 + IntStream.range(0, shape.columns().size())
                         .mapToObj(i -> indexColumn(i, definitions, pretty) + keyOptions(i, definitions))
                         .collect(Collectors.joining(", ", "(", ")"))
-                + (shape.included().isEmpty() ? "" : " INCLUDE " + columnList(table(), shape.included()))
+                + (shape.included().isEmpty() ? "" : " INCLUDE " + columnList(table(), shape.included(), definitions))
                 + (shape.nullsDistinct() ? "" : " NULLS NOT DISTINCT")
-                + (shape.parameters().isEmpty() ? "" : " WITH (" + parameters(shape.parameters()) + ")")
+                + (shape.parameters().isEmpty() ? "" : " WITH (" + parameters(shape.parameters(), definitions) + ")")
                 + (shape.predicate() == null
                         ? ""
                         : " WHERE " + definitions.expression(shape.predicate(), object, null, pretty));
@@ -213,23 +211,25 @@ public record PgRelation(
 
     /** Returns the collation and the operator class of a key part, each after a space unless it is the default. */
     public static String collationAndClass(IndexColumn part, Definitions definitions) {
-        return (part.collation() == null ? "" : " COLLATE " + quote(part.collation()))
+        return (part.collation() == null ? "" : " COLLATE " + definitions.quote(part.collation()))
                 + (part.operatorClass() == null ? "" : " " + definitions.operatorClass(part.operatorClass()))
-                + (part.classParameters().isEmpty() ? "" : " (" + parameters(part.classParameters()) + ")");
+                + (part.classParameters().isEmpty()
+                        ? ""
+                        : " (" + parameters(part.classParameters(), definitions) + ")");
     }
 
     /** Formats a list of {@code name=value} as SQL. The values have been validated, so they contain no quotes. */
-    public static String parameters(List<String> parameters) {
+    public static String parameters(List<String> parameters, Definitions definitions) {
         return parameters.stream()
-                .map(parameter -> parameter.endsWith("=off") || parameter.endsWith("=auto")
-                        ? parameter
-                        : parameter.replace("=", "='") + "'")
+                .map(parameter -> parameter.split("=", 2))
+                .map(sides -> definitions.quote(sides[0]) + "="
+                        + (definitions.quote(sides[1]).equals(sides[1]) ? sides[1] : "'" + sides[1] + "'"))
                 .collect(Collectors.joining(", "));
     }
 
-    static String columnList(TableDef table, List<Integer> ordinals) {
+    static String columnList(TableDef table, List<Integer> ordinals, Definitions definitions) {
         return ordinals.stream()
-                .map(ordinal -> quote(table.columns().get(ordinal).name()))
+                .map(ordinal -> definitions.quote(table.columns().get(ordinal).name()))
                 .collect(Collectors.joining(", ", "(", ")"));
     }
 }

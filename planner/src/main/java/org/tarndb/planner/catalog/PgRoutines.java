@@ -1,6 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.parser.print.SqlPrinter.quoteLiteral;
 
 import java.util.HashSet;
@@ -53,45 +52,51 @@ public final class PgRoutines {
                 .toList();
     }
 
-    private static String type(Parameter parameter, Function<ColumnDef, String> types) {
-        return parameter.pseudo() == null ? types.apply(parameter.value()) : parameter.typeName();
+    private static String type(Parameter parameter, Definitions definitions, Function<ColumnDef, String> types) {
+        return parameter.pseudo() == null ? types.apply(parameter.value()) : definitions.quote(parameter.typeName());
     }
 
-    /** Returns the parameter list without parentheses. {@code types} prints the name of a type. Null {@code defaults} omits them. */
+    /** Returns the parameter list without parentheses. {@code types} prints the name of a type. */
     public static String arguments(
-            RoutineDef routine, @Nullable Definitions defaults, Function<ColumnDef, String> types) {
+            RoutineDef routine, boolean withDefaults, Definitions definitions, Function<ColumnDef, String> types) {
         StringJoiner list = new StringJoiner(", ");
         for (Parameter parameter : routine.parameters()) {
-            String value = defaults == null || parameter.value().defaultSql() == null
+            String value = !withDefaults || parameter.value().defaultSql() == null
                     ? null
-                    : defaults.expression(
+                    : definitions.expression(
                             parameter.value().defaultSql(),
                             null,
                             parameter.pseudo() == null ? parameter.value() : null,
                             false);
             if (parameter.mode() != Mode.TABLE) {
                 list.add((parameter.mode() == Mode.IN && !routine.procedure() ? "" : parameter.mode() + " ")
-                        + named(parameter, types)
+                        + named(parameter, definitions, types)
                         + (value == null ? "" : " DEFAULT " + value));
             }
         }
         return list.toString();
     }
 
-    private static String named(Parameter parameter, Function<ColumnDef, String> types) {
+    private static String named(Parameter parameter, Definitions definitions, Function<ColumnDef, String> types) {
         String name = parameter.name();
-        return (name.isEmpty() ? "" : (Identifiers.canNameParameter(name) ? name : Identifiers.alwaysQuote(name)) + " ")
-                + type(parameter, types);
+        return (name.isEmpty()
+                        ? ""
+                        : (Identifiers.canNameParameter(name) ? definitions.quote(name) : Identifiers.alwaysQuote(name))
+                                + " ")
+                + type(parameter, definitions, types);
     }
 
     /** Returns the text after RETURNS, or null for a procedure. */
-    public static @Nullable String result(RoutineDef routine, Function<ColumnDef, String> types) {
+    public static @Nullable String result(
+            RoutineDef routine, Definitions definitions, Function<ColumnDef, String> types) {
         if (routine.parameters().stream().anyMatch(parameter -> parameter.mode() == Mode.TABLE)) {
             return routine.outputs().stream()
-                    .map(column -> named(column, types))
+                    .map(column -> named(column, definitions, types))
                     .collect(Collectors.joining(", ", "TABLE(", ")"));
         }
-        return routine.procedure() ? null : (routine.returnsSet() ? "SETOF " : "") + type(routine.result(), types);
+        return routine.procedure()
+                ? null
+                : (routine.returnsSet() ? "SETOF " : "") + type(routine.result(), definitions, types);
     }
 
     /** Returns an unquoted body, or null if the body is a string. */
@@ -113,8 +118,9 @@ public final class PgRoutines {
         ObjectName name = routine.name();
         StringBuilder sql = new StringBuilder(orReplace ? "CREATE OR REPLACE " : "CREATE ")
                 .append((routine.isAggregate() ? "AGGREGATE" : routine.kind()) + " ")
-                .append(name.isTemporary() ? "pg_temp" : quote(name.schema()))
-                .append("." + quote(name.name()) + "(" + arguments(routine, definitions, types) + ")\n");
+                .append(definitions.quote(name.isTemporary() ? "pg_temp" : name.schema()))
+                .append("." + definitions.quote(name.name()) + "(" + arguments(routine, true, definitions, types)
+                        + ")\n");
         if (routine.isAggregate()) {
             AggregateBody body =
                     AggregateBody.of(new SqlParser().parse(routine.body().text()));
@@ -128,8 +134,8 @@ public final class PgRoutines {
                             ? ""
                             : ", FINALFUNC = " + print(body.finish().name())) + ")\n";
         }
-        sql.append(routine.procedure() ? "" : " RETURNS " + result(routine, types) + "\n")
-                .append(" LANGUAGE " + routine.language() + "\n");
+        sql.append(routine.procedure() ? "" : " RETURNS " + result(routine, definitions, types) + "\n")
+                .append(" LANGUAGE " + definitions.quote(routine.language()) + "\n");
         RoutineDef.Attributes actual = routine.attributes();
         RoutineDef.Attributes initial = RoutineDef.Attributes.initial(routine.returnsSet());
         String options = (actual.volatility() == initial.volatility() ? "" : " " + actual.volatility())
@@ -142,7 +148,8 @@ public final class PgRoutines {
                 + (actual.cost().equals(initial.cost()) ? "" : " COST " + actual.cost())
                 + (actual.rows().equals(initial.rows()) ? "" : " ROWS " + actual.rows());
         sql.append(options.isEmpty() ? "" : options + "\n");
-        actual.settings().forEach((setting, value) -> sql.append(" SET " + setting(setting, value) + "\n"));
+        actual.settings()
+                .forEach((setting, value) -> sql.append(" SET " + setting(setting, value, definitions) + "\n"));
         if (routine.form() != RoutineDef.Form.STRING) {
             return sql + definitions.body(routine) + "\n";
         }
@@ -158,9 +165,9 @@ public final class PgRoutines {
     }
 
     /** Returns a SET clause without its first word. */
-    public static String setting(String name, String value) {
+    public static String setting(String name, String value, Definitions definitions) {
         List<String> values = name.equals("search_path") ? Identifiers.split(value, ',') : null;
-        return Stream.of(name.split("\\.")).map(Identifiers::quote).collect(Collectors.joining(".")) + " TO "
+        return Stream.of(name.split("\\.")).map(definitions::quote).collect(Collectors.joining(".")) + " TO "
                 + (values == null || values.isEmpty()
                         ? quoteLiteral(value)
                         : values.stream().map(SqlPrinter::quoteLiteral).collect(Collectors.joining(", ")));

@@ -1,7 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import static org.tarndb.parser.Identifiers.quote;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -10,7 +8,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -52,7 +49,7 @@ public record PgTrigger(
     public static Optional<String> functionName(long oid) {
         long index = oid - FIRST_KEY_FUNCTION_OID;
         if (index >= 0 && index < KEY_FUNCTIONS.size()) {
-            return Optional.of(quote(KEY_FUNCTIONS.get((int) index)));
+            return Optional.of(KEY_FUNCTIONS.get((int) index));
         }
         return oid == UNIQUE_FUNCTION_OID
                 ? Optional.of(UNIQUE_FUNCTION)
@@ -172,7 +169,7 @@ public record PgTrigger(
     public String definition(PgNames names, Definitions definitions, boolean pretty) {
         return definition(
                 names.objects().catalog(),
-                object -> object == relation && !pretty ? PgNames.qualified(object.name()) : names.print(object),
+                object -> object == relation && !pretty ? names.qualified(object.name()) : names.print(object),
                 definitions,
                 pretty);
     }
@@ -182,10 +179,12 @@ public record PgTrigger(
             Catalog catalog, Function<SchemaObject, String> names, Definitions definitions, boolean pretty) {
         StringBuilder sql = new StringBuilder(trigger.constraintName() == null ? "CREATE" : "CREATE CONSTRAINT");
         sql.append(" TRIGGER ")
-                .append(quote(trigger.name()))
+                .append(definitions.quote(trigger.name()))
                 .append(' ')
                 .append(trigger.timing().sql());
-        sql.append(trigger.events().stream().map(this::event).collect(Collectors.joining(" OR ", " ", " ON ")));
+        sql.append(trigger.events().stream()
+                .map(event -> event(event, definitions))
+                .collect(Collectors.joining(" OR ", " ", " ON ")));
         sql.append(names.apply(relation));
         SchemaObject referenced = catalog.object(trigger.referencedTableId());
         sql.append(referenced == null ? "" : " FROM " + names.apply(referenced));
@@ -194,17 +193,17 @@ public record PgTrigger(
             sql.append(trigger.deferral().isInitiallyDeferred() ? "DEFERRED" : "IMMEDIATE");
         }
         sql.append(trigger.hasTransitionTables() ? " REFERENCING" : "");
-        sql.append(trigger.oldTable() == null ? "" : " OLD TABLE AS " + quote(trigger.oldTable()));
-        sql.append(trigger.newTable() == null ? "" : " NEW TABLE AS " + quote(trigger.newTable()));
+        sql.append(trigger.oldTable() == null ? "" : " OLD TABLE AS " + definitions.quote(trigger.oldTable()));
+        sql.append(trigger.newTable() == null ? "" : " NEW TABLE AS " + definitions.quote(trigger.newTable()));
         sql.append(" FOR EACH ").append(trigger.level());
         sql.append(trigger.condition() == null ? "" : " WHEN (" + condition(definitions, pretty) + ")");
-        return sql + " " + action(catalog, names);
+        return sql + " " + action(catalog, names, definitions);
     }
 
-    private String event(Event event) {
+    private String event(Event event, Definitions definitions) {
         return event != Event.UPDATE || trigger.columns().isEmpty()
                 ? event.name()
-                : columnNames().map(Identifiers::quote).collect(Collectors.joining(", ", "UPDATE OF ", ""));
+                : columnNames().map(definitions::quote).collect(Collectors.joining(", ", "UPDATE OF ", ""));
     }
 
     public @Nullable String condition(Definitions definitions, boolean pretty) {
@@ -214,10 +213,10 @@ public record PgTrigger(
     }
 
     /** Returns the EXECUTE FUNCTION clause. */
-    public String action(Catalog catalog, Function<SchemaObject, String> names) {
+    public String action(Catalog catalog, Function<SchemaObject, String> names, Definitions definitions) {
         return "EXECUTE FUNCTION "
                 + (trigger.function() == null
-                        ? functionName(functionOid()).orElseThrow()
+                        ? definitions.quote(functionName(functionOid()).orElseThrow())
                         : names.apply(catalog.containerOf(trigger.function())))
                 + trigger.arguments().stream().map(SqlType.TEXT::literal).collect(Collectors.joining(", ", "(", ")"));
     }

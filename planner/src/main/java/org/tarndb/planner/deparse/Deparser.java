@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Query;
@@ -143,6 +142,11 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
     }
 
     @Override
+    public String quote(String name) {
+        return names.quote(name);
+    }
+
+    @Override
     public String operatorClass(String name) {
         return names.objects().catalog().extensions().stream()
                         .filter(extension -> AvailableExtension.of(extension).operatorClasses().stream()
@@ -150,7 +154,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
                         .map(extension -> names.prefix(extension.name().schema()))
                         .findFirst()
                         .orElse("")
-                + Identifiers.quote(name);
+                + names.quote(name);
     }
 
     private BindContext context(@Nullable SchemaObject owner) {

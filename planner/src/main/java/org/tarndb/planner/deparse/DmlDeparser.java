@@ -1,7 +1,5 @@
 package org.tarndb.planner.deparse;
 
-import static org.tarndb.parser.Identifiers.quote;
-
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -81,7 +79,8 @@ record DmlDeparser(
         }
         out.add(" ON CONFLICT");
         if (conflict.constraint() != null) {
-            out.add(" ON CONSTRAINT " + quote(conflict.constraint().text()));
+            out.add(" ON CONSTRAINT "
+                    + expressions.names.quote(conflict.constraint().text()));
         } else if (!conflict.keys().isEmpty()) {
             queries.withoutQualifiers(() -> {
                 out.add("(").list(conflict.keys(), ", ", expressions::indexKey).add(")");
@@ -176,10 +175,12 @@ record DmlDeparser(
 
     private void column(ColumnTarget column) {
         SqlType declared = typeOf(new ColumnTarget(column.column())).type();
-        out.add(quote(column.column().text()));
+        out.add(expressions.names.quote(column.column().text()));
         for (Expression step : column.steps()) {
             if (step instanceof FieldSelection selection) {
-                out.add("." + quote(Objects.requireNonNull(selection.field()).text()));
+                out.add("."
+                        + expressions.names.quote(
+                                Objects.requireNonNull(selection.field()).text()));
             } else {
                 expressions.subscript(step, false, declared);
             }

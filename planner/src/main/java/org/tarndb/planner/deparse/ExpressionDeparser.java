@@ -1,7 +1,5 @@
 package org.tarndb.planner.deparse;
 
-import static org.tarndb.parser.Identifiers.quote;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,7 +12,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ArrayComparison;
@@ -124,7 +121,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private final Deparser deparser;
-    private final PgNames names;
+    final PgNames names;
     private final BindContext context;
     private final Bindings bindings;
     private final Output out;
@@ -259,7 +256,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     void window(Window.WindowSpecification window) {
         List<Runnable> parts = new ArrayList<>();
         if (window.base() != null) {
-            parts.add(() -> out.add(quote(Objects.requireNonNull(window.base()).text())));
+            parts.add(() ->
+                    out.add(names.quote(Objects.requireNonNull(window.base()).text())));
         }
         if (!window.partitionBy().isEmpty()) {
             parts.add(() -> out.add("PARTITION BY ")
@@ -366,7 +364,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 value instanceof Boolean ? value.toString() : type.format(value, deparser.zone(), deparser.style());
         if (RegconfigType.UNACCENT.equals(value)) {
             // PostgreSQL finds this dictionary only in the schema of the extension with the same name.
-            ExtensionDef extension = names.objects().catalog().extension(printed);
+            ExtensionDef extension = names.objects().catalog().extension(RegconfigType.UNACCENT.name());
             printed = (extension == null ? "" : names.prefix(extension.name().schema())) + printed;
         }
         boolean bare = switch (type.kind()) {
@@ -795,7 +793,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         if (node.escape() != null) {
             SqlType type = typeOf(node.operand()).type().kind() == TypeKind.BYTEA ? SqlType.BYTEA : SqlType.TEXT;
             List<Term> arguments = List.of(convert(pattern, type), convert(term(node.escape()), type));
-            pattern = new Term(Form.CALL, of(type), null, () -> list("like_escape(", arguments, ")"));
+            pattern = new Term(Form.CALL, of(type), null, () -> list(names.quote("like_escape") + "(", arguments, ")"));
         }
         return binary(
                 (node.negated() ? "!~~" : "~~") + (node.ignoreCase() ? "*" : ""),
@@ -977,7 +975,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     public Term visitCollate(Collate node) {
         Term operand = resolve(term(node.operand()));
         return operation(
-                Form.OTHER, operand.type, "", List.of(operand), "", " COLLATE " + Identifiers.quote(node.collation()));
+                Form.OTHER, operand.type, "", List.of(operand), "", " COLLATE " + names.quote(node.collation()));
     }
 
     @Override
@@ -1087,7 +1085,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         .add((bare ? "." : ").")
                                 + (node.field() == null
                                         ? "*"
-                                        : quote(node.field().text()))));
+                                        : names.quote(node.field().text()))));
     }
 
     @Override
@@ -1124,7 +1122,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         RoutineDef routine = context.coercer().routineOf(node.name());
         List<Term> given = terms(node.arguments());
         if (routine != null) {
-            String printed = names.isVisible(routine) ? quote(name) : PgNames.qualified(routine.name());
+            String printed = names.isVisible(routine) ? names.quote(name) : names.qualified(routine.name());
             return call(node, printed, given, routineArguments(node, given), variadicStart(node, routine));
         }
         if (name.matches("coalesce|greatest|least|nullif|grouping|json_scalar|merge_action")) {
@@ -1153,7 +1151,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             return make(
                     Form.CALL,
                     node,
-                    () -> list("EXTRACT(" + given.get(0).literal + " FROM ", shown.subList(1, 2), ")"));
+                    () -> list(
+                            "EXTRACT(" + names.quoteBuiltIn(Objects.requireNonNull(given.get(0).literal)) + " FROM ",
+                            shown.subList(1, 2),
+                            ")"));
         }
         String syntax =
                 name.equals("position") && !node.name().last().quoted() ? "POSITION((1) IN (0))" : node.syntax();
@@ -1176,7 +1177,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         }
         QualifiedName schema = node.name().qualifier();
         String printed = (schema == null ? "" : names.prefix(schema.last().text()))
-                + (name.equals("unnest") && given.size() > 1 ? "UNNEST" : quote(name));
+                + (name.equals("unnest") && given.size() > 1 ? "UNNEST" : names.quote(name));
         return call(node, printed, given, arguments, variadicStart(node, null));
     }
 
@@ -1203,7 +1204,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 out.add(i == 0 ? "" : ", ").add(i == variadic ? "VARIADIC ARRAY[" : "");
                 if (node.arguments().get(i) instanceof NamedArgument named) {
                     out.add((named.variadic() ? "VARIADIC " : "")
-                            + (named.name() == null ? "" : quote(named.name().text()) + " => "));
+                            + (named.name() == null
+                                    ? ""
+                                    : names.quote(named.name().text()) + " => "));
                 }
                 Term argument = arguments.get(i);
                 out.add((node.distinct() ? resolve(argument) : argument).printer);
@@ -1246,7 +1249,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         }
         out.add(node.nullTreatment() == FunctionCall.NullTreatment.IGNORE ? ") IGNORE NULLS" : ")");
         if (node.over() instanceof Window.WindowName window) {
-            out.add(" OVER " + quote(window.name().text()));
+            out.add(" OVER " + names.quote(window.name().text()));
         } else if (node.over() instanceof Window.WindowSpecification window) {
             out.add(" OVER ");
             window(window);

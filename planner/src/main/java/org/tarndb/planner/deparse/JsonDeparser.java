@@ -1,7 +1,5 @@
 package org.tarndb.planner.deparse;
 
-import static org.tarndb.parser.Identifiers.quote;
-
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
@@ -50,12 +48,14 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
         if (function == ConstructorFunction.JSON_ARRAY_QUERY) {
             // PostgreSQL stores this form as an aggregate over the query.
             queries.withAlias("q", name -> {
-                out.add("( SELECT JSON_ARRAYAGG(" + name + ".a");
+                String table = expressions.names.quote(name);
+                String column = expressions.names.quote("a");
+                out.add("( SELECT JSON_ARRAYAGG(" + table + "." + column);
                 returning(node.returning(), type);
                 out.level += Output.STEP;
                 out.add(") AS \"json_arrayagg\"").clause(" FROM ", 2);
                 queries.subquery(((ArraySubquery) node.arguments().get(0).value()).query(), true);
-                out.add(" " + name + "(a))");
+                out.add(" " + table + "(" + column + "))");
             });
             return;
         }
@@ -111,7 +111,7 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
         int step = Output.STEP / 2;
         path(rows.path())
                 .add(" AS "
-                        + quote(
+                        + expressions.names.quote(
                                 rows.name() == null
                                         ? pathNames.next()
                                         : rows.name().text()));
@@ -133,7 +133,8 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
             } else if (column instanceof JsonTable.Value value) {
                 column(value);
             } else {
-                out.add(quote(((JsonTable.Ordinality) column).name().text()) + " FOR ORDINALITY");
+                out.add(expressions.names.quote(
+                                ((JsonTable.Ordinality) column).name().text()) + " FOR ORDINALITY");
             }
         });
         out.line(")", -step, 0, 0);
@@ -142,7 +143,7 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
     private void column(JsonTable.Value column) {
         ColumnDef type = context.declare(column.type().type());
         QueryFunction function = JsonBinder.functionOf(column, type.type());
-        out.add(quote(column.name().text()) + " " + expressions.typeName(type))
+        out.add(expressions.names.quote(column.name().text()) + " " + expressions.typeName(type))
                 .add(column.exists() ? " EXISTS" : "")
                 .add(function == QueryFunction.JSON_QUERY && type.type().kind().isCharacter() ? " FORMAT JSON" : "")
                 .add(" PATH ");
@@ -155,7 +156,8 @@ record JsonDeparser(BindContext context, Output out, QueryDeparser queries, Expr
     }
 
     private void variable(Variable variable) {
-        input(variable.input(), false).add(" AS " + quote(variable.name().text()));
+        input(variable.input(), false)
+                .add(" AS " + expressions.names.quote(variable.name().text()));
     }
 
     private Output input(Input input, boolean asText) {

@@ -1,6 +1,5 @@
 package org.tarndb.planner.deparse;
 
-import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.planner.deparse.Output.STEP;
 
 import java.util.ArrayDeque;
@@ -154,7 +153,7 @@ final class QueryDeparser {
 
     /** Returns the name of a column, which is qualified unless the whole query has a single FROM item. */
     String column(QualifiedName name, boolean qualified) {
-        String column = quote(columnName(name));
+        String column = names.quote(columnName(name));
         Alias source = sourceOf(name);
         if (omitsQualifiers) {
             return column;
@@ -178,7 +177,7 @@ final class QueryDeparser {
         }
         return owner instanceof DomainDef
                 ? "VALUE"
-                : name.texts().stream().map(Identifiers::quote).collect(Collectors.joining("."));
+                : name.texts().stream().map(names::quote).collect(Collectors.joining("."));
     }
 
     private @Nullable Alias sourceOf(QualifiedName name) {
@@ -213,8 +212,8 @@ final class QueryDeparser {
     private String parameter(String name) {
         return (aliases.isEmpty()
                         ? ""
-                        : quote(Objects.requireNonNull(owner).name().name()) + ".")
-                + quote(name);
+                        : names.quote(Objects.requireNonNull(owner).name().name()) + ".")
+                + names.quote(name);
     }
 
     String parameter(int index) {
@@ -276,7 +275,7 @@ final class QueryDeparser {
         String printed = Objects.requireNonNull(aliasFor(table)).printed;
         List<String> parts = table.name().texts();
         out.add(names.printRelation(new ObjectName(parts.get(0), parts.get(1))))
-                .add(table.alias() != null || !printed.equals(parts.get(1)) ? prefix + quote(printed) : "");
+                .add(table.alias() != null || !printed.equals(parts.get(1)) ? prefix + names.quote(printed) : "");
     }
 
     private void nested(Runnable printer) {
@@ -344,10 +343,10 @@ final class QueryDeparser {
     String wholeRow(QualifiedName table) {
         Alias source = named(table);
         if (source == null) {
-            return quote(table.last().text()) + (depth == 0 ? ".*" : "");
+            return names.quote(table.last().text()) + (depth == 0 ? ".*" : "");
         }
         boolean isScalar = bindings.scalarFunctions().contains(source.item);
-        return quote(source.printed) + "." + (isScalar ? quote(source.columns.get(0)) : "*");
+        return names.quote(source.printed) + "." + (isScalar ? names.quote(source.columns.get(0)) : "*");
     }
 
     List<OutputColumn> columnsOf(Node node) {
@@ -483,7 +482,7 @@ final class QueryDeparser {
     }
 
     /**
-     * Returns the names that the alias of a join gives to its USING columns, which PostgreSQL moves to the joined items.
+     * Returns the names that a join alias gives to the USING columns, which PostgreSQL moves to the joined items.
      * Returns none if that could change the meaning of an unqualified name inside the join.
      */
     private Map<String, String> usingAliases(DerivedTable item, Join join, Map<String, String> outer) {
@@ -638,7 +637,7 @@ final class QueryDeparser {
         with.tables().forEach(table -> commonTables.add(table.name().text()));
         out.level += STEP;
         out.add(with.recursive() ? " WITH RECURSIVE " : " WITH ").list(ordered(with), ", ", table -> {
-            out.add(quote(table.name().text()) + (table.columns().isEmpty() ? "" : identifiers(table.columns())))
+            out.add(names.quote(table.name().text()) + (table.columns().isEmpty() ? "" : identifiers(table.columns())))
                     .add(
                             table.materialized() == null
                                     ? " AS ("
@@ -675,8 +674,8 @@ final class QueryDeparser {
         return found[0];
     }
 
-    private static String identifiers(List<Identifier> names) {
-        return names.stream().map(name -> quote(name.text())).collect(Collectors.joining(", ", "(", ")"));
+    private String identifiers(List<Identifier> list) {
+        return list.stream().map(name -> names.quote(name.text())).collect(Collectors.joining(", ", "(", ")"));
     }
 
     /** Declares a VALUES list as a FROM item, which is how PostgreSQL stores it, and returns its columns. */
@@ -728,7 +727,7 @@ final class QueryDeparser {
             }
             out.add(")");
         });
-        out.add(selects ? ") " + quote(name) : "");
+        out.add(selects ? ") " + names.quote(name) : "");
     }
 
     private static @Nullable ColumnDef typeOf(List<OutputColumn> columns, int position) {
@@ -761,7 +760,7 @@ final class QueryDeparser {
         condition(" HAVING ", 0, select.having());
         if (!select.windows().isEmpty()) {
             out.clause(" WINDOW ", 1).list(select.windows(), ", ", window -> {
-                out.add(quote(window.name().text()) + " AS ");
+                out.add(names.quote(window.name().text()) + " AS ");
                 expressions.window(window.specification());
             });
         }
@@ -782,11 +781,13 @@ final class QueryDeparser {
                     ? columnName(column.name())
                     : namesMatter ? null : "?column?";
             String printed = value instanceof FieldSelection field ? columnOf(field, false) : null;
-            boolean isBare = label.equals(implied) || (printed != null && ("." + printed).endsWith("." + quote(label)));
+            boolean isBare =
+                    label.equals(implied) || (printed != null && ("." + printed).endsWith("." + names.quote(label)));
             Runnable printer = expressions.selected(
                     value,
                     expressions.typed(value, untyped ? ExpressionDeparser.of(SqlType.UNKNOWN) : typeOf(results, i)));
-            out.add(i == 0 ? " " : ", ").item(i == 0, () -> out.add(printer).add(isBare ? "" : " AS " + quote(label)));
+            out.add(i == 0 ? " " : ", ")
+                    .item(i == 0, () -> out.add(printer).add(isBare ? "" : " AS " + names.quote(label)));
         }
     }
 
@@ -872,7 +873,7 @@ final class QueryDeparser {
                 key,
                 outputs.stream()
                         .anyMatch(output ->
-                                text.endsWith("." + quote(output.label)) && !text.equals(keyText(output.value))));
+                                text.endsWith("." + names.quote(output.label)) && !text.equals(keyText(output.value))));
     }
 
     /** Returns the sort keys of a window, which may be those of the named window that it extends. */
@@ -899,7 +900,8 @@ final class QueryDeparser {
         if (source == null || node.field() == null) {
             return null;
         }
-        return qualifier(source, qualified) + quote(source.column(node.field().text()));
+        return qualifier(source, qualified)
+                + names.quote(source.column(node.field().text()));
     }
 
     /** Returns whether an expression is a column, which may be written as a field of a whole row. */
@@ -910,7 +912,7 @@ final class QueryDeparser {
 
     private String qualifier(Alias source, boolean required) {
         return required || depth > 1 || owner instanceof RoutineDef || aliases.size() > 1
-                ? quote(source.printed) + "."
+                ? names.quote(source.printed) + "."
                 : "";
     }
 
@@ -982,9 +984,9 @@ final class QueryDeparser {
             out.add(table.only() ? "ONLY " : "")
                     .add(
                             parts.size() == 1
-                                    ? quote(parts.get(0))
+                                    ? names.quote(parts.get(0))
                                     : commonTables.contains(parts.get(1))
-                                            ? quote(parts.get(0)) + "." + quote(parts.get(1))
+                                            ? names.quote(parts.get(0)) + "." + names.quote(parts.get(1))
                                             : names.printRelation(new ObjectName(parts.get(0), parts.get(1))));
         } else if (aliased != null) {
             int size = aliases.size();
@@ -1016,7 +1018,7 @@ final class QueryDeparser {
                                     .list(
                                             columns.columns(),
                                             ", ",
-                                            column -> out.add(quote(column.text()) + " "
+                                            column -> out.add(names.quote(column.text()) + " "
                                                     + expressions.typeName(context.declare(type.next()))))
                                     .add(")");
                         }
@@ -1035,7 +1037,7 @@ final class QueryDeparser {
                 || (alias != null && alias.written() > 0)
                 || item instanceof DerivedTable
                 || !declared.printed.equals(ownName(item))) {
-            out.add(" " + quote(declared.printed));
+            out.add(" " + names.quote(declared.printed));
         }
         if (listsColumns) {
             Iterator<TypeName> type = types.iterator();
@@ -1043,7 +1045,7 @@ final class QueryDeparser {
                     .list(
                             declared.columns,
                             ", ",
-                            column -> out.add(quote(column)
+                            column -> out.add(names.quote(column)
                                     + (type.hasNext() ? " " + expressions.typeName(context.declare(type.next())) : "")))
                     .add(")");
         }
@@ -1203,7 +1205,7 @@ final class QueryDeparser {
                             " FOR "
                                     + Collections.max(locks.stream()
                                             .map(LockClause::strength)
-                                            .toList()) + " OF " + quote(alias.printed),
+                                            .toList()) + " OF " + names.quote(alias.printed),
                             0)
                     .add(
                             policies.contains(LockClause.WaitPolicy.NOWAIT)

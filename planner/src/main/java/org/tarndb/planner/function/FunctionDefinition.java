@@ -8,7 +8,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.function.Declarations.Declaration;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -50,7 +50,15 @@ public final class FunctionDefinition implements Function {
         declaration.volatility = stored.volatility();
         declaration.input = Input.SESSION;
         return new FunctionDefinition(
-                new Signature(PgNames.qualified(stored.name()), List.of(), 0, false, List.of()), declaration, routine);
+                new Signature(
+                        Identifiers.quote(stored.name().schema()) + "."
+                                + Identifiers.quote(stored.name().name()),
+                        List.of(),
+                        0,
+                        false,
+                        List.of()),
+                declaration,
+                routine);
     }
 
     /** Returns the variant of a variadic function whose last argument is an array of its remaining ones, or null. */

@@ -209,7 +209,8 @@ final class DatabaseCommands {
 
     private SortedMap<String, String> with(SortedMap<String, String> before, SetVariable setting) {
         String name = setting.name().toString().toLowerCase(Locale.ROOT);
-        String value = setting.values().isEmpty() ? null : SettingValues.ofList(name, setting.values());
+        String value =
+                setting.values().isEmpty() ? null : SettingValues.ofList(name, setting.values(), session.style());
         SortedMap<String, String> settings = new TreeMap<>(before);
         if (name.equals("all") && value == null) {
             settings.keySet().removeIf(key -> user().isAdministrator() || !SessionSettings.isPrivileged(key));

@@ -123,7 +123,8 @@ final class DefaultSessionCatalog implements SessionCatalog {
         if (index == null || index.index() == null) {
             return error;
         }
-        Definitions definitions = definitions(new PgNames(objects, session.searchPath()));
+        Definitions definitions = definitions(
+                new PgNames(objects, session.searchPath(), session.style().quotesAll()));
         StringJoiner stored = new StringJoiner(", ", "Key (", ")=");
         StringJoiner printed = new StringJoiner(", ", "Key (", ")=");
         List<IndexColumn> key = index.index().columns();

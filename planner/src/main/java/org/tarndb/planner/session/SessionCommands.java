@@ -160,7 +160,7 @@ final class SessionCommands {
 
     void set(SetVariable node) {
         String name = node.name().toString().toLowerCase(Locale.ROOT);
-        String value = node.values().isEmpty() ? null : SettingValues.ofList(name, node.values());
+        String value = node.values().isEmpty() ? null : SettingValues.ofList(name, node.values(), session.style());
         session.settings().setInTransaction(name, value, node.local());
     }
 

@@ -288,6 +288,11 @@ final class SessionSettings {
                 "hex",
                 () -> print(style().bytea()),
                 text -> setStyle(style().withBytea(parse("bytea_output", text, TextStyle.ByteaOutput.values()))));
+        define(
+                "quote_all_identifiers",
+                "off",
+                () -> onOff(style().quotesAll()),
+                text -> setStyle(style().withQuotesAll(parseBoolean("quote_all_identifiers", text))));
         define("extra_float_digits", "1", () -> String.valueOf(style().extraFloatDigits()), text -> {
             BigDecimal digits = validate(
                     "extra_float_digits", text, value -> StoredSettings.parseNumber(value, true, "-15", "3", ""));
@@ -796,7 +801,8 @@ final class SessionSettings {
 
     private void setTextSearchConfig(String text) {
         try {
-            textSearchConfig = "pg_catalog." + RegconfigType.named(text);
+            String quote = style().quotesAll() ? "\"" : "";
+            textSearchConfig = quote + "pg_catalog" + quote + "." + quote + RegconfigType.named(text) + quote;
         } catch (TarnException e) {
             throw invalidValue(Configuration.SETTING, text);
         }

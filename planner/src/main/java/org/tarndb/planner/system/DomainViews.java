@@ -36,7 +36,7 @@ final class DomainViews {
 
     private static ViewBuilder<?> domains() {
         ViewBuilder<DomainDef> view = view("domains", DomainViews::visible).name("domain", DomainDef::name);
-        InformationSchema.addModifiers(view, DomainViews::column).column("data_type", DomainViews::dataType);
+        InformationSchema.addModifiers(view, DomainViews::column).dataType(DomainViews::dataType);
         return InformationSchema.addUnderlyingType(view, "udt", DomainViews::column)
                 .column("domain_default", (domain, scan) -> scan.definitions().defaultOf(domain.value(), null))
                 .key(Key.NAME, "domain_name");

@@ -324,7 +324,7 @@ public final class InformationSchema {
                                 : scan.definitions().defaultOf(c.column, c.table))
                 .yesNo("is_nullable", c -> c.column.isReportedNullable());
         addModifiers(view, TableColumn::column)
-                .column("data_type", c -> dataType(c.column))
+                .dataType((c, scan) -> dataType(c.column))
                 .name("domain", c -> {
                     DomainDef domain = c.column.scalarDomain();
                     return domain == null ? null : domain.name();
@@ -396,7 +396,7 @@ public final class InformationSchema {
                 : c.column.withDomain(new DomainDef.Use(new DomainDef(0, c.table.name(), c.column, List.of()), false));
         addUnderlyingType(view, "attribute_udt", declared);
         return addModifiers(view, TableColumn::column)
-                .column("data_type", c -> dataType(declared.apply(c)))
+                .dataType((c, scan) -> dataType(declared.apply(c)))
                 .key(Key.NAME, "udt_name");
     }
 

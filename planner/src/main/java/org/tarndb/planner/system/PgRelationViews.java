@@ -301,7 +301,7 @@ final class PgRelationViews {
         return new Attribute(relation, number, new ColumnDef(name, SqlType.INTEGER, true, null), true);
     }
 
-    /** Returns a property of the {@linkplain Attribute#keyType key type} if there is one, and otherwise of the column. */
+    /** Returns a property of the {@linkplain Attribute#keyType key type} if there is one, or else of the column. */
     private static ViewBuilder.ScanProperty<Attribute> stored(
             ViewBuilder.Property<PgType> ofKey, ViewBuilder.Property<Attribute> ofColumn) {
         return (attribute, scan) -> {

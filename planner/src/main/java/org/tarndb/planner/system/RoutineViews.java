@@ -337,7 +337,8 @@ final class RoutineViews {
 
     private static <T> ViewBuilder<T> addType(
             ViewBuilder<T> view, String prefix, Function<T, @Nullable Parameter> parameter) {
-        return view.text("data_type", ViewBuilder.optional(parameter, RoutineViews::dataType))
+        return view.dataType((item, scan) ->
+                        ViewBuilder.optional(parameter, RoutineViews::dataType).of(item))
                 .catalogName(prefix + "_catalog", item -> parameter.apply(item) != null)
                 .column(prefix + "_schema", (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::schema))
                 .column(prefix + "_name", (item, scan) -> typeName(parameter.apply(item), scan, ObjectName::name));

@@ -103,7 +103,9 @@ final class TriggerViews {
                         (use, scan) -> scan.services().authorizer().owns(ObjectAddress.of(use.owner.relation()))
                                 ? use.owner.condition(scan.definitions(), false)
                                 : null)
-                .column("action_statement", (use, scan) -> use.owner.action(scan.catalog(), scan.names()::print))
+                .column(
+                        "action_statement",
+                        (use, scan) -> use.owner.action(scan.catalog(), scan.names()::print, scan.definitions()))
                 .text("action_orientation", use -> use.trigger().level())
                 .text("action_timing", use -> use.trigger().timing().sql())
                 .column("action_reference_old_table", use -> use.trigger().oldTable())

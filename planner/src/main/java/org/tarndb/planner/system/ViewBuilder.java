@@ -28,6 +28,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.NamedOid;
 
 /**
  * A builder for a view that has one row for each object of a stream. A {@link SystemRelation} declares the columns
@@ -116,7 +117,10 @@ final class ViewBuilder<T> {
         }
 
         PgNames names() {
-            return new PgNames(objects(), context.session().searchPath());
+            return new PgNames(
+                    objects(),
+                    context.session().searchPath(),
+                    context.session().style().quotesAll());
         }
 
         Definitions definitions() {
@@ -220,6 +224,15 @@ final class ViewBuilder<T> {
         return column(column + (identifier ? " name" : " varchar"), property);
     }
 
+    /** Adds the column {@code data_type}, which holds the SQL name of a type. */
+    ViewBuilder<T> dataType(ScanProperty<T> name) {
+        return column(
+                "data_type",
+                (item, scan) -> name.of(item, scan) instanceof String text
+                        ? scan.names().quoteBuiltIn(text)
+                        : null);
+    }
+
     ViewBuilder<T> bigint(String column, Property<T> property) {
         return column(column + " int8", property);
     }
@@ -305,6 +318,9 @@ final class ViewBuilder<T> {
         }
         if (value instanceof List<?> elements && columns.get(field).type().isVector()) {
             return ArrayShape.startingAt(0, elements.size()).apply(elements);
+        }
+        if (value instanceof NamedOid named) {
+            return new NamedOid(named.oid(), scan.names().quoteBuiltIn(named.name()));
         }
         if (value instanceof Instant instant) {
             return DateTimes.toMicros(instant);

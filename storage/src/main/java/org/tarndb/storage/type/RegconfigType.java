@@ -106,6 +106,11 @@ public final class RegconfigType extends SqlType {
     }
 
     @Override
+    public String format(Object value, ZoneId zone, TextStyle style) {
+        return style.quotesAll() && values.contains(value) ? "\"" + value + "\"" : format(value, zone);
+    }
+
+    @Override
     boolean canConvert(SqlType from) {
         return from.kind() == kind() || from.kind().isInteger();
     }

@@ -10,18 +10,24 @@ import org.tarndb.storage.error.TarnException;
 
 /**
  * The session settings that select the text form of values: {@code DateStyle}, {@code IntervalStyle},
- * {@code bytea_output} and {@code extra_float_digits}. Stored text always has the default style.
+ * {@code bytea_output}, {@code extra_float_digits} and {@code quote_all_identifiers}. Stored text always has the
+ * default style.
  */
 public record TextStyle(
-        DateFormat dateFormat, DateOrder dateOrder, IntervalStyle intervals, ByteaOutput bytea, int extraFloatDigits) {
+        DateFormat dateFormat,
+        DateOrder dateOrder,
+        IntervalStyle intervals,
+        ByteaOutput bytea,
+        int extraFloatDigits,
+        boolean quotesAll) {
     public static final TextStyle DEFAULT =
-            new TextStyle(DateFormat.ISO, DateOrder.MDY, IntervalStyle.POSTGRES, ByteaOutput.HEX, 1);
+            new TextStyle(DateFormat.ISO, DateOrder.MDY, IntervalStyle.POSTGRES, ByteaOutput.HEX, 1, false);
 
     private static final TextStyle ALL_CHANGED =
-            new TextStyle(DateFormat.SQL, DateOrder.DMY, IntervalStyle.SQL_STANDARD, ByteaOutput.ESCAPE, 0);
+            new TextStyle(DateFormat.SQL, DateOrder.DMY, IntervalStyle.SQL_STANDARD, ByteaOutput.ESCAPE, 0, true);
 
     private static final TextStyle INPUT_CHANGED =
-            ALL_CHANGED.withBytea(ByteaOutput.HEX).withExtraFloatDigits(1);
+            ALL_CHANGED.withBytea(ByteaOutput.HEX).withExtraFloatDigits(1).withQuotesAll(false);
 
     /** The most common input, which need not be parsed in every style. */
     private static final Pattern UNAMBIGUOUS = Pattern.compile("\\d{4}-.*|\\d+ (day|hour|minute|second)s?");
@@ -55,19 +61,23 @@ public record TextStyle(
     }
 
     public TextStyle withDates(DateFormat format, DateOrder order) {
-        return new TextStyle(format, order, intervals, bytea, extraFloatDigits);
+        return new TextStyle(format, order, intervals, bytea, extraFloatDigits, quotesAll);
     }
 
     public TextStyle withIntervals(IntervalStyle style) {
-        return new TextStyle(dateFormat, dateOrder, style, bytea, extraFloatDigits);
+        return new TextStyle(dateFormat, dateOrder, style, bytea, extraFloatDigits, quotesAll);
     }
 
     public TextStyle withBytea(ByteaOutput output) {
-        return new TextStyle(dateFormat, dateOrder, intervals, output, extraFloatDigits);
+        return new TextStyle(dateFormat, dateOrder, intervals, output, extraFloatDigits, quotesAll);
     }
 
     public TextStyle withExtraFloatDigits(int digits) {
-        return new TextStyle(dateFormat, dateOrder, intervals, bytea, digits);
+        return new TextStyle(dateFormat, dateOrder, intervals, bytea, digits, quotesAll);
+    }
+
+    public TextStyle withQuotesAll(boolean all) {
+        return new TextStyle(dateFormat, dateOrder, intervals, bytea, extraFloatDigits, all);
     }
 
     /** Returns whether the text form of a type differs between styles. */
@@ -86,6 +96,7 @@ public record TextStyle(
         return switch (type.kind()) {
             case DATE, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE ->
                 dateFormat != DateFormat.ISO || dateOrder != DateOrder.MDY;
+            case REGCONFIG, REGDICTIONARY -> quotesAll;
             case INTERVAL -> intervals != IntervalStyle.POSTGRES;
             case REAL, DOUBLE_PRECISION -> extraFloatDigits <= 0;
             default -> type.kind() == SqlType.BYTEA.kind() && bytea != ByteaOutput.HEX;

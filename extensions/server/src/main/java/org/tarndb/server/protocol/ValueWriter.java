@@ -1,7 +1,5 @@
 package org.tarndb.server.protocol;
 
-import org.tarndb.storage.type.TypedElement;
-import org.tarndb.storage.type.SystemType;
 import java.math.BigDecimal;
 import java.time.ZoneId;
 import java.util.List;
@@ -16,9 +14,11 @@ import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.storage.type.TypedElement;
 
 /** The encoder of result values. The binary formats are those of PostgreSQL's {@code send} functions. */
 public final class ValueWriter {
@@ -183,11 +183,11 @@ public final class ValueWriter {
             List<@Nullable Object> values,
             ZoneId zone) {
         if (element.equals(SystemType.ANYELEMENT) && values.size() == 1 && values.get(0) instanceof String packed) {
-TypedElement only = TypedElement.unpack(packed);
-writeArray(out, only.type(), null, List.of(only.value()), zone);
-return;
-}
-ArrayShape shape = ArrayShape.of(values);
+            TypedElement only = TypedElement.unpack(packed);
+            writeArray(out, only.type(), null, List.of(only.value()), zone);
+            return;
+        }
+        ArrayShape shape = ArrayShape.of(values);
         out.int32(shape.dimensions())
                 .int32(values.stream().anyMatch(Objects::isNull) ? 1 : 0)
                 .int32(

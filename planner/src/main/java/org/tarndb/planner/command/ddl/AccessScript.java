@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
@@ -86,7 +87,8 @@ final class AccessScript {
     }
 
     private void addSettings(String command, Map<String, String> settings) {
-        settings.forEach((name, value) -> statements.add(command + " SET " + PgRoutines.setting(name, value)));
+        settings.forEach((name, value) ->
+                statements.add(command + " SET " + PgRoutines.setting(name, value, Definitions.STORED)));
     }
 
     private void addComment(String object, String text) {

@@ -197,7 +197,9 @@ public final class DdlGenerator {
                         : "USING " + shape.method().sqlName() + " ")
                 + indexColumns(table, shape)
                 + nullTreatment(shape)
-                + (shape.parameters().isEmpty() ? "" : " WITH (" + PgRelation.parameters(shape.parameters()) + ")")
+                + (shape.parameters().isEmpty()
+                        ? ""
+                        : " WITH (" + PgRelation.parameters(shape.parameters(), Definitions.STORED) + ")")
                 + (shape.predicate() == null ? "" : " WHERE " + shape.predicate());
     }
 
@@ -255,7 +257,10 @@ public final class DdlGenerator {
             case FUNCTION, PROCEDURE ->
                 name(catalog.containerOf(address)) + "("
                         + PgRoutines.arguments(
-                                (RoutineDef) catalog.containerOf(address), null, RoutineHandler::typeName)
+                                (RoutineDef) catalog.containerOf(address),
+                                false,
+                                Definitions.STORED,
+                                RoutineHandler::typeName)
                         + ")";
             case COLUMN, DEFAULT -> name(catalog.containerOf(address)) + "." + quote(name);
             case CONSTRAINT ->

@@ -207,7 +207,12 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
         }
         String value = clause == null
                 ? Objects.requireNonNullElse(session.setting(name), "")
-                : clause.values().isEmpty() ? null : SettingValues.ofList(name, clause.values());
+                : clause.values().isEmpty()
+                        ? null
+                        : SettingValues.ofList(
+                                name,
+                                clause.values(),
+                                ddl.session().context().session().style());
         if (value == null) {
             settings.remove(name);
         } else {

@@ -40,7 +40,7 @@ final class FormattingFunctions implements FunctionLibrary {
                         a -> a.isNull(0) ? null : new Formatter(a).format())
                 .acceptsNulls()
                 .stable(Input.TIME_ZONE);
-        d.scalar("quote_ident(text) -> text", "Quotes an identifier if necessary.", a -> quoteIdentifier(a.text(0)));
+        d.scalar("quote_ident(text) -> text", "Quotes an identifier if necessary.", a -> quoteIdentifier(a.text(0), a));
         d.scalar("quote_literal(any) -> text", "Quotes a value as a string literal.", a -> quoteLiteral(asText(a)))
                 .stable(Input.TIME_ZONE);
         d.scalar(
@@ -145,9 +145,10 @@ final class FormattingFunctions implements FunctionLibrary {
                 a.context().session().style()));
     }
 
-    private static String quoteIdentifier(String name) {
+    /** Reading the session prevents constant folding. Indexes are computed with the default style. */
+    private static String quoteIdentifier(String name, Arguments a) {
         ResultSize.check(2L * name.length());
-        return Identifiers.quote(name);
+        return a.context().session().style().quotesAll() ? Identifiers.alwaysQuote(name) : Identifiers.quote(name);
     }
 
     private static String quoteLiteral(String text) {
@@ -204,9 +205,9 @@ final class FormattingFunctions implements FunctionLibrary {
             return arguments.isNull(lastArgument) ? null : arguments.print(lastArgument);
         }
 
-        private static String convert(@Nullable String value, char type) {
+        private String convert(@Nullable String value, char type) {
             if (value != null) {
-                return type == 'I' ? quoteIdentifier(value) : type == 'L' ? quoteLiteral(value) : value;
+                return type == 'I' ? quoteIdentifier(value, arguments) : type == 'L' ? quoteLiteral(value) : value;
             }
             if (type == 'I') {
                 throw new TarnException(

@@ -319,7 +319,7 @@ final class ObjectFunctions implements FunctionLibrary {
                                 .map(query -> "CREATE RULE \"_RETURN\" AS\n    ON SELECT TO "
                                         + (a.bool(1)
                                                 ? names(a).printRelation(view.name())
-                                                : PgNames.qualified(view.name()))
+                                                : names(a).qualified(view.name()))
                                         + " DO INSTEAD " + query)));
         lookup(
                 d,
@@ -331,7 +331,7 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_get_function_result(oid) -> text",
                 "Result type of a function.",
                 a -> routine(a)
-                        .map(routine -> PgRoutines.result(routine, names(a)::printType))
+                        .map(routine -> PgRoutines.result(routine, definitions(a), names(a)::printType))
                         .or(() -> function(a).map(PgFunctions::printResult)));
         lookup(d, "pg_get_function_arguments(oid) -> text", "Parameters of a function.", a -> arguments(a, true));
         lookup(
@@ -379,8 +379,7 @@ final class ObjectFunctions implements FunctionLibrary {
 
     private static Optional<String> arguments(Arguments a, boolean withDefaults) {
         return routine(a)
-                .map(routine ->
-                        PgRoutines.arguments(routine, withDefaults ? definitions(a) : null, names(a)::printType))
+                .map(routine -> PgRoutines.arguments(routine, withDefaults, definitions(a), names(a)::printType))
                 .or(() -> function(a).map(function -> PgFunctions.print(function.parameters())));
     }
 
@@ -576,7 +575,10 @@ final class ObjectFunctions implements FunctionLibrary {
     }
 
     static PgNames names(Arguments a) {
-        return new PgNames(objects(a), a.context().session().searchPath());
+        return new PgNames(
+                objects(a),
+                a.context().session().searchPath(),
+                a.context().session().style().quotesAll());
     }
 
     static Optional<PgRelation> relation(Arguments a, int index) {
@@ -620,7 +622,7 @@ final class ObjectFunctions implements FunctionLibrary {
                     ErrorCode.UNDEFINED_COLUMN, "column \"" + a.text(1) + "\" of relation", table.name());
         }
         SequenceDef sequence = objects(a).catalog().sequenceOf(table, a.text(1));
-        return sequence == null ? null : PgNames.qualified(sequence.name());
+        return sequence == null ? null : names(a).qualified(sequence.name());
     }
 
     private static long indexesSize(Arguments a, PgRelation table) {

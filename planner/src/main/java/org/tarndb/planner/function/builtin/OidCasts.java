@@ -12,7 +12,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
@@ -211,12 +210,12 @@ public record OidCasts(OidAlias alias, PgNames names) {
     }
 
     private String print(Candidate function) {
-        String name = Identifiers.quote(function.name.name());
+        String name = names.quote(function.name.name());
         List<Candidate> visible = candidates(name);
         if (alias == OidAlias.REGPROC) {
-            return visible.equals(List.of(function)) ? name : PgNames.qualified(function.name);
+            return visible.equals(List.of(function)) ? name : names.qualified(function.name);
         }
-        return (visible.contains(function) ? name : PgNames.qualified(function.name)) + printTypes(function.inputs);
+        return (visible.contains(function) ? name : names.qualified(function.name)) + printTypes(function.inputs);
     }
 
     private String printTypes(List<Long> types) {
@@ -298,15 +297,15 @@ public record OidCasts(OidAlias alias, PgNames names) {
             case REGCOLLATION ->
                 Stream.of(Collation.values())
                         .filter(known -> known.oid() == oid)
-                        .map(known -> Identifiers.quote(known.sqlName()))
+                        .map(known -> names.quote(known.sqlName()))
                         .findFirst();
-            case REGNAMESPACE -> Optional.ofNullable(objects.schema(oid)).map(Identifiers::quote);
+            case REGNAMESPACE -> Optional.ofNullable(objects.schema(oid)).map(names::quote);
             case REGROLE ->
-                Optional.ofNullable(objects.user(oid)).map(UserDef::name).map(Identifiers::quote);
-            case REGPROC -> PgFunctions.nameOf(oid);
+                Optional.ofNullable(objects.user(oid)).map(UserDef::name).map(names::quote);
+            case REGPROC -> PgFunctions.nameOf(oid).map(names::quote);
             case REGPROCEDURE ->
                 PgFunctions.nameOf(oid)
-                        .map(name -> Identifiers.quote(name)
+                        .map(name -> names.quote(name)
                                 + printTypes(PgFunctions.find(oid)
                                         .map(function -> candidate(Map.entry(oid, function)).inputs)
                                         .orElse(List.of())));
