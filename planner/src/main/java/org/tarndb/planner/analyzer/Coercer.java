@@ -156,7 +156,7 @@ public final class Coercer {
     Expr sequenceName(Expr name) {
         Expr text = coerce(name, SqlType.TEXT);
         if (!isUnknown(name) || !(text instanceof Literal literal)) {
-            return coerce(coerce(text, OidAlias.REGCLASS.type()), SqlType.TEXT);
+            return Call.of("$sequence_name", text);
         }
         if (literal.value() instanceof String written && !context.hasCheckedNames()) {
             context.requireSchemaUsage(written);
@@ -453,7 +453,7 @@ public final class Coercer {
 
     /** Returns whether a type is a row type without a name. */
     static boolean isRecord(SqlType type) {
-        return type.kind() == TypeKind.ROW && type.isPseudoType();
+        return type.kind() == TypeKind.ROW && type.isPseudoType() && !type.isSystemRow();
     }
 
     /** Gives each NULL in a row constructor the type that another alternative has in that field. */

@@ -1,19 +1,15 @@
 package org.tarndb.planner.catalog;
 
-import static org.tarndb.parser.Identifiers.quote;
-
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -57,20 +53,6 @@ public record PgTrigger(
         KEY_FUNCTIONS.forEach(name -> names.put(FIRST_KEY_FUNCTION_OID + KEY_FUNCTIONS.indexOf(name), name));
         Stream.of(TriggerDef.BuiltIn.values()).forEach(function -> names.put(function.oid(), function.toString()));
         return names;
-    }
-
-    /** Returns the name of a built-in trigger function. */
-    public static Optional<String> functionName(long oid) {
-        long index = oid - FIRST_KEY_FUNCTION_OID;
-        if (index >= 0 && index < KEY_FUNCTIONS.size()) {
-            return Optional.of(quote(KEY_FUNCTIONS.get((int) index)));
-        }
-        return oid == UNIQUE_FUNCTION_OID
-                ? Optional.of(UNIQUE_FUNCTION)
-                : Stream.of(TriggerDef.BuiltIn.values())
-                        .filter(function -> function.oid() == oid)
-                        .map(Object::toString)
-                        .findFirst();
     }
 
     /** Returns the internal triggers of a constraint. */
@@ -183,7 +165,7 @@ public record PgTrigger(
     public String definition(PgNames names, Definitions definitions, boolean pretty) {
         return definition(
                 names.objects().catalog(),
-                object -> object == relation && !pretty ? PgNames.qualified(object.name()) : names.print(object),
+                object -> object == relation && !pretty ? names.qualified(object.name()) : names.print(object),
                 definitions,
                 pretty);
     }
@@ -193,10 +175,12 @@ public record PgTrigger(
             Catalog catalog, Function<SchemaObject, String> names, Definitions definitions, boolean pretty) {
         StringBuilder sql = new StringBuilder(trigger.constraintName() == null ? "CREATE" : "CREATE CONSTRAINT");
         sql.append(" TRIGGER ")
-                .append(quote(trigger.name()))
+                .append(definitions.quote(trigger.name()))
                 .append(' ')
                 .append(trigger.timing().sql());
-        sql.append(trigger.events().stream().map(this::event).collect(Collectors.joining(" OR ", " ", " ON ")));
+        sql.append(trigger.events().stream()
+                .map(event -> event(event, definitions))
+                .collect(Collectors.joining(" OR ", " ", " ON ")));
         sql.append(names.apply(relation));
         SchemaObject referenced = catalog.object(trigger.referencedTableId());
         sql.append(referenced == null ? "" : " FROM " + names.apply(referenced));
@@ -205,17 +189,17 @@ public record PgTrigger(
             sql.append(trigger.deferral().isInitiallyDeferred() ? "DEFERRED" : "IMMEDIATE");
         }
         sql.append(trigger.hasTransitionTables() ? " REFERENCING" : "");
-        sql.append(trigger.oldTable() == null ? "" : " OLD TABLE AS " + quote(trigger.oldTable()));
-        sql.append(trigger.newTable() == null ? "" : " NEW TABLE AS " + quote(trigger.newTable()));
+        sql.append(trigger.oldTable() == null ? "" : " OLD TABLE AS " + definitions.quote(trigger.oldTable()));
+        sql.append(trigger.newTable() == null ? "" : " NEW TABLE AS " + definitions.quote(trigger.newTable()));
         sql.append(" FOR EACH ").append(trigger.level());
         sql.append(trigger.condition() == null ? "" : " WHEN (" + condition(definitions, pretty) + ")");
-        return sql + " " + action(catalog, names);
+        return sql + " " + action(catalog, names, definitions);
     }
 
-    private String event(Event event) {
+    private String event(Event event, Definitions definitions) {
         return event != Event.UPDATE || trigger.columns().isEmpty()
                 ? event.name()
-                : columnNames().map(Identifiers::quote).collect(Collectors.joining(", ", "UPDATE OF ", ""));
+                : columnNames().map(definitions::quote).collect(Collectors.joining(", ", "UPDATE OF ", ""));
     }
 
     public @Nullable String condition(Definitions definitions, boolean pretty) {
@@ -225,10 +209,11 @@ public record PgTrigger(
     }
 
     /** Returns the EXECUTE FUNCTION clause. */
-    public String action(Catalog catalog, Function<SchemaObject, String> names) {
+    public String action(Catalog catalog, Function<SchemaObject, String> names, Definitions definitions) {
         return "EXECUTE FUNCTION "
                 + (trigger.function() == null
-                        ? functionName(functionOid()).orElseThrow()
+                        ? definitions.quote(
+                                Objects.requireNonNull(builtInFunctions().get(functionOid())))
                         : names.apply(catalog.containerOf(trigger.function())))
                 + trigger.arguments().stream().map(SqlType.TEXT::literal).collect(Collectors.joining(", ", "(", ")"));
     }

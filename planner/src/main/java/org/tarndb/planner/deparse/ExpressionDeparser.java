@@ -1,7 +1,5 @@
 package org.tarndb.planner.deparse;
 
-import static org.tarndb.parser.Identifiers.quote;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,7 +12,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ArrayComparison;
@@ -65,13 +62,12 @@ import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.ExpressionDomains;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.catalog.PgNames;
-import org.tarndb.planner.catalog.PgRelation;
-import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.builtin.OidCasts;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -130,7 +126,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private final Deparser deparser;
-    private final PgNames names;
+    final PgNames names;
     private final BindContext context;
     private final Bindings bindings;
     private final Output out;
@@ -286,7 +282,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     void window(Window.WindowSpecification window) {
         List<Runnable> parts = new ArrayList<>();
         if (window.base() != null) {
-            parts.add(() -> out.add(quote(Objects.requireNonNull(window.base()).text())));
+            parts.add(() ->
+                    out.add(names.quote(Objects.requireNonNull(window.base()).text())));
         }
         if (!window.partitionBy().isEmpty()) {
             parts.add(() -> out.add("PARTITION BY ")
@@ -377,15 +374,13 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         if (text == null) {
             return "NULL";
         }
-        if (type.equals(OidAlias.REGCLASS.type())) {
-            PgRelation relation = text.matches("\\d+")
-                    ? null
-                    : new PgNames(names.objects(), context.names().path()).findRelation(text);
-            return SqlPrinter.quoteLiteral(relation == null ? text : names.printRelation(relation.name()));
-        }
-        if (type.equals(OidAlias.REGTYPE.type())) {
-            PgType named = new PgNames(names.objects(), context.names().path()).findType(text);
-            return SqlPrinter.quoteLiteral(named == null ? text : names.printType(named, null));
+        if (type.baseType().kind() == TypeKind.OID_ALIAS) {
+            OidCasts casts = new OidCasts(
+                    OidAlias.of(type.baseType()),
+                    new PgNames(names.objects(), context.names().path()));
+            UnaryOperator<String> print = name -> casts.tryFind(name).isEmpty() ? name : casts.translate(name, names);
+            return SqlPrinter.quoteLiteral(
+                    type.kind() == TypeKind.ARRAY ? OidCasts.mapElements(text, print) : print.apply(text));
         }
         if (type.isPseudoType() && !(type instanceof SystemType)) {
             return SqlPrinter.quoteLiteral(text);
@@ -395,7 +390,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 value instanceof Boolean ? value.toString() : type.format(value, deparser.zone(), deparser.style());
         if (RegconfigType.UNACCENT.equals(value)) {
             // PostgreSQL finds this dictionary only in the schema of the extension with the same name.
-            ExtensionDef extension = names.objects().catalog().extension(printed);
+            ExtensionDef extension = names.objects().catalog().extension(RegconfigType.UNACCENT.name());
             printed = (extension == null ? "" : names.prefix(extension.name().schema())) + printed;
         }
         boolean bare = switch (type.kind()) {
@@ -865,7 +860,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         if (node.escape() != null) {
             SqlType type = typeOf(node.operand()).type().kind() == TypeKind.BYTEA ? SqlType.BYTEA : SqlType.TEXT;
             List<Term> arguments = List.of(convert(pattern, type), convert(term(node.escape()), type));
-            pattern = new Term(Form.CALL, of(type), null, () -> list("like_escape(", arguments, ")"));
+            pattern = new Term(Form.CALL, of(type), null, () -> list(names.quote("like_escape") + "(", arguments, ")"));
         }
         return binary(
                 (node.negated() ? "!~~" : "~~") + (node.ignoreCase() ? "*" : ""),
@@ -1052,7 +1047,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     public Term visitCollate(Collate node) {
         Term operand = resolve(term(node.operand()));
         return operation(
-                Form.OTHER, operand.type, "", List.of(operand), "", " COLLATE " + Identifiers.quote(node.collation()));
+                Form.OTHER, operand.type, "", List.of(operand), "", " COLLATE " + names.quote(node.collation()));
     }
 
     @Override
@@ -1164,7 +1159,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         .add((bare ? "." : ").")
                                 + (node.field() == null
                                         ? "*"
-                                        : quote(node.field().text()))));
+                                        : names.quote(node.field().text()))));
     }
 
     @Override
@@ -1231,7 +1226,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             return make(
                     Form.CALL,
                     node,
-                    () -> list("EXTRACT(" + given.get(0).literal + " FROM ", shown.subList(1, 2), ")"));
+                    () -> list(
+                            "EXTRACT(" + names.quoteBuiltIn(Objects.requireNonNull(given.get(0).literal)) + " FROM ",
+                            shown.subList(1, 2),
+                            ")"));
         }
         String syntax = syntaxOf(node, arguments);
         if (syntax != null) {
@@ -1252,7 +1250,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         String schema =
                 qualifier == null ? Catalog.PG_CATALOG : qualifier.last().text();
         boolean visible = names.prefix(schema).isEmpty()
-                && names.findRoutines(quote(name)).stream()
+                && names.findRoutines(names.quote(name)).stream()
                         .noneMatch(other -> other.inputOids().equals(oidsOf(arguments))
                                 && names.precedes(other.name().schema(), schema));
         String printed =
@@ -1274,8 +1272,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     /** Returns the name of a function, with its schema if it is not visible or a built-in function hides it. */
     private String functionName(String schema, String name, boolean visible, List<Term> arguments) {
         boolean bare = visible && !(names.precedes(Catalog.PG_CATALOG, schema) && isBuiltIn(name, arguments));
-        return (bare ? "" : quote(SearchPath.isTemporary(schema) ? SearchPath.TEMPORARY_ALIAS : schema) + ".")
-                + quote(name);
+        return (bare ? "" : names.quote(SearchPath.isTemporary(schema) ? SearchPath.TEMPORARY_ALIAS : schema) + ".")
+                + names.quote(name);
     }
 
     private boolean isBuiltIn(String name, List<Term> arguments) {
@@ -1317,7 +1315,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 out.add(i == 0 ? "" : ", ").add(i == variadic ? "VARIADIC ARRAY[" : "");
                 if (node.arguments().get(i) instanceof NamedArgument named) {
                     out.add((named.variadic() ? "VARIADIC " : "")
-                            + (named.name() == null ? "" : quote(named.name().text()) + " => "));
+                            + (named.name() == null
+                                    ? ""
+                                    : names.quote(named.name().text()) + " => "));
                 }
                 Term argument = arguments.get(i);
                 out.add((node.distinct() ? resolve(argument) : argument).printer);
@@ -1367,7 +1367,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         }
         out.add(node.nullTreatment() == FunctionCall.NullTreatment.IGNORE ? ") IGNORE NULLS" : ")");
         if (node.over() instanceof Window.WindowName window) {
-            out.add(" OVER " + quote(window.name().text()));
+            out.add(" OVER " + names.quote(window.name().text()));
         } else if (node.over() instanceof Window.WindowSpecification window) {
             out.add(" OVER ");
             window(window);

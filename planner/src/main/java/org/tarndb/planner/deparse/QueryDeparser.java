@@ -1,6 +1,5 @@
 package org.tarndb.planner.deparse;
 
-import static org.tarndb.parser.Identifiers.quote;
 import static org.tarndb.planner.deparse.Output.STEP;
 
 import java.util.ArrayDeque;
@@ -8,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.Iterator;
@@ -128,6 +128,9 @@ final class QueryDeparser {
     /** The FROM items inside each aliased join, which are visible only there. */
     private final Map<Join, List<Alias>> hidden = new IdentityHashMap<>();
 
+    /** The names to print in the USING clause of each join. */
+    private final Map<Join, List<String>> usingNames = new IdentityHashMap<>();
+
     private int depth;
 
     private boolean omitsQualifiers;
@@ -151,7 +154,7 @@ final class QueryDeparser {
 
     /** Returns the name of a column, which is qualified unless the whole query has a single FROM item. */
     String column(QualifiedName name, boolean qualified) {
-        String column = quote(columnName(name));
+        String column = names.quote(columnName(name));
         Alias source = sourceOf(name);
         if (omitsQualifiers) {
             return column;
@@ -175,7 +178,7 @@ final class QueryDeparser {
         }
         return owner instanceof DomainDef
                 ? "VALUE"
-                : name.texts().stream().map(Identifiers::quote).collect(Collectors.joining("."));
+                : name.texts().stream().map(names::quote).collect(Collectors.joining("."));
     }
 
     private @Nullable Alias sourceOf(QualifiedName name) {
@@ -210,8 +213,8 @@ final class QueryDeparser {
     private String parameter(String name) {
         return (aliases.isEmpty()
                         ? ""
-                        : quote(Objects.requireNonNull(owner).name().name()) + ".")
-                + quote(name);
+                        : names.quote(Objects.requireNonNull(owner).name().name()) + ".")
+                + names.quote(name);
     }
 
     String parameter(int index) {
@@ -244,8 +247,8 @@ final class QueryDeparser {
                 .findFirst()
                 .orElseThrow();
         nested(() -> {
-            declare(target.getKey(), Set.of());
-            DmlDeparser.sources(statement).forEach(item -> declare(item, Set.of()));
+            declare(target.getKey(), Map.of());
+            DmlDeparser.sources(statement).forEach(item -> declare(item, Map.of()));
             with(with);
             inserted = statement instanceof Insert ? aliasFor(target.getKey()) : null;
             insertedRows = statement instanceof Insert insert && insert.source() != null
@@ -273,7 +276,7 @@ final class QueryDeparser {
         String printed = Objects.requireNonNull(aliasFor(table)).printed;
         List<String> parts = table.name().texts();
         out.add(names.printRelation(new ObjectName(parts.get(0), parts.get(1))))
-                .add(table.alias() != null || !printed.equals(parts.get(1)) ? prefix + quote(printed) : "");
+                .add(table.alias() != null || !printed.equals(parts.get(1)) ? prefix + names.quote(printed) : "");
     }
 
     private void nested(Runnable printer) {
@@ -341,11 +344,11 @@ final class QueryDeparser {
     String wholeRow(QualifiedName table, boolean qualified) {
         Alias source = named(table);
         if (source == null) {
-            return quote(table.last().text()) + (depth == 0 ? ".*" : "");
+            return names.quote(table.last().text()) + (depth == 0 ? ".*" : "");
         }
         return bindings.scalarFunctions().contains(source.item)
-                ? qualifier(source, qualified) + quote(source.columns.get(0))
-                : quote(source.printed) + ".*";
+                ? qualifier(source, qualified) + names.quote(source.columns.get(0))
+                : names.quote(source.printed) + ".*";
     }
 
     List<OutputColumn> columnsOf(Node node) {
@@ -379,7 +382,7 @@ final class QueryDeparser {
         List<OutputColumn> columns = columnsOf(query);
         List<Target> targets = new ArrayList<>();
         if (clauses.body() instanceof Select select) {
-            select.from().forEach(item -> declare(item, Set.of()));
+            select.from().forEach(item -> declare(item, Map.of()));
         }
         with(clauses.with());
         if (clauses.body() instanceof Select select) {
@@ -431,12 +434,21 @@ final class QueryDeparser {
                 : new QueryExpression(null, query, List.of(), null, List.of(), query.position());
     }
 
-    /** Chooses the names of a FROM item, which is part of joins on the columns in {@code using}. */
-    private void declare(TableReference item, Set<String> using) {
+    /**
+     * Chooses the names of a FROM item.
+     *
+     * @param using the printed names, by label, of the columns that the enclosing joins merge
+     */
+    private void declare(TableReference item, Map<String, String> using) {
         if (item instanceof Join join) {
-            Set<String> all = new HashSet<>(using);
-            usingOf(join).forEach(name -> all.add(name.text()));
-            joined.addAll(all);
+            Map<String, String> all = new HashMap<>(using);
+            List<String> printed = new ArrayList<>();
+            for (Identifier name : usingOf(join)) {
+                all.putIfAbsent(name.text(), unique(name.text(), all::containsValue));
+                printed.add(all.get(name.text()));
+            }
+            usingNames.put(join, printed);
+            joined.addAll(all.keySet());
             declare(join.left(), all);
             declare(join.right(), all);
             return;
@@ -448,14 +460,14 @@ final class QueryDeparser {
         Join join = joinOf(item);
         if (join != null) {
             int first = aliases.size();
-            declare(join, Set.of());
+            declare(join, usingAliases((DerivedTable) item, join, using));
             List<Alias> inner = aliases.subList(first, aliases.size());
             hidden.put(join, List.copyOf(inner));
             inner.replaceAll(child -> child.withStored(""));
             // The query cannot refer to the columns that the joined tables have gained.
             List<Expr> selected = selectedBy((DerivedTable) item);
             Iterator<OutputColumn> column = columnsOf(join).iterator();
-            List<String> all = columnNames(join, Alias::labels);
+            List<String> all = columnNames(join, false);
             for (int i = 0; i < all.size(); i++) {
                 if (all.get(i).isEmpty() || !selected.contains(column.next().expr())) {
                     labels.add(i, "");
@@ -466,12 +478,43 @@ final class QueryDeparser {
         List<String> columns = new ArrayList<>(ownColumns(item));
         for (int i = 0, position = 1; i < columns.size(); i++) {
             String label = labels.get(i);
-            if (!label.isEmpty() && (position++ < written || using.contains(label))) {
-                columns.set(i, label);
+            if (!label.isEmpty() && (position++ < written || using.containsKey(label))) {
+                columns.set(i, using.getOrDefault(label, label));
             }
         }
         makeUnique(columns, labels, using);
         add(item, stored, written > 0 ? stored : ownName(item), labels, columns);
+    }
+
+    /**
+     * Returns the names that a join alias gives to the USING columns, which PostgreSQL moves to the joined items.
+     * Returns none if that could change the meaning of an unqualified name inside the join.
+     */
+    private Map<String, String> usingAliases(DerivedTable item, Join join, Map<String, String> outer) {
+        Map<String, String> renamed = new HashMap<>();
+        Iterator<String> labels = labelsOf(item).iterator();
+        for (Identifier name : usingOf(join)) {
+            String label = labels.next();
+            renamed.put(name.text(), unique(outer.getOrDefault(label, label), renamed::containsValue));
+        }
+        SqlPrinter.rewrite(item.query(), new SqlRewriter() {
+            @Override
+            public List<SelectItem> selectItem(SelectItem selected) {
+                return ((Select) item.query()).items().contains(selected) ? List.of() : List.of(selected);
+            }
+
+            @Override
+            public QualifiedName column(QualifiedName name) {
+                String text = name.last().text();
+                if (name.isSimple()
+                        && bindings.sources().get(name) == null
+                        && (renamed.containsKey(text) || renamed.containsValue(text))) {
+                    renamed.clear();
+                }
+                return name;
+            }
+        });
+        return renamed;
     }
 
     private Alias add(
@@ -482,8 +525,8 @@ final class QueryDeparser {
     }
 
     /** Numbers the repeated labels, and the names that repeat or that an unqualified name in the query would denote. */
-    private void makeUnique(List<String> columns, List<String> labels, Set<String> using) {
-        Set<String> reserved = new HashSet<>(using);
+    private void makeUnique(List<String> columns, List<String> labels, Map<String, String> using) {
+        Set<String> reserved = new HashSet<>(using.values());
         bindings.sources().forEach((name, source) -> {
             if (source == null && name.isSimple()) {
                 reserved.add(name.last().text());
@@ -497,9 +540,12 @@ final class QueryDeparser {
                 .toList()) {
             String label = labels.get(i);
             boolean repeats = !label.isEmpty() && !seen.add(label);
-            boolean keeps = !repeats && columns.get(i).equals(label) && !taken.contains(label);
-            columns.set(
-                    i, keeps ? label : unique(columns.get(i), name -> taken.contains(name) || reserved.contains(name)));
+            boolean keeps = !repeats
+                    && (using.containsKey(label)
+                            || (columns.get(i).equals(label) && !taken.contains(label) && !using.containsValue(label)));
+            if (!keeps) {
+                columns.set(i, unique(columns.get(i), name -> taken.contains(name) || reserved.contains(name)));
+            }
             taken.add(columns.get(i));
             labels.set(i, repeats ? label + "\0" + i : label);
         }
@@ -509,7 +555,7 @@ final class QueryDeparser {
     private List<String> ownColumns(TableReference item) {
         Join join = joinOf(item);
         if (join != null) {
-            return columnNames(join, Alias::columns);
+            return columnNames(join, true);
         }
         return isRelation(item)
                 ? columnsOf(item).stream().map(column -> column.column().name()).toList()
@@ -517,14 +563,17 @@ final class QueryDeparser {
     }
 
     /** Returns the stored or printed column names of a declared FROM item, in the order of {@code *}. */
-    private List<String> columnNames(TableReference item, Function<Alias, List<String>> names) {
+    private List<String> columnNames(TableReference item, boolean printed) {
         if (!(item instanceof Join join)) {
-            return names.apply(Objects.requireNonNull(aliasFor(item)));
+            Alias alias = Objects.requireNonNull(aliasFor(item));
+            return printed ? alias.columns : alias.labels;
         }
-        List<String> using = usingOf(join).stream().map(Identifier::text).toList();
+        List<String> using = printed
+                ? Objects.requireNonNull(usingNames.get(join))
+                : usingOf(join).stream().map(Identifier::text).toList();
         List<String> columns = new ArrayList<>(using);
         for (TableReference side : List.of(join.left(), join.right())) {
-            columnNames(side, names).stream()
+            columnNames(side, printed).stream()
                     .filter(name -> !using.contains(name))
                     .forEach(columns::add);
         }
@@ -594,7 +643,7 @@ final class QueryDeparser {
         with.tables().forEach(table -> commonTables.add(table.name().text()));
         out.level += STEP;
         out.add(with.recursive() ? " WITH RECURSIVE " : " WITH ").list(ordered(with), ", ", table -> {
-            out.add(quote(table.name().text()) + (table.columns().isEmpty() ? "" : identifiers(table.columns())))
+            out.add(names.quote(table.name().text()) + (table.columns().isEmpty() ? "" : identifiers(table.columns())))
                     .add(
                             table.materialized() == null
                                     ? " AS ("
@@ -631,8 +680,8 @@ final class QueryDeparser {
         return found[0];
     }
 
-    private static String identifiers(List<Identifier> names) {
-        return names.stream().map(name -> quote(name.text())).collect(Collectors.joining(", ", "(", ")"));
+    private String identifiers(List<Identifier> list) {
+        return list.stream().map(name -> names.quote(name.text())).collect(Collectors.joining(", ", "(", ")"));
     }
 
     /** Declares a VALUES list as a FROM item, which is how PostgreSQL stores it, and returns its columns. */
@@ -684,7 +733,7 @@ final class QueryDeparser {
             }
             out.add(")");
         });
-        out.add(selects ? ") " + quote(name) : "");
+        out.add(selects ? ") " + names.quote(name) : "");
     }
 
     private static @Nullable ColumnDef typeOf(List<OutputColumn> columns, int position) {
@@ -725,7 +774,7 @@ final class QueryDeparser {
         condition(" HAVING ", 0, select.having());
         if (!select.windows().isEmpty()) {
             out.clause(" WINDOW ", 1).list(select.windows(), ", ", window -> {
-                out.add(quote(window.name().text()) + " AS ");
+                out.add(names.quote(window.name().text()) + " AS ");
                 expressions.window(window.specification());
             });
         }
@@ -746,11 +795,13 @@ final class QueryDeparser {
                     ? columnName(column.name())
                     : namesMatter ? null : "?column?";
             String printed = value instanceof FieldSelection field ? columnOf(field, false) : null;
-            boolean isBare = label.equals(implied) || (printed != null && ("." + printed).endsWith("." + quote(label)));
+            boolean isBare =
+                    label.equals(implied) || (printed != null && ("." + printed).endsWith("." + names.quote(label)));
             Runnable printer = expressions.selected(
                     value,
                     expressions.typed(value, untyped ? ExpressionDeparser.of(SqlType.UNKNOWN) : typeOf(results, i)));
-            out.add(i == 0 ? " " : ", ").item(i == 0, () -> out.add(printer).add(isBare ? "" : " AS " + quote(label)));
+            out.add(i == 0 ? " " : ", ")
+                    .item(i == 0, () -> out.add(printer).add(isBare ? "" : " AS " + names.quote(label)));
         }
     }
 
@@ -836,7 +887,7 @@ final class QueryDeparser {
                 key,
                 outputs.stream()
                         .anyMatch(output ->
-                                text.endsWith("." + quote(output.label)) && !text.equals(keyText(output.value))));
+                                text.endsWith("." + names.quote(output.label)) && !text.equals(keyText(output.value))));
     }
 
     /** Returns the sort keys of a window, which may be those of the named window that it extends. */
@@ -863,7 +914,8 @@ final class QueryDeparser {
         if (source == null || node.field() == null) {
             return null;
         }
-        return qualifier(source, qualified) + quote(source.column(node.field().text()));
+        return qualifier(source, qualified)
+                + names.quote(source.column(node.field().text()));
     }
 
     /** Returns whether a name denotes a parameter of a routine or the value of a domain. */
@@ -882,7 +934,7 @@ final class QueryDeparser {
 
     private String qualifier(Alias source, boolean required) {
         return required || depth > 1 || owner instanceof RoutineDef || aliases.size() > 1
-                ? quote(source.printed) + "."
+                ? names.quote(source.printed) + "."
                 : "";
     }
 
@@ -955,9 +1007,9 @@ final class QueryDeparser {
             out.add(table.only() ? "ONLY " : "")
                     .add(
                             parts.size() == 1
-                                    ? quote(parts.get(0))
+                                    ? names.quote(parts.get(0))
                                     : commonTables.contains(parts.get(1))
-                                            ? quote(parts.get(0)) + "." + quote(parts.get(1))
+                                            ? names.quote(parts.get(0)) + "." + names.quote(parts.get(1))
                                             : names.printRelation(new ObjectName(parts.get(0), parts.get(1))));
         } else if (aliased != null) {
             int size = aliases.size();
@@ -989,7 +1041,7 @@ final class QueryDeparser {
                                     .list(
                                             columns.columns(),
                                             ", ",
-                                            column -> out.add(quote(column.text()) + " "
+                                            column -> out.add(names.quote(column.text()) + " "
                                                     + expressions.typeName(context.declare(type.next()))))
                                     .add(")");
                         }
@@ -1000,12 +1052,15 @@ final class QueryDeparser {
         }
         boolean listsColumns = !declared.columns.equals(ownColumns(item))
                 || item instanceof TableFunction
-                || (!isRelation(item) && alias != null && !alias.columns().isEmpty());
+                || (!isRelation(item)
+                        && aliased == null
+                        && alias != null
+                        && !alias.columns().isEmpty());
         if (listsColumns
                 || (alias != null && alias.written() > 0)
                 || item instanceof DerivedTable
                 || !declared.printed.equals(ownName(item))) {
-            out.add(" " + quote(declared.printed));
+            out.add(" " + names.quote(declared.printed));
         }
         if (listsColumns) {
             Iterator<TypeName> type = types.iterator();
@@ -1013,7 +1068,7 @@ final class QueryDeparser {
                     .list(
                             declared.columns,
                             ", ",
-                            column -> out.add(quote(column)
+                            column -> out.add(names.quote(column)
                                     + (type.hasNext() ? " " + expressions.typeName(context.declare(type.next())) : "")))
                     .add(")");
         }
@@ -1078,7 +1133,9 @@ final class QueryDeparser {
 
     private void join(Join join) {
         boolean nested = out.pretty && join.right() instanceof Join;
-        List<Identifier> using = usingOf(join);
+        List<Identifier> using = Objects.requireNonNull(usingNames.get(join)).stream()
+                .map(Identifiers::of)
+                .toList();
         boolean cross = join.on() == null
                 && using.isEmpty()
                 && (join.type() == Join.Type.INNER || join.type() == Join.Type.CROSS);
@@ -1171,7 +1228,7 @@ final class QueryDeparser {
                             " FOR "
                                     + Collections.max(locks.stream()
                                             .map(LockClause::strength)
-                                            .toList()) + " OF " + quote(alias.printed),
+                                            .toList()) + " OF " + names.quote(alias.printed),
                             0)
                     .add(
                             policies.contains(LockClause.WaitPolicy.NOWAIT)

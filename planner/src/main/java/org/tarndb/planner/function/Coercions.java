@@ -83,7 +83,7 @@ public final class Coercions {
                         || (declared != null && Context.valueOf(declared.name()).compareTo(context) <= 0);
             }
         }
-        if (from.equals(SystemType.NODE_TREE) && to.equals(SqlType.TEXT)) {
+        if (SystemType.isSerialized(from) && to.equals(SqlType.TEXT)) {
             return true;
         }
         if (from.kind() != to.kind()) {

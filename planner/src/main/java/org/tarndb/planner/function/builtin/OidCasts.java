@@ -1,15 +1,17 @@
 package org.tarndb.planner.function.builtin;
 
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.tarndb.parser.Identifiers;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
@@ -22,6 +24,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
@@ -30,7 +33,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
 /** The conversions of names and OIDs to the OID alias types. */
-record OidCasts(OidAlias alias, PgNames names) {
+public record OidCasts(OidAlias alias, PgNames names) {
 
     private static final Pattern SIGNATURE = Pattern.compile("(?s)((?:[^(\"]++|\"[^\"]*+\")++)\\((.*)\\)");
 
@@ -38,7 +41,7 @@ record OidCasts(OidAlias alias, PgNames names) {
     private record Candidate(long oid, ObjectName name, List<Long> inputs) {}
 
     /** Converts a name or an OID, and fails for an unknown name. */
-    NamedOid require(Object value) {
+    public NamedOid require(Object value) {
         return find(value).orElseThrow(() -> switch (alias) {
             case REGCLASS -> undefined(ErrorCode.UNDEFINED_TABLE, "relation", value);
             case REGTYPE -> undefined(ErrorCode.UNDEFINED_OBJECT, "type", value);
@@ -57,6 +60,20 @@ record OidCasts(OidAlias alias, PgNames names) {
         });
     }
 
+    /** Returns the text that denotes the same object under another search path. Fails for an unknown name. */
+    public String translate(String text, PgNames reader) {
+        return new OidCasts(alias, reader).require(require(text).oid()).name();
+    }
+
+    /** Applies a function to each name in the text of an array. */
+    public static String mapElements(String text, UnaryOperator<String> change) {
+        SqlType texts = SqlType.array(SqlType.TEXT);
+        List<?> array = (List<?>) texts.parse(text, ZoneOffset.UTC);
+        List<@Nullable String> elements = new ArrayList<>();
+        array.forEach(name -> elements.add(name == null ? null : change.apply((String) name)));
+        return texts.format(ArrayShape.of(array).apply(elements), ZoneOffset.UTC);
+    }
+
     static TarnException undefined(ErrorCode code, String kind, Object name) {
         return new TarnException(code, kind + " \"" + name + "\" does not exist");
     }
@@ -67,7 +84,7 @@ record OidCasts(OidAlias alias, PgNames names) {
     }
 
     /** Like {@link #find}, but also returns nothing for a malformed name, or a signature with an unknown type. */
-    Optional<NamedOid> tryFind(Object value) {
+    public Optional<NamedOid> tryFind(Object value) {
         try {
             return find(value);
         } catch (TarnException e) {
@@ -193,12 +210,12 @@ record OidCasts(OidAlias alias, PgNames names) {
     }
 
     private String print(Candidate function) {
-        String name = Identifiers.quote(function.name.name());
+        String name = names.quote(function.name.name());
         List<Candidate> visible = candidates(name);
         if (alias == OidAlias.REGPROC) {
-            return visible.equals(List.of(function)) ? name : PgNames.qualified(function.name);
+            return visible.equals(List.of(function)) ? name : names.qualified(function.name);
         }
-        return (visible.contains(function) ? name : PgNames.qualified(function.name)) + printTypes(function.inputs);
+        return (visible.contains(function) ? name : names.qualified(function.name)) + printTypes(function.inputs);
     }
 
     private String printTypes(List<Long> types) {
@@ -280,15 +297,15 @@ record OidCasts(OidAlias alias, PgNames names) {
             case REGCOLLATION ->
                 Stream.of(Collation.values())
                         .filter(known -> known.oid() == oid)
-                        .map(known -> Identifiers.quote(known.sqlName()))
+                        .map(known -> names.quote(known.sqlName()))
                         .findFirst();
-            case REGNAMESPACE -> Optional.ofNullable(objects.schema(oid)).map(Identifiers::quote);
+            case REGNAMESPACE -> Optional.ofNullable(objects.schema(oid)).map(names::quote);
             case REGROLE ->
-                Optional.ofNullable(objects.user(oid)).map(UserDef::name).map(Identifiers::quote);
-            case REGPROC -> PgFunctions.nameOf(oid);
+                Optional.ofNullable(objects.user(oid)).map(UserDef::name).map(names::quote);
+            case REGPROC -> PgFunctions.nameOf(oid).map(names::quote);
             case REGPROCEDURE ->
                 PgFunctions.nameOf(oid)
-                        .map(name -> Identifiers.quote(name)
+                        .map(name -> names.quote(name)
                                 + printTypes(PgFunctions.find(oid)
                                         .map(function -> candidate(Map.entry(oid, function)).inputs)
                                         .orElse(List.of())));
