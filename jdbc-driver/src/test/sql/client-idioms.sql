@@ -72,3 +72,12 @@ SELECT ('10/Oct/2000:13:55:36 -0700'::timestamptz AT TIME ZONE 'UTC')::text, '20
 --> 2000-10-10 20:55:36|2010-10-11 10:00:00
 SELECT '"2010-10-12T13:14:15Z"'::jsonb::text::timestamp::text, '"1 day"'::interval::text;
 --> 2010-10-12 13:14:15|1 day
+
+-- A view with a trigger is a target in a read-only transaction.
+CREATE FUNCTION keep() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN new; END';
+CREATE TRIGGER keep INSTEAD OF INSERT ON box FOR EACH ROW EXECUTE FUNCTION keep();
+CREATE TEMP TABLE scratch (a int);
+BEGIN READ ONLY;
+WITH x AS (INSERT INTO box VALUES (1) RETURNING 1) INSERT INTO scratch TABLE x;
+--> ERROR 25006
+ROLLBACK;

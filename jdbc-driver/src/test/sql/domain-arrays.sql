@@ -25,6 +25,8 @@ SELECT array_remove(w, NULL) FROM t;
 --> ERROR 23502
 SELECT v = '{0}' FROM t;
 --> ERROR 23514
+SELECT 1 FROM t WHERE x = 99 AND v = '{0}';
+--> ERROR 23514
 SELECT v @> '{0}' FROM t;
 --> ERROR 23514
 SELECT (v, 1) = ('{0}', 1) FROM t;

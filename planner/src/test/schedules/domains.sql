@@ -62,6 +62,9 @@ b: INSERT INTO u VALUES ('y')
 --> b: 1
 b: SELECT v::text FROM u
 --> b: [[y]]
+b: PREPARE labeled AS SELECT count(*) FROM u WHERE v = $1
+b: EXECUTE labeled('y')
+--> b: [[1]]
 b: SELECT 0::d
 --> b: error 23514
 b: ROLLBACK

@@ -70,7 +70,12 @@ public final class Identifiers {
 
     /** Returns the SQL text of a name, in quotes only if Tarn or PostgreSQL needs them. */
     public static String quote(String name) {
-        return of(name).quoted() || RESTRICTED.contains(name) ? alwaysQuote(name) : name;
+        return quote(name, false);
+    }
+
+    /** Behaves like {@link #quote(String)}, but quotes every name if {@code always} is true. */
+    public static String quote(String name, boolean always) {
+        return always || of(name).quoted() || RESTRICTED.contains(name) ? alwaysQuote(name) : name;
     }
 
     public static String alwaysQuote(String name) {

@@ -79,10 +79,14 @@ public final class DomainBinder {
         SqlType base = target.type().unconstrained();
         Expr value = context.coercer().coerce(context.parameters().inferFrom(untyped, target), base);
         Expr fitted = NormalForm.foldCast(new CastExpr(value, target.type(), true));
-        return context.coercer().coerce(check(fitted, Objects.requireNonNull(target.domain()), context), base);
+        Expr checked = check(fitted, Objects.requireNonNull(target.domain()), context);
+        if (base.kind() == TypeKind.ARRAY && !context.isStoredSql() && !Exprs.dependsOnSession(checked)) {
+            checkConstants(checked, ConstantContext.INSTANCE); // PostgreSQL checks the elements as it reads them.
+        }
+        return context.coercer().coerce(checked, base);
     }
 
-    /** Runs the checks of the constants in a new table constraint or index, which is later evaluated without them. */
+    /** Runs the checks of the literals in an expression. Table constraints and indexes omit them once created. */
     public static void checkConstants(Expr expr, EvaluationContext statement) {
         Exprs.forEach(expr, part -> {
             if (part instanceof DomainCheck check && check.operand() instanceof Literal) {
@@ -140,7 +144,7 @@ public final class DomainBinder {
         return operand instanceof Literal && alwaysPasses(check) ? operand : check;
     }
 
-    /** Returns whether a check of a literal is needless. Without it, the literal can match that of an index. */
+    /** Returns whether a literal satisfies the domain. Omitting the check lets the expression match an index. */
     private static boolean alwaysPasses(DomainCheck check) {
         if (Exprs.dependsOnSession(check)) {
             return false;

@@ -39,7 +39,7 @@ public final class SettingValues {
             if (text == null) {
                 return null;
             }
-            list.add(!identifiers ? text : style.quotesAll() ? Identifiers.alwaysQuote(text) : Identifiers.quote(text));
+            list.add(identifiers ? Identifiers.quote(text, style.quotesAll()) : text);
         }
         return list.toString();
     }

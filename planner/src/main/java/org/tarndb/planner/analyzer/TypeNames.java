@@ -88,7 +88,8 @@ public final class TypeNames {
         Predicate<ObjectName> isType =
                 candidate -> exists(candidate, names) || exists(arrays.elementOf(candidate), names);
         ObjectName system = new ObjectName(Catalog.PG_CATALOG, name.builtinName()); // An extension may be there.
-        ObjectName element = arrays.elementOf(isType.test(system) ? system : names.resolve(name.name(), isType));
+        ObjectName resolved = isType.test(system) ? system : names.resolve(name.name(), isType);
+        ObjectName element = exists(resolved, names) ? null : arrays.elementOf(resolved);
         if (element == null) {
             return name;
         }

@@ -5,8 +5,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.storage.catalog.Catalog;
@@ -20,7 +18,6 @@ import org.tarndb.storage.catalog.SchemaObject;
  * catalog does not store the names, so conflicts are resolved by replaying the creation of its objects. Thread-safe.
  */
 public final class ArrayTypeNames {
-    private static final Pattern NUMBERED = Pattern.compile("(?s)(.*)_\\d+");
     /** The size up to which a name cannot equal a truncated one, which may lack a part of a multibyte character. */
     private static final int SHORT_NAME_BYTES = Identifier.MAX_BYTES - 5;
 
@@ -36,7 +33,7 @@ public final class ArrayTypeNames {
         return array != null ? array : candidate(element, 0);
     }
 
-    /** Returns the name of the only type whose array can have a name, or null. That type need not exist. */
+    /** Returns the element type's name for an array type's name, or null. The element type may not exist. */
     public @Nullable ObjectName elementOf(ObjectName array) {
         if (array.name().length() < 2 || !array.name().startsWith("_")) {
             return null;
@@ -48,11 +45,12 @@ public final class ArrayTypeNames {
     /** Returns false for most names, so that they need no replay. */
     private boolean mayConflict(ObjectName element) {
         String name = element.name();
-        Matcher numbered = NUMBERED.matcher(name);
+        int underscore = name.lastIndexOf('_');
+        boolean numbered = underscore > 0 && name.chars().skip(underscore + 1L).allMatch(Character::isDigit);
         return name.startsWith("_")
                 || !Identifier.truncate(name, SHORT_NAME_BYTES).equals(name)
                 || catalog.object(candidate(element, 0)) != null
-                || (numbered.matches() && mayConflict(new ObjectName(element.schema(), numbered.group(1))));
+                || (numbered && mayConflict(new ObjectName(element.schema(), name.substring(0, underscore))));
     }
 
     private static ObjectName candidate(ObjectName base, int attempt) {

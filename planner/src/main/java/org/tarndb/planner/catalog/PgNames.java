@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -43,6 +44,10 @@ public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
         this(objects, path, false);
     }
 
+    public PgNames(PgObjects objects, SessionInfo session) {
+        this(objects, session.searchPath(), session.style().quotesAll());
+    }
+
     /** Returns the schemas to search, including the implicit ones. */
     public static List<String> lookupOrder(SearchPath path, Catalog catalog) {
         List<String> schemas = new ArrayList<>(path.lookupOrder(catalog));
@@ -53,7 +58,7 @@ public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
     }
 
     public String quote(String name) {
-        return quotesAll ? Identifiers.alwaysQuote(name) : Identifiers.quote(name);
+        return Identifiers.quote(name, quotesAll);
     }
 
     /** Applies {@link #quotesAll} to the printed name of a built-in type or function. */

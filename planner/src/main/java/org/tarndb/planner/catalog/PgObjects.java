@@ -627,7 +627,8 @@ public final class PgObjects {
     }
 
     public @Nullable PgType type(long oid) {
-        return first(withOid(oid).types(), type -> type.oid() == oid);
+        List<PgType> builtIn = builtIns.get().typesByKey.get(oid);
+        return builtIn != null ? builtIn.get(0) : first(withOid(oid).types(), type -> type.oid() == oid);
     }
 
     public @Nullable PgType type(ObjectName name) {

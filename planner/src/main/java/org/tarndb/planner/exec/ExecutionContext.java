@@ -140,10 +140,15 @@ public final class ExecutionContext implements PooledContext {
     /**
      * Returns the contents of a table in this execution's read snapshot.
      *
-     * @throws TarnException SCHEMA_CHANGED if the table definition differs from the one used for planning
+     * @throws TarnException SCHEMA_CHANGED if the row layout or the indexes differ from those used for planning
      */
     public TableView table(TableDef table) {
-        if (view.catalog().table(table.id()) != table) {
+        TableDef stored = view.catalog().table(table.id());
+        // Above READ COMMITTED, the plan can have newer enum labels and domain constraints than the read snapshot.
+        if (stored != table
+                && (stored == null
+                        || stored.layout().schemaId() != table.layout().schemaId()
+                        || !stored.indexes().equals(table.indexes()))) {
             throw new TarnException(
                             ErrorCode.SCHEMA_CHANGED,
                             "table \"" + table.name() + "\" changed after the statement was planned")

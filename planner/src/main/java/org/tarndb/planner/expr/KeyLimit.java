@@ -73,7 +73,7 @@ public record KeyLimit(Kind kind, boolean upper, Expr operand) implements Compos
         });
     }
 
-    /** As in PostgreSQL, a search for an unfinished literal skips the longer keys, for which matching would fail. */
+    /** Returns the key bound for a pattern. A literal that ends in a backslash excludes longer keys. */
     private @Nullable String ofPattern(String pattern) {
         String prefix = LikePattern.prefix(pattern);
         return LikePattern.isUnfinishedLiteral(pattern) ? prefix : ofPrefix(prefix);

@@ -26,6 +26,7 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
@@ -38,6 +39,7 @@ import org.tarndb.txn.view.ReadView;
  *
  * @param catalog the catalog that the plan is bound to, compared by identity
  * @param targets the tables in which the plan writes or locks rows
+ * @param written the names of the targets, and of the views that the plan changes through triggers
  * @param sources the other tables and views that the plan names
  * @param sizes the table sizes at planning time. Applications often prepare statements before loading their tables, and
  *     a plan chosen for empty tables can be very slow for full ones.
@@ -51,6 +53,7 @@ public record PlannedStatement(
         StatementPlan plan,
         Map<Integer, ColumnDef> parameterTargets,
         List<TableDef> targets,
+        List<ObjectName> written,
         List<SchemaObject> sources,
         List<TableSize> sizes,
         List<AsOf> asOfNodes,
@@ -77,6 +80,7 @@ public record PlannedStatement(
                 plan,
                 Map.copyOf(parameterTargets),
                 new ArrayList<>(1),
+                new ArrayList<>(1),
                 new ArrayList<>(privileges.relationsIn(view.catalog())),
                 new ArrayList<>(1),
                 new ArrayList<>(0),
@@ -89,6 +93,7 @@ public record PlannedStatement(
             planned.targets.add(dml.table());
         }
         planned.collectAssumptions(plan.operators(), view);
+        planned.targets.forEach(table -> planned.written.add(table.name()));
         planned.targets.removeIf(table -> view.catalog().object(table.id()) instanceof ViewDef); // It is a source.
         planned.sources.removeAll(planned.targets);
         return planned;
@@ -102,8 +107,8 @@ public record PlannedStatement(
     /** Returns whether the statement is not DDL, and changes or locks only rows of temporary tables. */
     public boolean writesOnlyTemporaryTables() {
         return !((plan instanceof ExplainPlan explain ? explain.explained() : executable()) instanceof CommandPlan)
-                && !targets.isEmpty()
-                && targets.stream().allMatch(table -> table.name().isTemporary());
+                && !written.isEmpty()
+                && written.stream().allMatch(ObjectName::isTemporary);
     }
 
     public boolean usesTable(long id) {

@@ -63,16 +63,20 @@ final class DatabaseServer {
         return shared().requireDatabase(name.isEmpty() ? Catalog.SQL_NAME : Identifier.truncate(name));
     }
 
-    /** Runs a login, which registers a connection, after any DROP DATABASE that could miss it has ended. */
+    /** Runs a login. Waits for a concurrent DROP DATABASE to end first. */
     <T> T logIn(String name, Function<SqlEngine, T> login) {
         DatabaseDef definition = definition(name);
         ReadWriteLock logins = loginLock(definition);
         logins.readLock().lock();
         try {
-            return login.apply(engine(definition));
+            DatabaseDef current = definition(name);
+            if (current.oid() == definition.oid()) {
+                return login.apply(engine(current));
+            }
         } finally {
             logins.readLock().unlock();
         }
+        return logIn(name, login); // Another database now has the name.
     }
 
     /** Returns the lock whose write mode excludes {@link #logIn}. The holder must keep a reference to it. */

@@ -111,7 +111,7 @@ final class DefaultPreparedSql implements PreparedSql {
         FixedParameters fixed = FixedParameters.of(prepared, types.subList(0, declared.size()));
         prepared.fixed = fixed;
         if (fixed.declarations().stream().anyMatch(type -> type.domain() != null)) {
-            // The first plan learned the domains too late to omit the checks of its assignments.
+            // Plan again with the inferred domains, so that assignments do not repeat the argument checks.
             prepared = session.preparer().prepare(prepared.withFixedParameters(prepared.parsed), cancellation);
             prepared.fixed = fixed;
         }

@@ -125,20 +125,21 @@ public final class InformationSchema {
     public PgObjects describe(Catalog catalog) {
         PgObjects objects = descriptions.getIfPresent(catalog);
         if (objects == null) {
-            objects = describeOnce(catalog);
+            objects = describeUncached(catalog);
             descriptions.put(catalog, objects);
         }
         return objects;
     }
 
     /** Like {@link #describe}, but does not cache the result. */
-    public static PgObjects describeOnce(Catalog catalog) {
+    public static PgObjects describeUncached(Catalog catalog) {
         return new PgObjects(catalog, InformationSchema::builtIns);
     }
 
     /** Returns the type of a whole row of a system view. */
     public static SqlType rowType(ObjectName view) {
-        return Objects.requireNonNull(describeOnce(Catalog.empty()).type(view)).type();
+        return Objects.requireNonNull(describeUncached(Catalog.empty()).type(view))
+                .type();
     }
 
     private static PgObjects.BuiltIns builtIns() {

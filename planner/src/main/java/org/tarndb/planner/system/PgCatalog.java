@@ -222,7 +222,7 @@ final class PgCatalog {
             return Stream.empty();
         }
         AccessControl access = catalog.access();
-        PgObjects objects = InformationSchema.describeOnce(catalog);
+        PgObjects objects = InformationSchema.describeUncached(catalog);
         Stream.Builder<RoleUse> uses = Stream.builder();
         for (UserDef user : scan.catalog().access().users()) {
             for (ObjectAddress object : user.isBuiltIn() ? List.<ObjectAddress>of() : access.dependentsOf(user.id())) {

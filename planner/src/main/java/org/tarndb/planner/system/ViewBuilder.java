@@ -117,10 +117,7 @@ final class ViewBuilder<T> {
         }
 
         PgNames names() {
-            return new PgNames(
-                    objects(),
-                    context.session().searchPath(),
-                    context.session().style().quotesAll());
+            return new PgNames(objects(), context.session());
         }
 
         Definitions definitions() {
@@ -319,7 +316,7 @@ final class ViewBuilder<T> {
         if (value instanceof List<?> elements && columns.get(field).type().isVector()) {
             return ArrayShape.startingAt(0, elements.size()).apply(elements);
         }
-        if (value instanceof NamedOid named) {
+        if (value instanceof NamedOid named && scan.context().session().style().quotesAll()) {
             return new NamedOid(named.oid(), scan.names().quoteBuiltIn(named.name()));
         }
         if (value instanceof Instant instant) {

@@ -93,7 +93,7 @@ public record ColumnDef(
                 : column;
     }
 
-    /** Throws DUPLICATE_COLUMN if every table in PostgreSQL has a system column with a name. */
+    /** Throws DUPLICATE_COLUMN if the name is that of a system column. */
     public static void rejectSystemName(String name) {
         if (SYSTEM_NAMES.contains(name)) {
             throw new TarnException(

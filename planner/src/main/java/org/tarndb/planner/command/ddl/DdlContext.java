@@ -186,10 +186,14 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
         notice(missing(type, name) + ", skipping");
     }
 
+    void skipMissing(String object) {
+        notice(object + " does not exist, skipping");
+    }
+
     /** Reports that IF EXISTS found no column or constraint. */
     void skipMissing(String kind, Identifier name, SchemaObject relation) {
-        notice(kind + " \"" + name.text() + "\" of relation \""
-                + relation.name().name() + "\" does not exist, skipping");
+        skipMissing(kind + " \"" + name.text() + "\" of relation \""
+                + relation.name().name() + "\"");
     }
 
     /** Returns the message of DROP for a missing object. */

@@ -172,7 +172,7 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
     private static DomainDef dropIfExists(DdlContext ddl, DomainDef domain, Identifier name) {
         ObjectAddress address = ddl.catalog().findPart(domain.id(), Namespace.CONSTRAINT, name.text());
         if (address == null) {
-            ddl.notice("constraint \"" + name + "\" of " + domain.describe() + " does not exist, skipping");
+            ddl.skipMissing("constraint \"" + name + "\" of " + domain.describe());
         }
         return address == null ? domain : domain.withoutPart(address.part());
     }

@@ -216,7 +216,7 @@ public final class ObjectCommands {
         NameResolver names = ddl.names();
         ObjectName name = names.resolveIndex(node.name());
         if (node.ifExists() && !names.catalog().isNameInUse(name)) {
-            ddl.notice("relation \"" + name.name() + "\" does not exist, skipping");
+            ddl.skipMissing("relation \"" + name.name() + "\"");
             return;
         }
         IndexDef index = index(names, node.name());
@@ -233,7 +233,7 @@ public final class ObjectCommands {
     public static void alterIndex(DdlContext ddl, AlterIndex node) {
         ObjectName name = ddl.names().resolveIndex(node.name());
         if (node.ifExists() && !ddl.names().catalog().isNameInUse(name)) {
-            ddl.notice("relation \"" + name.name() + "\" does not exist, skipping");
+            ddl.skipMissing("relation \"" + name.name() + "\"");
             return;
         }
         if (node.statistics() != null) {

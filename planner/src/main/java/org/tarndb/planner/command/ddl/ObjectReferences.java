@@ -288,7 +288,7 @@ class ObjectReferences implements SqlRewriter {
 
     /** Requires the object that a literal names to exist, and returns its qualified name. */
     private String lookUp(String literal, OidAlias alias, boolean inArray) {
-        PgObjects objects = InformationSchema.describeOnce(names.catalog());
+        PgObjects objects = InformationSchema.describeUncached(names.catalog());
         OidCasts casts = new OidCasts(alias, new PgNames(objects, names.path()).unchecked());
         boolean namesContainer =
                 (alias == OidAlias.REGCLASS || (alias == OidAlias.REGTYPE && BuiltinTypes.parse(literal) == null))
@@ -367,7 +367,7 @@ class ObjectReferences implements SqlRewriter {
         List<String> types = Stream.of(signature.replaceAll("^\\(|\\)$", "").split(",(?![^(]*\\))"))
                 .filter(text -> !text.isBlank())
                 .toList();
-        PgNames lookup = new PgNames(InformationSchema.describeOnce(catalog), names.path());
+        PgNames lookup = new PgNames(InformationSchema.describeUncached(catalog), names.path());
         List<Long> oids = types.stream()
                 .map(text -> Optional.ofNullable(lookup.findType(text.strip()))
                         .map(PgType::oid)

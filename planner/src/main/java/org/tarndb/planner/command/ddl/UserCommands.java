@@ -197,7 +197,7 @@ public final class UserCommands {
                 requireManaged(ddl, id);
                 ddl.schema().access().dropUser(requireNotBuiltIn(id));
             } else {
-                ddl.notice("role \"" + name.text() + "\" does not exist, skipping");
+                ddl.skipMissing("role \"" + name.text() + "\"");
             }
         }
     }

@@ -145,10 +145,10 @@ final class FormattingFunctions implements FunctionLibrary {
                 a.context().session().style()));
     }
 
-    /** Reading the session prevents constant folding. Indexes are computed with the default style. */
+    /** Quotes a name according to {@code quote_all_identifiers}. Indexes are computed with its default. */
     private static String quoteIdentifier(String name, Arguments a) {
         ResultSize.check(2L * name.length());
-        return a.context().session().style().quotesAll() ? Identifiers.alwaysQuote(name) : Identifiers.quote(name);
+        return Identifiers.quote(name, a.context().session().style().quotesAll());
     }
 
     private static String quoteLiteral(String text) {

@@ -575,10 +575,7 @@ final class ObjectFunctions implements FunctionLibrary {
     }
 
     static PgNames names(Arguments a) {
-        return new PgNames(
-                objects(a),
-                a.context().session().searchPath(),
-                a.context().session().style().quotesAll());
+        return new PgNames(objects(a), a.context().session());
     }
 
     static Optional<PgRelation> relation(Arguments a, int index) {
