@@ -81,3 +81,11 @@ BEGIN READ ONLY;
 WITH x AS (INSERT INTO box VALUES (1) RETURNING 1) INSERT INTO scratch TABLE x;
 --> ERROR 25006
 ROLLBACK;
+
+REINDEX INDEX tree_pkey;
+CREATE TABLE _int4 (a text);
+CREATE TABLE typed (a _int4, b varchar COLLATE "C", c public._int4);
+SELECT atttypid::regtype::text, atttypmod FROM pg_attribute WHERE attrelid = 'typed'::regclass AND attnum > 0 ORDER BY attnum;
+--> integer[]|-1
+--> character varying|-1
+--> public._int4|-1

@@ -56,6 +56,7 @@ ALTER TABLE t ADD CHECK (v <> '{0}');
 --> ERROR 23514
 CREATE INDEX ON t (x) WHERE w <> '{""}';
 --> ERROR 23514
+ALTER TABLE t ADD CHECK (w <> '{}'::word[]);
 CREATE UNIQUE INDEX by_x ON t (x) WHERE v <> '{5}';
 CREATE INDEX by_n ON t (array_append(n, '1.04'));
 INSERT INTO t (x) VALUES (1) ON CONFLICT (x) WHERE v <> '{5}' DO NOTHING;
@@ -67,8 +68,9 @@ SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 't_v_check';
 SELECT indexdef FROM pg_indexes WHERE tablename = 't' ORDER BY 1;
 --> CREATE INDEX by_n ON public.t USING btree (array_append(n, (1.04)::tenth))
 --> CREATE UNIQUE INDEX by_x ON public.t USING btree (x) WHERE (v <> '{5}'::e[])
+CREATE UNIQUE INDEX by_x ON public.t USING btree (x) WHERE (v <> '{5}'::e[])
 SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef WHERE adrelid = 't'::regclass;
---> '{1}'::e[]
+--> ERROR 42601
 
 -- An argument is checked once.
 CREATE TABLE calls (v int);

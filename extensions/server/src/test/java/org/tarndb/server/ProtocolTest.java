@@ -109,6 +109,14 @@ class ProtocolTest {
     }
 
     @Test
+    void repeatedBeginSetsModes() throws IOException {
+        client.query("BEGIN");
+        assertEquals("N(WARNING) C(BEGIN) Z(T)", client.query("BEGIN READ ONLY"));
+        assertEquals("E(25006) Z(E)", client.query("DELETE FROM t"));
+        client.query("ROLLBACK");
+    }
+
+    @Test
     void rejectsBinaryArrayOfAnotherElementType() throws IOException {
         byte[] emptyFloats = WireClient.encode(0, 0, 700);
         client.parse("", "SELECT $1::int[]").send('B', "", "", ONE, ONE, ONE, emptyFloats.length, emptyFloats, NONE);

@@ -531,7 +531,7 @@ public final class BindContext {
                     "value", Objects.requireNonNull(polymorphicTypes).apply(pseudo), true, null);
         }
         if ((isStoredSql() || root.isPartial)
-                && !BuiltinTypes.names().contains(name.builtinName())
+                && !BuiltinTypes.hasName(name.builtinName())
                 && names.find(name.name()) == null) {
             SqlType added = ExtensionType.all()
                     .filter(type -> type.shortName().equals(name.name().last().text()))
@@ -545,7 +545,7 @@ public final class BindContext {
     }
 
     private NameResolver namesFor(TypeName type) {
-        if (!BuiltinTypes.names().contains(type.builtinName())) {
+        if (!BuiltinTypes.hasName(type.builtinName())) {
             SearchPath path = names.path();
             boolean builtIn = TypeNames.find(TypeNames.expandArrayName(type, names), names) == null;
             privileges.addBuiltIn(catalog -> builtIn && new NameResolver(catalog, path).find(type.name()) == null);

@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
@@ -34,6 +35,7 @@ import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -102,6 +104,11 @@ final class ComparisonBinder {
     private Call apply(String operator, OutputColumn left, OutputColumn right) {
         List<Expr> operands = Arrays.asList(left.expr(), right.expr());
         operands.replaceAll(context.parameters()::refresh);
+        if (operands.stream().allMatch(value -> value.type().kind() == TypeKind.ROW)) {
+            // Printed definitions contain NULL::record, which has no fields.
+            Collections.replaceAll(
+                    operands, Literal.ofNull(ResolvedCall.UNDEFINED_RECORD), Literal.ofNull(SqlType.UNKNOWN));
+        }
         DomainBinder.unify(operands, Arrays.asList(left.domain(), right.domain()), context);
         Call result = context.call(operator, operands);
         requireSimilar(left.expr().type(), right.expr().type());

@@ -19,12 +19,14 @@ import org.tarndb.planner.expr.FieldChecks;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.RowField;
+import org.tarndb.planner.function.BoundedContext;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -80,8 +82,9 @@ public final class DomainBinder {
         Expr value = context.coercer().coerce(context.parameters().inferFrom(untyped, target), base);
         Expr fitted = NormalForm.foldCast(new CastExpr(value, target.type(), true));
         Expr checked = check(fitted, Objects.requireNonNull(target.domain()), context);
-        if (base.kind() == TypeKind.ARRAY && !context.isStoredSql() && !Exprs.dependsOnSession(checked)) {
-            checkConstants(checked, ConstantContext.INSTANCE); // PostgreSQL checks the elements as it reads them.
+        // PostgreSQL checks the elements of an array as it reads the literal.
+        if (base.kind() == TypeKind.ARRAY && !context.isStoredSql() && checked instanceof DomainCheck check) {
+            checked = fold(check, true);
         }
         return context.coercer().coerce(checked, base);
     }
@@ -140,20 +143,26 @@ public final class DomainBinder {
         collect(use.definition(), context, constraints);
         constraints.sort(Comparator.comparing(constraint ->
                 constraint.check() == null || !constraint.check().condition().equals(DomainDef.NOT_NULL)));
-        DomainCheck check = new DomainCheck(operand, use, constraints);
-        return operand instanceof Literal && alwaysPasses(check) ? operand : check;
+        return fold(new DomainCheck(operand, use, constraints), false);
     }
 
-    /** Returns whether a literal satisfies the domain. Omitting the check lets the expression match an index. */
-    private static boolean alwaysPasses(DomainCheck check) {
-        if (Exprs.dependsOnSession(check)) {
-            return false;
+    /**
+     * Omits the check of a literal that satisfies the domain, so that the expression can match an index.
+     *
+     * @param eager whether a violation is thrown now, instead of when a row needs the value
+     */
+    private static Expr fold(DomainCheck check, boolean eager) {
+        if (!(check.operand() instanceof Literal) || Exprs.dependsOnSession(check)) {
+            return check;
         }
         try {
-            ExprCompiler.compile(check).value(ConstantContext.INSTANCE);
-            return true;
+            ExprCompiler.compile(check).value(new BoundedContext(ConstantContext.INSTANCE));
+            return check.operand();
         } catch (TarnException e) {
-            return false; // The error is raised if a row needs the value.
+            if (eager && (e.code() == ErrorCode.CHECK_VIOLATION || e.code() == ErrorCode.NOT_NULL_VIOLATION)) {
+                throw e;
+            }
+            return check;
         }
     }
 

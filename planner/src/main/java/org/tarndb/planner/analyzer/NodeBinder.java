@@ -60,6 +60,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Let;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.expr.RowValue;
@@ -216,7 +217,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         if (node.type().builtinName().equals("unknown")
                 && !node.type().array()
-                && node.operand() instanceof org.tarndb.parser.ast.expression.Literal.NullLiteral) {
+                && (node.operand() instanceof org.tarndb.parser.ast.expression.Literal.NullLiteral
+                        || node.operand() instanceof StringLiteral)) {
             return binder.bindOperand(node.operand()); // Printed definitions contain NULL::unknown.
         }
         ColumnDef declared = context.declare(node.type());
@@ -255,7 +257,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         Expr operand = binder.bindOperand(node.operand());
         return Coercer.isUnknown(operand) && (operand instanceof ParameterRef || type.kind() == TypeKind.ARRAY)
-                ? new CastExpr(coercer.coerce(operand, type.unconstrained()), type, true)
+                ? NormalForm.foldCast(new CastExpr(coercer.coerce(operand, type.unconstrained()), type, true))
                 : cast(operand, type);
     }
 

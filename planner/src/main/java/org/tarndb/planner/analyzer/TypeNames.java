@@ -106,7 +106,7 @@ public final class TypeNames {
 
     /** Returns the object that a type name denotes, or null if the name is built in or undefined. */
     public static @Nullable SchemaObject find(TypeName name, NameResolver names) {
-        if (BuiltinTypes.names().contains(name.builtinName())) {
+        if (BuiltinTypes.hasName(name.builtinName())) {
             return null;
         }
         ObjectName resolved = names.resolve(name.name());

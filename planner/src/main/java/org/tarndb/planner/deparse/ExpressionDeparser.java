@@ -423,7 +423,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             if (term.form != Form.CONSTANT) {
                 return term;
             }
-            Term typed = constant(term.literal, literalType(type.type()));
+            ColumnDef array = type.scalarDomain() == null ? null : ExpressionDomains.commonArray(List.of(type));
+            Term typed = array != null ? convert(term, array) : constant(term.literal, literalType(type.type()));
             return type.domain() == null
                     ? typed
                     : type.domain().array()
@@ -568,7 +569,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             } else {
                 boolean accepted =
                         declared.equals("ANY") || (declared.matches("ANY(ELEMENT|NONARRAY|ENUM)") && !term.isUnknown());
-                converted.add(accepted ? term : convert(term, type));
+                converted.add(accepted ? term : convert(term, type.unconstrained()));
             }
         }
         return converted;
@@ -604,7 +605,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 || (a.isVector() && a.equals(b))
                 || a.kind() == TypeKind.ROW
                 || a.equals(SystemType.XID)) {
-            return List.of(convert(left, a), convert(right, b));
+            return List.of(convert(left, a), convert(right, b.equals(SqlType.SMALLINT) ? SqlType.INTEGER : b));
         }
         if (a.kind().isNamedOid() || b.kind().isNamedOid()) {
             return List.of(convert(left, SqlType.OID), convert(right, SqlType.OID));
@@ -613,8 +614,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             boolean padded = (a.kind() == TypeKind.CHAR || b.kind() == TypeKind.CHAR)
                     && a.kind() != TypeKind.TEXT
                     && b.kind() != TypeKind.TEXT;
-            UnaryOperator<SqlType> promote =
-                    type -> padded ? SqlType.BPCHAR : type.kind() == TypeKind.TEXT ? type : SqlType.TEXT;
+            UnaryOperator<SqlType> promote = type -> padded
+                    ? SqlType.BPCHAR
+                    : type.equals(SqlType.NAME) || (type.equals(SqlType.BYTE_CHAR) && a.equals(b))
+                            ? type
+                            : SqlType.TEXT;
             return List.of(convert(left, promote.apply(a)), convert(right, promote.apply(b)));
         }
         // Only the preferred type of these families has operators for mixed operands.

@@ -84,7 +84,9 @@ public record DomainCheck(Expr operand, DomainDef.Use domain, List<Constraint> c
     }
 
     private void check(@Nullable Object value, List<CompiledExpr> conditions, EvaluationContext context) {
-        context.cancellation().throwIfCancelled();
+        if (!(operand instanceof Literal)) { // Planning checks a literal without a statement.
+            context.cancellation().throwIfCancelled();
+        }
         ColumnVector vector = ColumnVector.of(domain.definition().value().type().representation(), 1);
         vector.set(0, value);
         Batch row = Batch.of(new ColumnVector[] {vector}, 1);

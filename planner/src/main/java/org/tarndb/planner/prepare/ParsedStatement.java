@@ -160,7 +160,7 @@ public final class ParsedStatement {
             return !table.name().toString().startsWith("information_schema.tarn_");
         }
         if (tree instanceof TypeName type) {
-            return !BuiltinTypes.names().contains(type.builtinName());
+            return !BuiltinTypes.hasName(type.builtinName());
         }
         if (tree instanceof List<?> list) {
             return list.stream().anyMatch(ParsedStatement::mentionsReplicatedData);

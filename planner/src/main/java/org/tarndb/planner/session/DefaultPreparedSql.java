@@ -44,6 +44,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.statement.RowTracker;
@@ -382,12 +383,12 @@ final class DefaultPreparedSql implements PreparedSql {
         }
     }
 
-    /** Returns what a client may have cached. It identifies a composite type by its OID, whatever its fields. */
+    /** Returns what a client may have cached. It identifies a row type by its OID, whatever its fields. */
     private static List<List<Object>> resultType(PlannedStatement statement) {
         return statement.plan().columns().stream()
                 .map(column -> List.<Object>of(
                         column.label(),
-                        column.type().baseType().compositeDef() == null ? column.type() : TypeOids.of(column.type())))
+                        column.type().baseType().kind() != TypeKind.ROW ? column.type() : TypeOids.of(column.type())))
                 .toList();
     }
 

@@ -292,12 +292,13 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         if (endsBlock && transaction.hasFailed()) {
             session.endTransaction("ROLLBACK", chain, session::rollback);
             portal.skip("ROLLBACK");
-        } else if (statement instanceof StartTransaction && transaction.isInBlock()) {
-            session.warn("there is already a transaction in progress");
+        } else if (statement instanceof StartTransaction begin && transaction.isInBlock()) {
+            session.warn(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
+            SessionCommands.setModes(session, begin.modes());
             portal.skip(portal.statement().command());
         } else {
             if (endsBlock && !chain && !transaction.isInBlock()) {
-                session.warn("there is no transaction in progress");
+                session.warn(ErrorCode.NO_ACTIVE_TRANSACTION, "there is no transaction in progress");
             }
             portal.run(partial);
         }

@@ -275,6 +275,10 @@ public final class DefaultSession implements Session {
         services.warn(message);
     }
 
+    void warn(ErrorCode code, String message) {
+        notice(new Notice(Notice.Severity.WARNING, code.sqlState(), message, null, null));
+    }
+
     void notice(Notice notice) {
         if (notice.severity().isSent(Objects.requireNonNull(settings.get("client_min_messages")))
                 && sentNotices.add(notice)) {
@@ -453,7 +457,7 @@ public final class DefaultSession implements Session {
         if (!transaction.commitsEachStatement()) {
             transaction.setModes(isolation, readOnly);
         } else if (isolation != null || readOnly != null) {
-            warn("SET TRANSACTION can only be used in transaction blocks");
+            warn(ErrorCode.NO_ACTIVE_TRANSACTION, "SET TRANSACTION can only be used in transaction blocks");
         }
     }
 

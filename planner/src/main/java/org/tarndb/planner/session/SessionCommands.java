@@ -94,7 +94,7 @@ final class SessionCommands {
         session.executor().requireNotNested();
         session.requireAccessMode(node.modes().readOnly());
         session.transaction().begin(node.modes().isolation(), node.modes().readOnly());
-        setDeferrable(node.modes(), "");
+        setDeferrable(session, node.modes(), "");
         setDurability(node.modes(), session.transaction()::setNextDurability);
     }
 
@@ -102,9 +102,7 @@ final class SessionCommands {
         IsolationLevel isolation = node.modes().isolation();
         Boolean readOnly = node.modes().readOnly();
         if (!node.session()) {
-            session.setTransactionModes(isolation, readOnly);
-            setDeferrable(node.modes(), "");
-            setDurability(node.modes(), session.transaction()::setNextDurability);
+            setModes(session, node.modes());
             return;
         }
         if (isolation != null) {
@@ -113,11 +111,18 @@ final class SessionCommands {
         if (readOnly != null) {
             session.settings().setInTransaction("default_transaction_read_only", readOnly.toString(), false);
         }
-        setDeferrable(node.modes(), "default_");
+        setDeferrable(session, node.modes(), "default_");
         setDurability(node.modes(), session.transaction()::setSessionDurability);
     }
 
-    private void setDeferrable(TransactionModes modes, String prefix) {
+    /** Changes the modes of the current transaction. */
+    static void setModes(DefaultSession session, TransactionModes modes) {
+        session.setTransactionModes(modes.isolation(), modes.readOnly());
+        setDeferrable(session, modes, "");
+        setDurability(modes, session.transaction()::setNextDurability);
+    }
+
+    private static void setDeferrable(DefaultSession session, TransactionModes modes, String prefix) {
         if (modes.deferrable() != null) {
             if (prefix.isEmpty()) {
                 session.transaction().requireNotStarted("transaction modes");

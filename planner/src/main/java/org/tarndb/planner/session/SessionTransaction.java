@@ -708,6 +708,9 @@ final class SessionTransaction {
 
     /** Commits and leaves the block. Fails with {@code TRANSACTION_ABORTED} if the block was already aborted. */
     void commit(Cancellation cancellation) {
+        if (!savepoints.isEmpty()) {
+            restoreAccessMode(savepoints.get(0).becameReadOnly()); // Deferred triggers run outside the savepoints.
+        }
         if (hasDeferredTriggers()) {
             fireDeferredTriggers(cancellation);
         }

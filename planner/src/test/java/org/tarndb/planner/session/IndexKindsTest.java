@@ -99,10 +99,8 @@ class IndexKindsTest {
                 "REINDEX INDEX information_schema.i ONLINE; is not an index",
                 "DROP INDEX information_schema.i; is not an index",
                 "ALTER INDEX information_schema.i RENAME TO j; is not an index",
-                "REINDEX INDEX t_pkey; is the primary key of table \"t\"",
-                "REINDEX INDEX t_pkey ONLINE; is the primary key of table \"t\"",
             })
-    void rejectsIndexDdlOnSystemViewsAndPrimaryKeys(String sql, String message) {
+    void rejectsIndexDdlOnSystemViews(String sql, String message) {
         TarnException e = client.fails(ErrorCode.WRONG_OBJECT_TYPE, sql);
         assertTrue(String.valueOf(e.getMessage()).contains(message), e::getMessage);
     }

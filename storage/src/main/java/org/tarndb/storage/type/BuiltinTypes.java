@@ -114,6 +114,14 @@ public final class BuiltinTypes {
         return Collections.unmodifiableSet(KINDS.keySet());
     }
 
+    /** Returns whether a name denotes a built-in type, or its array as {@code _int4} does. Such a name hides others. */
+    public static boolean hasName(String name) {
+        return KINDS.containsKey(name)
+                || (name.startsWith("_")
+                        && TypeOids.entries().stream()
+                                .anyMatch(type -> name.equals("_" + type.name()) && KINDS.containsKey(type.name())));
+    }
+
     /** Returns the scalar types that a column can have, without modifiers. */
     public static List<SqlType> all() {
         return KINDS.values().stream()

@@ -30,7 +30,6 @@ final class DateTimeParser {
     private static final long NO_TIME = -1;
     private static final String PLAIN_FORMAT = "0000-00-00 00:00:00";
 
-    /** The characters between fields. They include quotes, which some drivers send around a value. */
     private static final Pattern SEPARATOR = Pattern.compile("[\\s\\p{Punct}&&[^-+.:/]]+");
 
     private static final Pattern DATE = Pattern.compile("(\\d+|[a-z]+)([-/.])(\\d+|[a-z]+)\\2(\\d+):?");
@@ -65,7 +64,8 @@ final class DateTimeParser {
         this.order = order;
         this.text = text;
         this.type = type;
-        this.input = text.trim().toLowerCase(Locale.ROOT);
+        // Some drivers send a value in quotes.
+        this.input = text.replace('"', ' ').replace('\'', ' ').trim().toLowerCase(Locale.ROOT);
         this.token = SEPARATOR.matcher(input);
     }
 

@@ -145,7 +145,7 @@ public final class TypeOids {
             return -1;
         }
         return switch (base.kind()) {
-            case CHAR, VARCHAR -> base.precision() + HEADER;
+            case CHAR, VARCHAR -> base.precision() == SqlType.UNSPECIFIED ? -1 : base.precision() + HEADER;
             case DECIMAL -> ((base.precision() << 16) | (base.scale() & SCALE_MASK)) + HEADER;
             case INTERVAL -> (INTERVAL_MASKS.get(base.scale()) << 16) | (base.precision() & NO_PRECISION);
             default -> base.kind().hasFractionalSeconds() || base.kind().isBitString() ? base.precision() : -1;

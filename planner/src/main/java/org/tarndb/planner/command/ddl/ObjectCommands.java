@@ -119,7 +119,7 @@ public final class ObjectCommands {
     }
 
     /** Looks up an index, which may be that of a primary key. */
-    private static IndexDef index(NameResolver names, QualifiedName name) {
+    static IndexDef index(NameResolver names, QualifiedName name) {
         for (ObjectAddress address : names.catalog().find(Namespace.RELATION, names.resolveIndex(name))) {
             if (address.kind() == ObjectKind.INDEX && address.part() == ForeignKeyDef.PRIMARY_KEY) {
                 return Objects.requireNonNull(names.catalog().table(address.id()))

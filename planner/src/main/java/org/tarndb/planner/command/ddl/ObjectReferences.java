@@ -211,7 +211,7 @@ class ObjectReferences implements SqlRewriter {
     public TypeName type(TypeName written) {
         // Stored SQL has no names of array types.
         TypeName type = coercer == null ? written : TypeNames.expandArrayName(written, names);
-        SchemaObject object = BuiltinTypes.names().contains(type.builtinName()) ? null : find(type.name());
+        SchemaObject object = BuiltinTypes.hasName(type.builtinName()) ? null : find(type.name());
         if (object == null) {
             object = TypeNames.find(type, names);
         }

@@ -12,6 +12,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -107,8 +108,10 @@ public final class ReindexPlan extends DdlCommand {
         if (node.target() == Reindex.Target.TABLE) {
             return Target.of(names.requireStored(node.name()));
         }
-        IndexDef index = names.requireIndex(node.name());
-        return new Target(Objects.requireNonNull(names.catalog().table(index.tableId())), List.of(index));
+        IndexDef index = ObjectCommands.index(names, node.name());
+        return new Target(
+                Objects.requireNonNull(names.catalog().table(index.tableId())),
+                index.id() == ForeignKeyDef.PRIMARY_KEY ? List.of() : List.of(index));
     }
 
     @Override
