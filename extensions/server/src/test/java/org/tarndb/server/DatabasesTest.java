@@ -365,8 +365,8 @@ class DatabasesTest {
                 });
                 assertEquals("1", run(client, "SELECT 1"));
             }
-            login.get();
             drop.get();
+            login.get();
         }
     }
 

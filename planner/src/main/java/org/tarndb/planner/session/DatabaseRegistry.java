@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -69,7 +70,14 @@ public final class DatabaseRegistry implements SessionFactory {
      */
     private static <T> T open(ConnectionSettings settings, @Nullable String name, Function<DefaultSession, T> start) {
         ParsedSettings parsed = ParsedSettings.of(settings);
-        DefaultSession session = connect(settings, parsed, name);
+        return connect(settings, parsed, name, session -> configure(session, settings, parsed, start));
+    }
+
+    private static <T> T configure(
+            DefaultSession session,
+            ConnectionSettings settings,
+            ParsedSettings parsed,
+            Function<DefaultSession, T> start) {
         try {
             session.setIsolation(parsed.isolation());
             session.setReadOnly(parsed.readOnly());
@@ -112,7 +120,11 @@ public final class DatabaseRegistry implements SessionFactory {
         }
     }
 
-    private static DefaultSession connect(ConnectionSettings settings, ParsedSettings parsed, @Nullable String name) {
+    private static <T> T connect(
+            ConnectionSettings settings,
+            ParsedSettings parsed,
+            @Nullable String name,
+            Function<DefaultSession, T> start) {
         Path path = parsed.directory();
         if (path != null && !parsed.create()) {
             DatabaseFiles.requireExists(
@@ -129,7 +141,7 @@ public final class DatabaseRegistry implements SessionFactory {
             SharedDatabase database = isPrivate(settings)
                     ? new SharedDatabase(key, opener)
                     : DATABASES.computeIfAbsent(key, k -> new SharedDatabase(k, opener));
-            DefaultSession session = database.connect(settings, parsed, access, name);
+            T session = database.connect(settings, parsed, access, name, start);
             if (session != null) {
                 return session;
             }
@@ -238,15 +250,42 @@ public final class DatabaseRegistry implements SessionFactory {
         }
 
         /** Opens a session, and on the first call the database. Returns null if the database has been closed. */
-        @Nullable
-        DefaultSession connect(
-                ConnectionSettings settings, ParsedSettings parsed, ExternalAccess access, @Nullable String name) {
+        <T> @Nullable T connect(
+                ConnectionSettings settings,
+                ParsedSettings parsed,
+                ExternalAccess access,
+                @Nullable String name,
+                Function<DefaultSession, T> start) {
+            List<String> warnings = new ArrayList<>();
+            SqlEngine main = acquire(settings, parsed, access, warnings);
+            if (main == null) {
+                return null;
+            }
+            AtomicBoolean released = new AtomicBoolean();
+            Runnable releaseOnce = () -> {
+                if (!released.getAndSet(true)) {
+                    release();
+                }
+            };
+            try {
+                // The lock is not held here, because DROP DATABASE makes a login wait for other sessions to close.
+                Function<SqlEngine, T> login =
+                        target -> start.apply(target.openSession(access, List.copyOf(warnings), releaseOnce));
+                return name == null ? login.apply(main) : main.server().logIn(name, login);
+            } catch (RuntimeException | Error e) {
+                releaseOnce.run();
+                throw e;
+            }
+        }
+
+        /** Adds a reference, and collects the warnings if that opens the database. Returns null if it has been closed. */
+        private @Nullable SqlEngine acquire(
+                ConnectionSettings settings, ParsedSettings parsed, ExternalAccess access, List<String> warnings) {
             lock.lock();
             try {
                 if (closed) {
                     return null;
                 }
-                List<String> warnings = List.of();
                 if (engine == null) {
                     if (settings.isInMemory() && !parsed.create()) {
                         throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + key + "\" does not exist");
@@ -258,7 +297,7 @@ public final class DatabaseRegistry implements SessionFactory {
                                     : ParsedSettings.parseServer(settings, settings.isInMemory() ? null : Path.of(key));
                     DatabaseOptions options = parsed.options().withExternalAccess(access);
                     engine = new SqlEngine(opener.open(settings.address(), options), this::close);
-                    warnings = new ArrayList<>(engine.database().recoveryWarnings());
+                    warnings.addAll(engine.database().recoveryWarnings());
                     warnings.addAll(engine.server().databases.recover());
                     if (server != null) {
                         warnings.addAll(engine.listen(server, access, parsed.sessionDefaults()));
@@ -272,12 +311,8 @@ public final class DatabaseRegistry implements SessionFactory {
                 } else {
                     requireCompatible(Objects.requireNonNull(openedWith), settings);
                 }
-                DefaultSession session = (name == null
-                                ? engine
-                                : engine.server().engine(name))
-                        .openSession(access, warnings, this::release);
                 references++;
-                return session;
+                return engine;
             } catch (RuntimeException | Error e) {
                 closeIfUnused();
                 throw e;

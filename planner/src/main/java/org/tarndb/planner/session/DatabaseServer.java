@@ -54,11 +54,7 @@ final class DatabaseServer {
         return main.database().confirmedVersion().catalog().access().shared();
     }
 
-    /** Returns the engine for a client that requests a database. The empty name stands for the main database. */
-    SqlEngine engine(String name) {
-        return engine(definition(name));
-    }
-
+    /** Returns the database that a client requests. The empty name stands for the main database. */
     private DatabaseDef definition(String name) {
         return shared().requireDatabase(name.isEmpty() ? Catalog.SQL_NAME : Identifier.truncate(name));
     }

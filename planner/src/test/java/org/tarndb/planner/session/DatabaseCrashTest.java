@@ -66,7 +66,7 @@ class DatabaseCrashTest {
         SimulatedFileSystem initial = new SimulatedFileSystem();
         withDatabase(initial, main -> {
             main.run("CREATE DATABASE a");
-            Client a = new Client(main.session().engine().server().engine("a"));
+            Client a = main.session().engine().server().logIn("a", Client::new);
             a.run("CREATE TABLE t AS SELECT n FROM generate_series(1, 2000) n");
             a.run("CHECKPOINT");
             a.run("INSERT INTO t SELECT generate_series(1, 1000)");
@@ -85,7 +85,7 @@ class DatabaseCrashTest {
                     DatabaseServer server = main.session().engine().server();
                     server.databases.recover();
                     for (Step step : STEPS) {
-                        new Client(server.engine(step.database)).run(step.sql);
+                        server.logIn(step.database, Client::new).run(step.sql);
                         done.incrementAndGet();
                     }
                 });
@@ -101,11 +101,11 @@ class DatabaseCrashTest {
                         STEPS.subList(Math.max(0, done.get() - 1), Math.min(done.get() + 1, STEPS.size())).stream()
                                 .anyMatch(step -> step.state.equals(state)),
                         name + ": " + state);
-                assertEquals(state, new Client(server.engine("postgres")).value(STATE), name);
+                assertEquals(state, server.logIn("postgres", Client::new).value(STATE), name);
                 List<String> databases =
                         Stream.of("a", "b").filter(state::contains).toList();
                 for (String database : databases) {
-                    Client client = new Client(server.engine(database));
+                    Client client = server.logIn(database, Client::new);
                     assertEquals(state, client.value(STATE), name);
                     assertEquals(3000L, client.value("SELECT count(n) FROM t"), name);
                     client.rows("SELECT relacl FROM pg_class WHERE relname = 't'"); // Fails for an unknown grantee.
