@@ -25,6 +25,7 @@ import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.analyzer.Scope.BoundSubquery;
+import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.ParameterRef;

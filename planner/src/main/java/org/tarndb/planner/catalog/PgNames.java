@@ -12,7 +12,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -42,10 +41,6 @@ public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
 
     public PgNames(PgObjects objects, SearchPath path) {
         this(objects, path, false);
-    }
-
-    public PgNames(PgObjects objects, SessionInfo session) {
-        this(objects, session.searchPath(), session.style().quotesAll());
     }
 
     /** Returns the schemas to search, including the implicit ones. */

@@ -12,7 +12,6 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
-import org.tarndb.planner.analyzer.ColumnLabels;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;

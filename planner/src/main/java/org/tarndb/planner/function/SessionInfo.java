@@ -1,6 +1,8 @@
 package org.tarndb.planner.function;
 
 import java.time.ZoneId;
+import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.type.TextStyle;
 
@@ -25,5 +27,10 @@ public record SessionInfo(
 
     public SessionInfo withZone(ZoneId newZone) {
         return new SessionInfo(user, searchPath, catalog, newZone, style, services);
+    }
+
+    /** Returns the names of objects as this session reads and prints them. */
+    public PgNames names(PgObjects objects) {
+        return new PgNames(objects, searchPath(), style().quotesAll());
     }
 }

@@ -117,7 +117,7 @@ final class ViewBuilder<T> {
         }
 
         PgNames names() {
-            return new PgNames(objects(), context.session());
+            return context.session().names(objects());
         }
 
         Definitions definitions() {

@@ -13,7 +13,7 @@ import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.TableElement.LikeClause;
 import org.tarndb.parser.ast.statement.TableElement.LikeClause.Property;
-import org.tarndb.planner.analyzer.ColumnLabels;
+import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;

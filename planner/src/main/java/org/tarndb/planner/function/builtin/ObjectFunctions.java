@@ -575,7 +575,7 @@ final class ObjectFunctions implements FunctionLibrary {
     }
 
     static PgNames names(Arguments a) {
-        return new PgNames(objects(a), a.context().session());
+        return a.context().session().names(objects(a));
     }
 
     static Optional<PgRelation> relation(Arguments a, int index) {

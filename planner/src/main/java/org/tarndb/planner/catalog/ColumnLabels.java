@@ -1,4 +1,4 @@
-package org.tarndb.planner.analyzer;
+package org.tarndb.planner.catalog;
 
 import java.util.Locale;
 import java.util.Map;
