@@ -64,6 +64,7 @@ async function serve(action) {
       await setTimeout(100)
     }
     await action()
+    run('manager flush-queues') // The shutdown would interrupt the processing of a push.
   } finally {
     server.kill()
     await exit
