@@ -61,3 +61,5 @@ SELECT printed($$SELECT '{1}'::ds AS a, 'a'::"char" = 'a'::name AS b, '1'::xid =
 --> ds, boolean, boolean, text: SELECT ('{1}'::d[])::ds AS a, (('a'::"char")::text = 'a'::name) AS b, ('1'::xid = ((1)::smallint)::integer) AS c, 'a'::text AS u;
 SELECT printed($$SELECT ROW(k, s) = NULL::record AS a, NULL::record = NULL::record AS b FROM t$$);
 --> boolean, boolean: SELECT (ROW(k, s) = NULL::record) AS a, (NULL::record = NULL::record) AS b FROM t;
+SELECT printed($$SELECT q::pair FROM (SELECT 1 AS i, 'x' AS j) q$$);
+--> pair: SELECT ROW(i, (j)::character varying(3))::pair AS q FROM ( SELECT 1 AS i, 'x'::text AS j) q;

@@ -34,7 +34,7 @@ public final class ExpressionDomains {
         return bound;
     }
 
-    void set(Expression node, @Nullable Use domain) {
+    public void set(Expression node, @Nullable Use domain) {
         if (domain != null || domains.containsKey(node)) {
             domains.put(node, domain);
         }

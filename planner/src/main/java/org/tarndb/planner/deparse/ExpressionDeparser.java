@@ -219,7 +219,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Converts a row constructor to a composite type by converting its fields. Returns any other term unchanged. */
     private Term implicitRow(Expression node, Term term, SqlType type) {
-        return node instanceof RowConstructor row && type.compositeDef() != null
+        return type.compositeDef() != null && queries.asConstructor(node) instanceof RowConstructor row
                 ? new Term(Form.SIMPLE, of(type), null, () -> list("ROW(", fields(row, type), ")"))
                 : term;
     }
@@ -1005,7 +1005,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     ? castArray(array, type)
                     : cast(castArray(array, of(type.type())), type);
         }
-        if (node.operand() instanceof RowConstructor row && type.type().compositeDef() != null) {
+        if (type.type().compositeDef() != null && queries.asConstructor(node.operand()) instanceof RowConstructor row) {
             return castRow(row, type);
         }
         return explicit(term(node.operand()), type);

@@ -33,6 +33,7 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.expression.Window;
 import org.tarndb.parser.ast.query.DerivedTable;
@@ -319,14 +320,20 @@ final class QueryDeparser {
         if (source == null) {
             throw StatementErrors.unsupported("printing a definition that contains an unexpanded *", star);
         }
-        Iterator<OutputColumn> column = columnsOf(star).iterator();
+        return references(source, columnsOf(star), star);
+    }
+
+    private List<Expression> references(Alias source, List<OutputColumn> columns, Node place) {
+        Iterator<OutputColumn> column = columns.iterator();
         List<Expression> values = new ArrayList<>();
         for (String label : source.labels) {
             if (!label.isEmpty()) {
                 QualifiedName name = Identifiers.qualified(List.of(source.stored, label));
-                ColumnReference value = new ColumnReference(name, star.position());
+                ColumnReference value = new ColumnReference(name, place.position());
                 bindings.sources().put(name, source.item);
-                bindings.expressions().put(value, column.next().expr());
+                OutputColumn bound = column.next();
+                bindings.expressions().put(value, bound.expr());
+                context.domains().set(value, bound.domain());
                 values.add(value);
             }
         }
@@ -349,6 +356,14 @@ final class QueryDeparser {
         return bindings.scalarFunctions().contains(source.item)
                 ? qualifier(source, qualified) + names.quote(source.columns.get(0))
                 : names.quote(source.printed) + ".*";
+    }
+
+    /** Returns the constructor for a whole row of a subquery, or the node itself if it is another expression. */
+    Expression asConstructor(Expression node) {
+        Alias source = rowSource(node);
+        return source != null && source.item instanceof DerivedTable
+                ? new RowConstructor(references(source, columnsOf(source.item), node), node.position())
+                : node;
     }
 
     List<OutputColumn> columnsOf(Node node) {
@@ -904,18 +919,22 @@ final class QueryDeparser {
     /** Returns the column that a field of a FROM item's whole row denotes, or null for a field of another value. */
     @Nullable
     String columnOf(FieldSelection node, boolean qualified) {
-        QualifiedName row = node.operand() instanceof WholeRow whole
-                ? whole.table()
-                : node.operand() instanceof ColumnReference column
-                                && column(column.name(), false).endsWith("*")
-                        ? column.name()
-                        : null;
-        Alias source = row == null ? null : named(row);
+        Alias source = rowSource(node.operand());
         if (source == null || node.field() == null) {
             return null;
         }
         return qualifier(source, qualified)
                 + names.quote(source.column(node.field().text()));
+    }
+
+    /** Returns the FROM item whose whole row an expression is, or null. */
+    private @Nullable Alias rowSource(Expression node) {
+        return node instanceof WholeRow whole
+                ? named(whole.table())
+                : node instanceof ColumnReference column
+                                && column(column.name(), false).endsWith("*")
+                        ? named(column.name())
+                        : null;
     }
 
     /** Returns whether a name denotes a parameter of a routine or the value of a domain. */
