@@ -108,6 +108,29 @@ class ClusterTest {
 
     @Test
     @Tag("slow")
+    void replicatesDomainArrayIndexAndReadOnlyReindex() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        String follower = cluster.followers().get(0);
+        cluster.run(leader, """
+                CREATE DOMAIN tenth AS numeric(3, 1) CHECK (VALUE > 0);
+                CREATE TABLE t (id int, a tenth[]); INSERT INTO t VALUES (1, '{1}'), (2, '{2}');
+                CREATE TEMPORARY TABLE scratch (id int)""");
+        cluster.run(leader, "CREATE UNIQUE INDEX i ON t (id) WHERE a <> '{1.04}'::tenth[] ONLINE");
+        cluster.run(leader, "ALTER DOMAIN tenth RENAME TO renamed");
+        cluster.run(leader, "BEGIN READ ONLY; REINDEX TABLE t; INSERT INTO scratch SELECT id FROM t; COMMIT");
+        assertEquals("2", cluster.run(leader, "SELECT count(*) FROM scratch"));
+        cluster.run(follower, "BEGIN READ ONLY");
+        assertFails("25006", cluster.address(leader), () -> cluster.run(follower, "REINDEX TABLE t"));
+        cluster.run(follower, "ROLLBACK");
+
+        cluster.stop(leader);
+        cluster.write("INSERT INTO t VALUES (1, '{1}'), (2, '{3}') ON CONFLICT DO NOTHING");
+        cluster.start(leader, "abc", PATIENT);
+        cluster.assertReads("1,1,2", leader, "SELECT id FROM t ORDER BY id");
+    }
+
+    @Test
+    @Tag("slow")
     void convertedDatabaseSurvivesRollingRestart() throws Exception {
         once(
                 cluster.url("a"),
