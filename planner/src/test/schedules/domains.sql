@@ -68,3 +68,12 @@ b: EXECUTE labeled('y')
 b: SELECT 0::d
 --> b: error 23514
 b: ROLLBACK
+
+-- A new constraint applies even if another object that the domain uses has changed.
+a: CREATE TYPE e AS ENUM ('x', 'y'); CREATE DOMAIN d AS e
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1
+--> b: [[1]]
+a: ALTER TYPE e RENAME VALUE 'y' TO 'z'; ALTER DOMAIN d ADD CHECK (VALUE <> 'x')
+b: SELECT 'x'::d::text
+--> b: error 23514
+b: ROLLBACK

@@ -1,8 +1,9 @@
 package org.tarndb.planner.session;
 
-import java.util.Objects;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -75,22 +76,25 @@ final class NewestDefinitions {
         for (long id : newest.idsNotSharedWith(snapshot)) {
             SchemaObject old = snapshot.object(id);
             SchemaObject type = newest.object(id);
-            if (old != null && type != null && !old.equals(type) && canReplace(old, type, result, newest)) {
+            if (old != null && type != null && !old.equals(type) && shouldReplace(old, type)) {
                 result = result.withObject(type.withName(old.name()));
             }
         }
         return result;
     }
 
-    /** A rename is not applied, because the stored SQL in the read snapshot has the old name or label. */
-    private static boolean canReplace(SchemaObject old, SchemaObject type, Catalog merged, Catalog newest) {
+    /**
+     * Returns whether an enum has gained labels, or a domain has gained or lost constraints. A rename is not applied,
+     * because the stored SQL in the read snapshot has the old name or label.
+     */
+    private static boolean shouldReplace(SchemaObject old, SchemaObject type) {
         if (type instanceof TypeDef labels) {
             return labels.definition().includes(((TypeDef) old).definition());
         }
-        return type instanceof DomainDef
-                && newest.dependenciesOf(type).stream()
-                        .map(dependency -> dependency.referenced().id())
-                        .allMatch(
-                                used -> used == type.id() || Objects.equals(merged.object(used), newest.object(used)));
+        return type instanceof DomainDef domain && !checkIds(domain).equals(checkIds((DomainDef) old));
+    }
+
+    private static List<Long> checkIds(DomainDef domain) {
+        return domain.checks().stream().map(CheckDef::id).toList();
     }
 }
