@@ -19,6 +19,8 @@ import org.tarndb.txn.replica.ReplicatedLog;
 
 /** A planted bug: a replicated log whose leader confirms commits without waiting for a quorum. */
 public final class EarlyConfirmation implements ReplicatedLog.Provider {
+    private static final String SWITCH_PROPERTY = "earlyConfirmationFile";
+
     private @Nullable CommitPipeline pipeline;
 
     /** Registers this provider ahead of the real one on the nodes' class path. */
@@ -27,7 +29,21 @@ public final class EarlyConfirmation implements ReplicatedLog.Provider {
         Files.writeString(services.resolve(ReplicatedLog.Provider.class.getName()), EarlyConfirmation.class.getName());
         cluster.nodes()
                 .forEach(node -> node.addJvmOptions(
-                        "-cp", directory + File.pathSeparator + System.getProperty("java.class.path")));
+                        "-cp",
+                        directory + File.pathSeparator + System.getProperty("java.class.path"),
+                        "-D" + SWITCH_PROPERTY + "=" + switchFile(node)));
+    }
+
+    /**
+     * Enables the bug on one node. Call this after loading the tables: confirming a large commit deletes its temporary
+     * file, which stops the node if the record has not been sent yet.
+     */
+    static void enable(LocalNode node) throws IOException {
+        Files.createFile(switchFile(node));
+    }
+
+    private static Path switchFile(LocalNode node) {
+        return node.directory().resolveSibling(node.name() + ".early-confirmation");
     }
 
     @Override
@@ -40,7 +56,8 @@ public final class EarlyConfirmation implements ReplicatedLog.Provider {
                         Field field = Replica.class.getDeclaredField("pipeline");
                         field.setAccessible(true);
                         pipeline = (CommitPipeline) field.get(arguments[0]);
-                    } else if (method.getName().equals("onQueued")) {
+                    } else if (method.getName().equals("onQueued")
+                            && Files.exists(Path.of(System.getProperty(SWITCH_PROPERTY)))) {
                         CommitPipeline commits = Objects.requireNonNull(pipeline);
                         confirmer.execute(() -> commits.underLatch(
                                 () -> commits.durable(commits.tip().csn())));

@@ -138,6 +138,7 @@ class FaultToleranceTest {
             try (Clients clients = new Clients(cluster, lists, random)) {
                 cluster.await("the first commits", clients.progress());
                 LocalNode leader = cluster.leader();
+                EarlyConfirmation.enable(leader);
                 new Nemesis(cluster, network, clients, random).inject(Fault.ISOLATE, leader, leader);
                 clients.whilePaused(() -> {
                     Map<HistoryChecker.Anomaly, String> anomalies =
