@@ -51,6 +51,34 @@ class DomainTest {
     }
 
     @Test
+    void checksParametersInRowsAndArrays() throws SQLException {
+        statement.execute("CREATE DOMAIN whole AS t");
+        statement.execute("CREATE TYPE nested AS (t t)");
+        statement.execute("CREATE TABLE u (r t, w whole, n nested, a t[], d whole[])");
+        for (String target : List.of(
+                "(r) VALUES (?)",
+                "(w) VALUES (?)",
+                "(w) SELECT ?",
+                "(n) VALUES (ROW(?))",
+                "(n) VALUES (ROW(?)::nested)",
+                "(n.t) VALUES (?)",
+                "(a[1]) VALUES (?)",
+                "(d[1]) VALUES (?)",
+                "(d) VALUES (ARRAY[?]::whole[])")) {
+            PreparedStatement insert = connection.prepareStatement("INSERT INTO u " + target);
+            for (int type : new int[] {Types.OTHER, Types.VARCHAR}) {
+                insert.setObject(1, "(x,1)", type);
+                insert.execute();
+                insert.setObject(1, "(x,0)", type);
+                assertEquals(
+                        "23514",
+                        assertThrows(SQLException.class, insert::execute, target)
+                                .getSQLState());
+            }
+        }
+    }
+
+    @Test
     void checksBatchedParameters() throws SQLException {
         PreparedStatement insert = connection.prepareStatement("INSERT INTO t (p) VALUES (?)");
         for (int value : new int[] {1, 2, 0}) {

@@ -89,7 +89,7 @@ public final class Coercer {
         if (expr instanceof Literal || expr.type().baseType().kind() == TypeKind.ROW) {
             context.references().addConstructor(type);
         }
-        return DomainBinder.checkFields(converted, context);
+        return DomainBinder.checkFields(converted, value.type(), context);
     }
 
     /** Gives the parameters in a row constructor the types of a composite type's fields. See {@link #resolveField}. */

@@ -11,6 +11,7 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.Subscript;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.PartAssignment;
@@ -19,6 +20,7 @@ import org.tarndb.planner.expr.PartAssignment.Step;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.ExtensionType;
@@ -32,6 +34,7 @@ public final class ColumnPart {
     private final String label;
     private final List<Expr> subscripts = new ArrayList<>();
     private final List<Step> steps = new ArrayList<>();
+    private final DomainDef.@Nullable Use resultDomain;
     private ColumnDef part;
 
     /** Whether the only subscript belongs to an extension's type, whose function assigns the part. */
@@ -42,6 +45,7 @@ public final class ColumnPart {
         this.binder = binder;
         this.context = context;
         this.label = column.name();
+        this.resultDomain = DomainBinder.elementsOf(column.domain());
         this.part = column;
         for (int next = 0; next < path.size(); ) {
             Expression step = path.get(next++);
@@ -153,7 +157,12 @@ public final class ColumnPart {
 
     private void add(Kind kind, List<Integer> operands, ColumnDef next) {
         part = next;
-        steps.add(new Step(kind, operands, next.type(), DomainBinder.checkDomain(next, context)));
+        steps.add(new Step(kind, operands, next.type(), checkPart(DomainBinder.elementsOf(next.domain()))));
+    }
+
+    /** Checks the part against its domain. Its fields and any elements that remain in it are already checked. */
+    private Expr checkPart(DomainDef.@Nullable Use known) {
+        return DomainBinder.check(new ColumnRef(0, part.type(), true), part.type(), known, part, context);
     }
 
     /** Returns the name and the declared type of the part, as the target for binding the assigned value. */
@@ -161,13 +170,19 @@ public final class ColumnPart {
         return part;
     }
 
+    /** Returns the array of a domain that the result of {@link #assign} still has, or null. */
+    public DomainDef.@Nullable Use resultDomain() {
+        return resultDomain;
+    }
+
     /**
      * Returns the new value of the whole column. The caller checks it against the column's own domain.
      *
      * @param value the new part, which {@link Coercer#assign} has accepted for the {@link #target}
+     * @param domain the domain that the value already has, or null
      * @param placement translates each subscript to the numbering of the other two expressions
      */
-    public Expr assign(Expr old, Expr value, UnaryOperator<Expr> placement) {
+    public Expr assign(Expr old, Expr value, DomainDef.@Nullable Use domain, UnaryOperator<Expr> placement) {
         if (byFunction) {
             return context.call(
                     "[]=",
@@ -180,6 +195,9 @@ public final class ColumnPart {
         }
         List<Expr> children = new ArrayList<>(List.of(old, value));
         subscripts.forEach(subscript -> children.add(placement.apply(subscript)));
-        return new PartAssignment(children, steps, label);
+        List<Step> path = new ArrayList<>(steps);
+        Step last = path.remove(path.size() - 1);
+        path.add(new Step(last.kind(), last.operands(), last.type(), checkPart(domain)));
+        return new PartAssignment(children, path, label);
     }
 }

@@ -35,22 +35,30 @@ import org.tarndb.storage.type.TypeKind;
 public final class DomainBinder {
     private DomainBinder() {}
 
-    /** Returns an expression that checks the value at a position of a row against all domains in a column's type. */
-    public static Expr checkColumn(ColumnDef column, int position, BindContext context) {
-        return check(new ColumnRef(position, column.type(), true), column, context);
-    }
-
-    /** Returns an expression that checks column 0 against a column's own domain, but not against those of its fields. */
-    static Expr checkDomain(ColumnDef column, BindContext context) {
-        Expr value = new ColumnRef(0, column.type(), true);
-        return column.domain() == null ? value : check(value, column.domain(), context);
+    /** Returns an expression that checks column 0 against all domains in a column's type. */
+    public static Expr checkColumn(ColumnDef column, BindContext context) {
+        return check(new ColumnRef(0, column.type(), true), column, context);
     }
 
     /** Checks a value against the domains of its fields and of a column. Returns the value itself if there are none. */
     public static Expr check(Expr value, ColumnDef column, BindContext context) {
-        Expr checked = checkFields(value, context);
-        DomainDef.Use domain = column.domain();
-        return domain == null || !domain.hasConstraints() ? checked : check(checked, domain, context);
+        return check(value, SqlType.UNKNOWN, null, column, context);
+    }
+
+    /**
+     * Checks a converted value against the domains that it did not have before. As in PostgreSQL, a value, field or
+     * element that keeps its domain is not checked again: it may be older than a NOT VALID constraint.
+     *
+     * @param from the type before the conversion
+     * @param known the domain before the conversion
+     */
+    public static Expr check(
+            Expr value, SqlType from, SqlType.@Nullable Domain known, ColumnDef target, BindContext context) {
+        Expr checked = checkFields(value, from, context);
+        DomainDef.Use domain = target.domain();
+        return domain == null || !domain.hasConstraints()
+                ? checked
+                : check(checked, (DomainDef.Use) known, domain, context);
     }
 
     /**
@@ -81,7 +89,7 @@ public final class DomainBinder {
         SqlType base = target.type().unconstrained();
         Expr value = context.coercer().coerce(context.parameters().inferFrom(untyped, target), base);
         Expr fitted = NormalForm.foldCast(new CastExpr(value, target.type(), true));
-        Expr checked = check(fitted, Objects.requireNonNull(target.domain()), context);
+        Expr checked = check(fitted, null, Objects.requireNonNull(target.domain()), context);
         // PostgreSQL checks the elements of an array as it reads the literal.
         if (base.kind() == TypeKind.ARRAY && !context.isStoredSql() && checked instanceof DomainCheck check) {
             checked = fold(check, true);
@@ -103,7 +111,7 @@ public final class DomainBinder {
         if (result instanceof Call call
                 && call.function() instanceof FunctionDefinition added
                 && added.extension() != null) {
-            return checkFields(result, context);
+            return checkFields(result, SqlType.UNKNOWN, context);
         }
         if (!function.startsWith("json")
                 || !function.contains("_record")
@@ -117,16 +125,24 @@ public final class DomainBinder {
                 context);
     }
 
-    /** Checks the fields of a new row, or array of rows, against their domains. Returns any other value unchanged. */
-    public static Expr checkFields(Expr value, BindContext context) {
+    /** Checks the fields of a row, or array of rows, that was converted from a type. Returns any other value unchanged. */
+    static Expr checkFields(Expr value, SqlType from, BindContext context) {
         SqlType row = value.type().baseType();
         if (row.kind() != TypeKind.ROW) {
             return value;
         }
+        List<SqlType.Field> sources =
+                from.baseType().kind() == TypeKind.ROW ? from.baseType().fields() : List.of();
         List<Expr> checks = new ArrayList<>();
         for (int i = 0; i < row.fields().size(); i++) {
             Expr field = new RowField(new ColumnRef(0, row, false), i);
-            Expr checked = check(field, ColumnDef.of(row.fields().get(i)), context);
+            SqlType.Field source = i < sources.size() ? sources.get(i) : new SqlType.Field("", SqlType.UNKNOWN);
+            Expr checked = check(
+                    field,
+                    source.type(),
+                    source.domain(),
+                    ColumnDef.of(row.fields().get(i)),
+                    context);
             if (!(checked instanceof RowField)) {
                 checks.add(checked);
             }
@@ -135,12 +151,15 @@ public final class DomainBinder {
     }
 
     /** Orders the constraints as PostgreSQL does: NOT NULL first, then those of base domains, then by name. */
-    static Expr check(Expr operand, DomainDef.Use use, BindContext context) {
+    static Expr check(Expr operand, DomainDef.@Nullable Use known, DomainDef.Use use, BindContext context) {
+        if (use.equals(use.array() ? elementsOf(known) : known)) {
+            return operand;
+        }
         if (context.isPartial() && operand instanceof Literal) {
             return operand; // See checkConstants.
         }
         List<DomainCheck.Constraint> constraints = new ArrayList<>();
-        collect(use.definition(), context, constraints);
+        collect(use.definition(), known, context, constraints);
         constraints.sort(Comparator.comparing(constraint ->
                 constraint.check() == null || !constraint.check().condition().equals(DomainDef.NOT_NULL)));
         return fold(new DomainCheck(operand, use, constraints), false);
@@ -166,12 +185,26 @@ public final class DomainBinder {
         }
     }
 
-    private static void collect(DomainDef domain, BindContext context, List<DomainCheck.Constraint> constraints) {
+    /** Returns the array of a domain that a type is or is based on, or null. */
+    static DomainDef.@Nullable Use elementsOf(DomainDef.@Nullable Use domain) {
+        while (domain != null && !domain.array()) {
+            domain = domain.definition().value().domain();
+        }
+        return domain;
+    }
+
+    private static void collect(
+            DomainDef domain,
+            DomainDef.@Nullable Use known,
+            BindContext context,
+            List<DomainCheck.Constraint> constraints) {
         DomainDef base = domain.value().scalarDomain();
         if (base != null) {
-            collect(base, context, constraints);
+            collect(base, known, context, constraints);
         } else if (domain.value().domain() != null) {
-            constraints.add(new DomainCheck.Constraint(null, checkColumn(domain.value(), 0, context)));
+            Expr array = new ColumnRef(0, domain.value().type(), true);
+            constraints.add(new DomainCheck.Constraint(
+                    null, check(array, known, domain.value().domain(), context)));
         }
         domain.checks().stream()
                 .sorted(Comparator.comparing(CheckDef::name))

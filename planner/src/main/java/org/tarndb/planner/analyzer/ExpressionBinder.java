@@ -268,7 +268,8 @@ public final class ExpressionBinder {
                 ColumnDef field = ColumnDef.of(targets.get(values.size()));
                 Expr bound = context.parameters().inferFrom(bindFor(value, field.type()), field);
                 values.add(OutputColumn.of(
-                        "", StatementErrors.locate(value, () -> coercer.resolveLike(bound, field.type()))));
+                                "", StatementErrors.locate(value, () -> coercer.resolveLike(bound, field.type())))
+                        .withDomain(context.domains().of(value)));
             } else {
                 values.add(OutputColumn.of("", bindOperand(value))
                         .withDomain(context.domains().of(value)));

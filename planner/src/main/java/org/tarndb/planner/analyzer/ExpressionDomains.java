@@ -133,7 +133,7 @@ public final class ExpressionDomains {
     }
 
     /** Returns the domain of a scalar or of the elements of an array, in scalar or array form. */
-    static @Nullable Use element(@Nullable Use domain, boolean array) {
+    public static @Nullable Use element(@Nullable Use domain, boolean array) {
         while (domain != null && domain.definition().value().type().kind() == TypeKind.ARRAY) {
             domain = domain.definition().value().domain();
         }

@@ -187,7 +187,7 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
                         handling.onEmpty().action(),
                         handling.onError().action()),
                 children,
-                DomainBinder.checkColumn(result, 0, context));
+                DomainBinder.checkColumn(result, context));
     }
 
     private Expr fallback(QueryFunction function, Behavior behavior, SqlType type, Node node) {

@@ -224,13 +224,19 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         ColumnDef declared = context.declare(node.type());
         DomainDef.Use domain = declared.domain();
         inferDomain(node.operand(), declared);
-        Expr value = domain == null ? cast(node, declared.type()) : castToDomain(node, declared.type());
-        boolean checked = Objects.equals(domain, domains.of(node.operand()));
-        if (domain != null && !checked && context.isPartial() && !(value instanceof Literal)) {
+        Expr value;
+        DomainDef.Use known;
+        if (node.operand() instanceof ArrayConstructor array && declared.type().kind() == TypeKind.ARRAY) {
+            known = context.isPartial() ? null : DomainBinder.elementsOf(domain);
+            value = cast(array, declared.type(), known);
+        } else {
+            value = domain == null ? cast(node, declared.type()) : castToDomain(node, declared.type());
+            known = domains.of(node.operand());
+        }
+        if (domain != null && !domain.equals(known) && context.isPartial() && !(value instanceof Literal)) {
             throw StatementErrors.unsupported("a cast to a domain in a table's check constraint or index", node);
         }
-        return domains.set(
-                node, domain, domain == null || checked ? value : DomainBinder.check(value, domain, context));
+        return domains.set(node, domain, domain == null ? value : DomainBinder.check(value, known, domain, context));
     }
 
     /** Gives the domain of a cast to an untyped parameter that is its operand, or an element of its operand. */
@@ -251,8 +257,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     private Expr castToDomain(Cast node, SqlType type) {
         TypeKind kind = type.baseType().kind();
         if (type.equals(type.unconstrained())
-                || !(kind.isCharacter() || kind == TypeKind.BIT || kind == TypeKind.VARBIT)
-                || node.operand() instanceof ArrayConstructor) {
+                || !(kind.isCharacter() || kind == TypeKind.BIT || kind == TypeKind.VARBIT)) {
             return cast(node, type);
         }
         Expr operand = binder.bindOperand(node.operand());
@@ -266,29 +271,34 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     private Expr cast(Cast node, SqlType type) {
-        if (node.operand() instanceof ArrayConstructor array && type.kind() == TypeKind.ARRAY) {
-            return cast(array, type);
-        }
-        Expr operand = binder.bindFor(node.operand(), type);
-        return cast(operand, type);
+        return cast(binder.bindFor(node.operand(), type), type);
     }
 
-    /** Binds an array constructor by casting each element, which thus need not have a common type. */
-    private Expr cast(ArrayConstructor array, SqlType type) {
-        List<Expr> items = array.values().stream()
-                .map(value -> value instanceof ArrayConstructor inner
-                        ? cast(inner, type)
-                        : binder.bindFor(value, type.element()))
-                .toList();
-        SqlType itemType =
-                items.stream().anyMatch(item -> item.type().kind() == TypeKind.ARRAY) ? type : type.element();
-        return items.isEmpty()
-                ? new Literal(type, List.of())
-                : cast(
-                        context.call(
-                                "array",
-                                items.stream().map(item -> cast(item, itemType)).toList()),
-                        type);
+    /**
+     * Binds an array constructor by casting each element, which thus need not have a common type.
+     *
+     * @param domain the array of a domain against which the elements are checked, or null
+     */
+    private Expr cast(ArrayConstructor array, SqlType type, DomainDef.@Nullable Use domain) {
+        List<Expr> items = new ArrayList<>();
+        for (Expression value : array.values()) {
+            items.add(
+                    value instanceof ArrayConstructor inner
+                            ? cast(inner, type, domain)
+                            : binder.bindFor(value, type.element()));
+        }
+        boolean nested = items.stream().anyMatch(item -> item.type().kind() == TypeKind.ARRAY);
+        DomainDef.Use required = ExpressionDomains.element(domain, nested);
+        for (int i = 0; i < items.size(); i++) {
+            Expression node = array.values().get(i);
+            Expr item = cast(items.get(i), nested ? type : type.element());
+            items.set(
+                    i,
+                    required == null || node instanceof ArrayConstructor
+                            ? item
+                            : DomainBinder.check(item, domains.of(node), required, context));
+        }
+        return items.isEmpty() ? new Literal(type, List.of()) : cast(context.call("array", items), type);
     }
 
     private Expr cast(Expr operand, SqlType type) {
@@ -297,7 +307,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             context.references().addConstructor(type);
             List<Expr> fields = new ArrayList<>();
             type.fields().forEach(field -> fields.add(cast(row.children().get(fields.size()), field.type())));
-            return DomainBinder.checkFields(new RowValue(fields, type), context);
+            return DomainBinder.checkFields(new RowValue(fields, type), row.type(), context);
         }
         if (!Coercions.isAllowed(operand.type(), type, Coercions.Context.EXPLICIT)) {
             throw Casts.cannotCast(operand.type(), type);

@@ -331,7 +331,7 @@ public final class RoutineBinder {
         return domain != null && domain.oid() == required.oid()
                 ? value
                 : DomainBinder.check(
-                        context.coercer().coerce(value, target.type().unconstrained()), required, context);
+                        context.coercer().coerce(value, target.type().unconstrained()), domain, required, context);
     }
 
     /** Returns the expression for a call of a scalar function, which is its body if that can be inlined. */

@@ -1,5 +1,7 @@
 package org.tarndb.planner.api;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
@@ -42,5 +44,12 @@ public record ResultColumn(
     /** Returns the name of the underlying table, or an empty string for an expression. */
     public String tableName() {
         return table == null ? "" : table.name();
+    }
+
+    /** Returns the anonymous row type that has the columns as its fields. */
+    public static SqlType rowType(List<ResultColumn> columns) {
+        List<SqlType.Field> fields = new ArrayList<>(columns.size());
+        columns.forEach(column -> fields.add(new SqlType.Field(column.label(), column.type(), column.domain())));
+        return SqlType.row(fields);
     }
 }

@@ -11,12 +11,15 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.DomainConversion;
 import org.tarndb.planner.analyzer.Routines;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.KeptLiterals;
@@ -25,9 +28,11 @@ import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.Variables;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -55,7 +60,10 @@ public final class SqlLanguage implements RoutineLanguage {
 
     @Override
     public Body compile(Routine routine, IntFunction<KeptLiterals> literals, EvaluationContext context) {
-        return new SqlBody(routine, literals);
+        Catalog catalog = context.statements().catalog();
+        SearchPath path = context.session().searchPath();
+        return new SqlBody(
+                routine, literals, new DomainConversion(routine.result(), () -> BindContext.of(catalog, path)));
     }
 
     /** Prepares each statement when it first runs, because it may depend on the earlier ones. */
@@ -67,8 +75,10 @@ public final class SqlLanguage implements RoutineLanguage {
         private final List<ScriptStatement> texts;
         private final @Nullable PreparedSql[] prepared;
         private final List<SessionLiterals> literals;
+        private final DomainConversion resultDomains;
 
-        SqlBody(Routine routine, IntFunction<KeptLiterals> literals) {
+        SqlBody(Routine routine, IntFunction<KeptLiterals> literals, DomainConversion resultDomains) {
+            this.resultDomains = resultDomains;
             this.routine = routine;
             this.inputs = routine.inputs();
             this.variables = Variables.ofArguments(routine);
@@ -161,13 +171,18 @@ public final class SqlLanguage implements RoutineLanguage {
                 if (!fields) {
                     requireSameFields(rows.columns().get(0).type());
                 }
+                SqlType type = fields
+                        ? ResultColumn.rowType(rows.columns())
+                        : rows.columns().get(0).type();
+                SqlType.Domain domain = fields ? null : rows.columns().get(0).domain();
                 return new PendingRows(
                         () -> {
                             try {
                                 boolean found = rows.next();
                                 if (found) {
-                                    results.accept(
-                                            read(rows, fields, call.context().session()));
+                                    Object value =
+                                            read(rows, fields, call.context().session());
+                                    results.accept(resultDomains.check(value, type, domain, call.context()));
                                 }
                                 return found;
                             } catch (TarnException e) {

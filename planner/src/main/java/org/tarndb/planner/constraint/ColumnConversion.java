@@ -5,7 +5,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.analyzer.DomainConversion;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.exec.modify.RowExpr;
@@ -17,6 +17,7 @@ import org.tarndb.planner.function.BoundedContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
@@ -37,19 +38,22 @@ public final class ColumnConversion implements RowExpression {
     private final Expr expression;
 
     /** @param value an expression whose column references are the ordinals of the table */
-    ColumnConversion(TableDef table, Expr value, ColumnDef column, BindContext names, EvaluationContext context) {
-        Expr check = column.domain() != null && column.domain().hasConstraints()
-                ? DomainBinder.checkColumn(column, 0, names)
-                : null;
+    ColumnConversion(
+            TableDef table,
+            Expr value,
+            DomainDef.@Nullable Use domain,
+            ColumnDef column,
+            BindContext names,
+            EvaluationContext context) {
         this.value = RowExpressionBinder.compact(value).compile();
-        this.domainCheck = check == null ? null : new RowExpr(check);
+        this.domainCheck = new DomainConversion(column, () -> names).from(value.type(), domain);
         this.column = column;
         this.label = table.name() + "." + column.name();
         this.context = context;
         // A job has no catalog in which to find a stored function, even one that could be inlined.
         this.input = !names.coercer().routines().isEmpty()
                         || Casts.dependsOnDate(value.type(), column.type())
-                        || (check != null && Exprs.input(check) == Input.SESSION)
+                        || (domainCheck != null && Exprs.input(domainCheck.source()) == Input.SESSION)
                 ? Input.SESSION
                 : Exprs.input(value);
         this.expression = value;
@@ -60,7 +64,7 @@ public final class ColumnConversion implements RowExpression {
             TableDef table, Expression value, ColumnDef column, BindContext names, EvaluationContext context) {
         Expr bound = new ExpressionBinder(names, RowScope.of(table, null), "transform expressions")
                 .bindAssigned(value, column);
-        return new ColumnConversion(table, bound, column, names, context);
+        return new ColumnConversion(table, bound, names.domains().of(value), column, names, context);
     }
 
     /** Returns whether a background job, which knows only the time and the time zone, gets the same results. */

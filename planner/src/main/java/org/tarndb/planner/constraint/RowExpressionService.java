@@ -107,6 +107,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
             return new ColumnConversion(
                     table,
                     Exprs.remapColumns(condition.expr(), condition.columns()::get),
+                    null,
                     result,
                     BindContext.of(Catalog.empty(), SearchPath.DEFAULT),
                     context);

@@ -10,16 +10,10 @@ import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.command.SqlLanguage;
 import org.tarndb.planner.command.plpgsql.PlPgSql;
-import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.planner.expr.ColumnRef;
-import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.KeptLiterals;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
@@ -50,12 +44,7 @@ final class RoutineCalls {
 
     private static final int MAX_CACHED = 1000;
 
-    /** @param resultCheck the check of the domains in the result, or null */
-    private record Compiled(
-            SearchPath path,
-            Body body,
-            List<ColumnDef> inputs,
-            @Nullable RowExpr resultCheck) {}
+    private record Compiled(SearchPath path, Body body, List<ColumnDef> inputs) {}
 
     /** Compilation resolves names, so one caller's search path must not decide which code runs for another. */
     private record Key(Routine routine, @Nullable String trigger, SearchPath path) {}
@@ -245,28 +234,14 @@ final class RoutineCalls {
             }
         }
         boolean returnsVoid = routine.definition().returnsVoid();
-        Consumer<@Nullable Object> rows = call.rows();
-        RowExpr check = compiled.resultCheck;
-        if (rows != null) {
-            Invocation set = check == null
-                    ? call
-                    : new Invocation(
-                            call.arguments(),
-                            call.context(),
-                            row -> rows.accept(checked(row, check, call.context())),
-                            null);
-            return onDemand ? compiled.body.open(set) : compiled.body.invoke(set);
+        if (call.rows() != null) {
+            return onDemand ? compiled.body.open(call) : compiled.body.invoke(call);
         }
         Object result = compiled.body.invoke(call);
         if (returnsVoid) {
             return routine.definition().language().equals(RoutineDef.SQL) ? null : "";
         }
-        return check == null ? result : checked(result, check, call.context());
-    }
-
-    private static @Nullable Object checked(@Nullable Object value, RowExpr check, EvaluationContext context) {
-        check.evaluate(column -> value, context);
-        return value;
+        return result;
     }
 
     /** Drops the compiled bodies and the values of their literals. */
@@ -303,13 +278,11 @@ final class RoutineCalls {
             Key key = new Key(routine, trigger, path);
             compiled = byValue.get(key);
             if (compiled == null) {
-                Expr check = DomainBinder.checkColumn(routine.result(), 0, BindContext.of(catalog, path));
                 compiled = new Compiled(
                         path,
                         language(routine.definition().language())
                                 .compile(routine, literalsOf(routine, trigger, catalog), call.context()),
-                        routine.inputs(),
-                        check instanceof ColumnRef ? null : new RowExpr(check));
+                        routine.inputs());
                 byValue.put(key, compiled);
             }
             byIdentity.put(routine, compiled);

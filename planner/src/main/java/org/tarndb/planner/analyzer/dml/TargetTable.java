@@ -29,7 +29,7 @@ import org.tarndb.parser.ast.statement.Insert.Overriding;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ColumnPart;
 import org.tarndb.planner.analyzer.DefaultBinder;
-import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.analyzer.DomainConversion;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.OutputColumn;
@@ -40,7 +40,6 @@ import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.RowExpr;
-import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
@@ -50,6 +49,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 
 /** The rules for assigning to the columns of a table: defaults, identity columns and generated columns. */
 public final class TargetTable {
@@ -57,6 +57,7 @@ public final class TargetTable {
     private final TableDef table;
     private final BindContext context;
     private final Map<Integer, ColumnValue> defaults = new HashMap<>();
+    private final Map<Integer, DomainConversion> conversions = new HashMap<>();
 
     public TargetTable(TableDef table, BindContext context) {
         this(WriteTarget.of(table), context);
@@ -71,12 +72,12 @@ public final class TargetTable {
     /** Binds the generated columns and returns the table's row assembler. */
     public RowAssembler assembler() {
         List<ColumnValue> generated = new ArrayList<>();
-        List<ColumnValue> checks = new ArrayList<>();
+        Map<Integer, RowExpr> checks = new HashMap<>();
         for (int i = 0; i < table.columns().size(); i++) {
             ColumnDef column = column(i);
-            Expr check = DomainBinder.checkColumn(column, i, context);
-            if (!(check instanceof ColumnRef)) {
-                checks.add(new ColumnValue(i, check));
+            RowExpr check = conversionTo(i).from(SqlType.UNKNOWN, null);
+            if (check != null) {
+                checks.put(i, check);
             }
             if (column.isGenerated()) {
                 Expression node = new SqlParser().parseExpression(Objects.requireNonNull(column.defaultSql()));
@@ -96,7 +97,11 @@ public final class TargetTable {
         return new ColumnValue(
                 ordinal,
                 new RowExpr(value.expr()),
-                Objects.equals(value.domain(), column(ordinal).domain()));
+                conversionTo(ordinal).from(value.expr().type(), value.domain()));
+    }
+
+    private DomainConversion conversionTo(int ordinal) {
+        return conversions.computeIfAbsent(ordinal, unused -> new DomainConversion(column(ordinal), () -> context));
     }
 
     private ColumnDef column(int ordinal) {
@@ -105,7 +110,11 @@ public final class TargetTable {
 
     public ColumnValue defaultOf(int ordinal) {
         return defaults.computeIfAbsent(
-                ordinal, unused -> new ColumnValue(ordinal, DefaultBinder.bind(column(ordinal), context)));
+                ordinal,
+                unused -> new ColumnValue(
+                        ordinal,
+                        new RowExpr(DefaultBinder.bind(column(ordinal), context)),
+                        conversionTo(ordinal).from(SqlType.UNKNOWN, null)));
     }
 
     /** Resolves the column list of COPY. An empty list stands for all columns. */
@@ -156,14 +165,15 @@ public final class TargetTable {
     }
 
     /** Returns a column's value with one more part assigned. Each assignment nests the previous one. */
-    private static OutputColumn withPart(ColumnPart part, Expr old, Expr value, UnaryOperator<Expr> placement) {
+    private static OutputColumn withPart(ColumnPart part, Expr old, OutputColumn value, UnaryOperator<Expr> placement) {
         int depth = 0;
         for (Expr inner = old;
                 inner instanceof PartAssignment earlier;
                 inner = earlier.children().get(0)) {
             BindContext.checkLimit(++depth, BindContext.MAX_DEPTH, "assignments to one column");
         }
-        return OutputColumn.of("", part.assign(old, value, placement));
+        return OutputColumn.of("", part.assign(old, value.expr(), value.domain(), placement))
+                .withDomain(part.resultDomain());
     }
 
     /**
@@ -217,13 +227,7 @@ public final class TargetTable {
                 OutputColumn earlier = assigned.get(ordinal);
                 Expr old = earlier == null ? Literal.ofNull(column.type()) : earlier.expr();
                 assigned.put(
-                        ordinal,
-                        withPart(
-                                part,
-                                old,
-                                requireValue(values.bind(i, part.target()), node)
-                                        .expr(),
-                                placement));
+                        ordinal, withPart(part, old, requireValue(values.bind(i, part.target()), node), placement));
             }
         }
         for (WriteTarget level = target; level.base() != null; level = level.base()) {
@@ -337,7 +341,7 @@ public final class TargetTable {
                     }
                     Expr old =
                             earlier == null ? placement.apply(oldRow.get(named).expr()) : earlier.expr();
-                    return withPart(part, old, result.expr(), placement);
+                    return withPart(part, old, result, placement);
                 });
             }
         }

@@ -418,7 +418,7 @@ final class AlterTableExecutor {
                 context.session().style());
         try {
             if (column.domain() != null) {
-                new RowExpr(DomainBinder.checkColumn(column, 0, ddl.newBindContext()))
+                new RowExpr(DomainBinder.checkColumn(column, ddl.newBindContext()))
                         .evaluate(unused -> missing, context);
             }
         } catch (TarnException e) {

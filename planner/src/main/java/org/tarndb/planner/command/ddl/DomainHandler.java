@@ -26,7 +26,6 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.catalog.PgConstraint;
-import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -179,7 +178,7 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
 
     /** Checks the stored values of a domain against a constraint, and returns the domain with that constraint. */
     private static DomainDef validate(DdlContext ddl, DomainDef domain, CheckDef check) {
-        RowExpr condition = new ColumnValue(0, DomainBinder.condition(domain, check, ddl.newBindContext())).value();
+        RowExpr condition = new RowExpr(DomainBinder.condition(domain, check, ddl.newBindContext()));
         for (SchemaObject user : ddl.schema().lockUsersOf(domain)) {
             if (ddl.current(user) instanceof TableDef table) {
                 for (int i = 0; i < table.columns().size(); i++) {

@@ -70,7 +70,11 @@ final class BlockScope {
     }
 
     Converter converter(SqlType type) {
-        return new Converter(new ColumnDef("", type, true, null), unit.names);
+        return converter(new ColumnDef("", type, true, null));
+    }
+
+    Converter converter(ColumnDef declaration) {
+        return new Converter(declaration, unit.names);
     }
 
     /** Declares a variable, or a record if the type is null. */

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
@@ -21,8 +22,10 @@ import org.tarndb.parser.ast.plpgsql.Sql;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.type.TypeName;
+import org.tarndb.planner.analyzer.ExpressionDomains;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.TypeNames;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.Routine;
@@ -69,6 +72,10 @@ final class Compiler {
             }
             if (!outputs.isEmpty() && !returnsSet) {
                 frame.result = outputs(frame);
+            } else if (frame.returned != null) {
+                // As in PostgreSQL, the function's own handlers cannot catch an error in this conversion.
+                frame.location = "while casting return value to function's return type";
+                frame.result = frame.returned.get();
             }
         });
     }
@@ -139,8 +146,12 @@ final class Compiler {
                 "line " + node.name().position().line() + " during statement block local variable initialization";
         return frame -> {
             frame.location = location;
-            Object initial = value == null ? null : value.evaluate(frame);
-            variable.assign(frame, initial, value == null ? SqlType.UNKNOWN : frame.lastType);
+            if (value == null) {
+                variable.assign(frame, null, SqlType.UNKNOWN, null);
+            } else {
+                Object initial = value.evaluate(frame);
+                variable.assign(frame, initial, frame.lastType, frame.lastDomain);
+            }
         };
     }
 
@@ -300,7 +311,7 @@ final class Compiler {
         target.setSource(value);
         return frame -> {
             Object result = value.evaluate(frame);
-            target.assign(frame, result, frame.lastType);
+            target.assign(frame, result, frame.lastType, frame.lastDomain);
             return null;
         };
     }
@@ -453,7 +464,7 @@ final class Compiler {
             private final @Nullable Object name = frame.values[nameSlot];
             private final NestedStatements.Cursor cursor = open.apply(frame);
             private final Frame.LoopRows loop = frame.new LoopRows(cursor.remainingRows(), cursor.isSelect(), false);
-            private final SqlType type = SqlSteps.rowType(cursor.columns());
+            private final SqlType type = ResultColumn.rowType(cursor.columns());
 
             @Override
             public boolean next() {
@@ -497,11 +508,12 @@ final class Compiler {
                         ErrorCode.DATATYPE_MISMATCH,
                         "FOREACH loop variable must be of an array type if and only if SLICE is used");
             }
+            DomainDef.Use domain = ExpressionDomains.element((DomainDef.Use) frame.lastDomain, isArray);
             Iterator<?> items = ArrayShape.split(value, node.slice()).iterator();
             return () -> {
                 boolean found = items.hasNext();
                 if (found) {
-                    target.assign(frame, items.next(), isArray ? type : type.element());
+                    target.assign(frame, items.next(), isArray ? type : type.element(), domain);
                 }
                 return found;
             };
@@ -521,9 +533,9 @@ final class Compiler {
     private Step returnValue(PlStatement.Return node, BlockScope scope) {
         boolean needsValue = !returnsSet && !returnsNothing && outputs.isEmpty();
         if (needsValue) {
-            Function<Frame, @Nullable Object> value = result(node, scope);
+            Function<Frame, Supplier<@Nullable Object>> value = result(node, scope);
             return frame -> {
-                frame.result = value.apply(frame);
+                frame.returned = value.apply(frame);
                 return Step.Jump.RETURN;
             };
         }
@@ -541,36 +553,40 @@ final class Compiler {
         return frame -> Step.Jump.RETURN;
     }
 
-    /** Compiles the expression of RETURN or RETURN NEXT, and converts it to the result type. */
-    private Function<Frame, @Nullable Object> result(PlStatement.Return node, BlockScope scope) {
+    /** Compiles the expression of RETURN or RETURN NEXT. Its evaluation returns the conversion to the result type. */
+    private Function<Frame, Supplier<@Nullable Object>> result(PlStatement.Return node, BlockScope scope) {
         if (node.value() == null) {
             throw errorAt(node, ErrorCode.SYNTAX_ERROR, "missing expression after RETURN");
         }
         Routine function = Objects.requireNonNull(routine);
         SchemaObject table = function.table();
-        Converter converter = scope.converter(table == null ? function.result().type() : rowTypeOfTrigger(scope));
-        Fragment value = scope.fragment(node.value()).assignedTo(converter);
-        if (converter.type().kind() != TypeKind.ROW) {
-            return frame -> value.evaluate(frame, converter);
+        Converter converter =
+                table == null ? scope.converter(function.result()) : scope.converter(rowTypeOfTrigger(scope));
+        Fragment expression = scope.fragment(node.value()).assignedTo(converter);
+        if (expression.isString() && converter.type().kind() != TypeKind.ROW) {
+            return frame -> () -> expression.evaluate(frame, converter); // The evaluation can already convert.
         }
         boolean untyped = hasUntypedField(node.value());
         return frame -> {
-            Object row = value.evaluate(frame);
-            if (untyped) {
-                throw new TarnException(ErrorCode.DATATYPE_MISMATCH, RECORD_MISMATCH)
-                        .withHint("Cast each string constant and NULL in the row to the type of its field.");
-            }
+            Object value = expression.evaluate(frame);
             SqlType type = frame.lastType;
-            if (row == null || type.equals(converter.type())) {
-                return row;
-            }
-            if (type.kind() != TypeKind.ROW) {
+            SqlType.Domain domain = frame.lastDomain;
+            boolean isRow = value != null && converter.type().kind() == TypeKind.ROW;
+            if (isRow && type.kind() != TypeKind.ROW) {
                 throw new TarnException(
                         ErrorCode.DATATYPE_MISMATCH,
                         "cannot return non-composite value from function returning composite type");
             }
-            Converter.requireSameTypes(type.fields(), converter.type().fields(), RECORD_MISMATCH);
-            return converter.convert(row, type, frame);
+            return () -> {
+                if (isRow && untyped) {
+                    throw new TarnException(ErrorCode.DATATYPE_MISMATCH, RECORD_MISMATCH)
+                            .withHint("Cast each string constant and NULL in the row to the type of its field.");
+                }
+                if (isRow && !type.equals(converter.type())) {
+                    Converter.requireSameTypes(type.fields(), converter.type().fields(), RECORD_MISMATCH);
+                }
+                return converter.convert(value, type, domain, frame);
+            };
         };
     }
 
@@ -605,7 +621,8 @@ final class Compiler {
                     ErrorCode.DATATYPE_MISMATCH,
                     "RETURN NEXT cannot have a parameter in a routine with OUT parameters");
         }
-        Function<Frame, @Nullable Object> value = outputs.isEmpty() ? result(node, scope) : this::outputs;
+        Function<Frame, @Nullable Object> value =
+                outputs.isEmpty() ? result(node, scope).<@Nullable Object>andThen(Supplier::get) : this::outputs;
         return Step.of(frame -> Objects.requireNonNull(frame.call.rows()).accept(value.apply(frame)));
     }
 
@@ -614,20 +631,21 @@ final class Compiler {
         Function<Frame, Rows> query = new SqlSteps(scope).query(node.query());
         SqlType result = Objects.requireNonNull(routine).result().type();
         boolean isRow = result.kind() == TypeKind.ROW;
-        Converter converter = scope.converter(result);
+        Converter converter = scope.converter(routine.result());
         return Step.of(frame -> {
             try (Rows rows = query.apply(frame)) {
-                SqlType type = SqlSteps.rowType(rows.columns());
+                SqlType type = ResultColumn.rowType(rows.columns());
                 Converter.requireSameTypes(
                         type.fields(),
                         isRow ? result.fields() : List.of(new SqlType.Field("", result)),
                         "structure of query does not match function result type");
                 SqlType from = isRow ? type : type.fields().get(0).type();
+                SqlType.Domain domain = isRow ? null : type.fields().get(0).domain();
                 long count = 0;
                 for (; rows.next(); count++) {
                     Objects.requireNonNull(frame.call.rows())
                             .accept(converter.convert(
-                                    isRow ? Arrays.asList(rows.toArray()) : rows.get(0), from, frame));
+                                    isRow ? Arrays.asList(rows.toArray()) : rows.get(0), from, domain, frame));
                 }
                 frame.rowCount = count;
                 frame.setFound(count);

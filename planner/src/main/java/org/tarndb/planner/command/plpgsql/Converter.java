@@ -5,7 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.DomainBinder;
+import org.tarndb.planner.analyzer.DomainConversion;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.ColumnRef;
@@ -26,7 +26,7 @@ final class Converter {
     private final ColumnDef declaration;
     private final SqlType type;
     private final NameResolver names;
-    private final @Nullable RowExpr check;
+    private final DomainConversion domains;
     private @Nullable List<Converter> fields;
 
     // The method for the most recent source type.
@@ -39,8 +39,7 @@ final class Converter {
         this.declaration = declaration;
         this.type = declaration.type();
         this.names = names;
-        this.check =
-                declaration.domain() == null ? null : new RowExpr(DomainBinder.checkColumn(declaration, 0, binding()));
+        this.domains = new DomainConversion(declaration, this::binding);
     }
 
     private BindContext binding() {
@@ -67,19 +66,17 @@ final class Converter {
 
     @SuppressWarnings("ReferenceEquality") // An equal type only repeats the choice of the method.
     @Nullable
-    Object convert(@Nullable Object value, SqlType from, Frame frame) {
+    Object convert(@Nullable Object value, SqlType from, SqlType.@Nullable Domain domain, Frame frame) {
         if (from != source) {
             chooseMethod(from);
         }
         Object result = value == null || isIdentity ? value : cast(value, from, frame);
-        if (check != null) {
-            check.evaluate(column -> result, frame);
-        }
-        return result;
+        // The conversion of a row has checked its fields.
+        return domains.check(
+                result, from.kind() == TypeKind.ROW && type.kind() == TypeKind.ROW ? type : from, domain, frame);
     }
 
     private void chooseMethod(SqlType from) {
-
         isIdentity = type.kind() == TypeKind.ROW
                 ? from.equals(type)
                 : Casts.isIdentity(from, type) && type.kind() != TypeKind.CHAR;
@@ -114,8 +111,13 @@ final class Converter {
         @Nullable Object[] row = new @Nullable Object[fields.size()];
         for (int i = 0; i < row.length; i++) {
             row[i] = i < from.size()
-                    ? fields.get(i).convert(values.get(i), from.get(i).type(), frame)
-                    : fields.get(i).convert(null, SqlType.UNKNOWN, frame);
+                    ? fields.get(i)
+                            .convert(
+                                    values.get(i),
+                                    from.get(i).type(),
+                                    from.get(i).domain(),
+                                    frame)
+                    : fields.get(i).convert(null, SqlType.UNKNOWN, null, frame);
         }
         return Arrays.asList(row);
     }

@@ -178,7 +178,7 @@ record ErrorSteps(BlockScope scope) {
                     };
             assignments.add(frame -> {
                 Object value = Objects.requireNonNullElse(item.apply(frame), "");
-                target.assign(frame, value, value instanceof Long ? SqlType.BIGINT : SqlType.TEXT);
+                target.assign(frame, value, value instanceof Long ? SqlType.BIGINT : SqlType.TEXT, null);
             });
         }
         return Step.of(frame -> assignments.forEach(assignment -> assignment.accept(frame)));

@@ -72,6 +72,7 @@ final class Fragment {
             SearchPath path,
             @Nullable CompiledExpr simple,
             SqlType type,
+            SqlType.@Nullable Domain domain,
             RequiredPrivileges privileges) {}
 
     /** A use of a variable. A field of a row becomes a parameter of its own, which an index scan can search for. */
@@ -197,13 +198,14 @@ final class Fragment {
         frame.arguments = arguments;
         Object value = bound.simple.value(frame);
         frame.lastType = bound.type;
+        frame.lastDomain = bound.domain;
         return value;
     }
 
     @Nullable
     Object evaluate(Frame frame, Converter target) {
         Object value = evaluate(frame);
-        return target.convert(value, frame.lastType, frame);
+        return target.convert(value, frame.lastType, frame.lastDomain, frame);
     }
 
     private @Nullable Object query(Frame frame) {
@@ -220,6 +222,7 @@ final class Fragment {
                 throw new TarnException(ErrorCode.MORE_THAN_ONE_ROW, "query returned more than one row");
             }
             frame.lastType = rows.columns().get(0).type();
+            frame.lastDomain = rows.columns().get(0).domain();
             return value;
         }
     }
@@ -349,6 +352,7 @@ final class Fragment {
                 path,
                 ExprCompiler.compileOptional(simple),
                 simple == null ? SqlType.UNKNOWN : simple.type(),
+                expression == null ? null : context.domains().of(expression),
                 context.privileges().result());
         literals.dependOn(binding.privileges, catalog, path);
         return binding;

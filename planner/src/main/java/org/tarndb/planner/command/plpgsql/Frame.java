@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -47,6 +48,13 @@ final class Frame implements PooledContext, NestedStatements.Activation {
 
     /** The type of the value that a {@link Fragment} has just returned. */
     SqlType lastType = SqlType.UNKNOWN;
+
+    /** The domain of that value, or null. */
+    SqlType.@Nullable Domain lastDomain;
+
+    /** The pending conversion of the value of RETURN, or null. */
+    @Nullable
+    Supplier<@Nullable Object> returned;
 
     /** The variables of the simple expression that is being evaluated. */
     Parameters arguments = NO_PARAMETERS;

@@ -78,7 +78,7 @@ record SqlSteps(BlockScope scope) {
             Object value = using.get(i).evaluate(frame);
             arguments.set(i, frame.lastType, value);
             names.put(List.of("$" + (i + 1)), i);
-            declarations.add(new ColumnDef("", frame.lastType, true, null));
+            declarations.add(ColumnDef.of(new SqlType.Field("", frame.lastType, frame.lastDomain)));
         }
         Variables variables = new Variables(names, declarations, Variables.Conflict.USE_COLUMN, tables, null);
         return sql -> {
@@ -121,29 +121,24 @@ record SqlSteps(BlockScope scope) {
         return bound;
     }
 
-    static SqlType rowType(List<ResultColumn> columns) {
-        List<SqlType.Field> fields = new ArrayList<>(columns.size());
-        columns.forEach(column -> fields.add(new SqlType.Field(column.label(), column.type(), column.domain())));
-        return SqlType.row(fields);
-    }
-
     /** Stores the current row, or a row of NULLs if {@code rows} is null. */
     static void store(@Nullable Rows rows, SqlType type, Target target, Frame frame) {
-        target.assign(
-                frame,
-                Arrays.asList(rows == null ? new @Nullable Object[type.fields().size()] : rows.toArray()),
-                type);
+        if (rows == null) {
+            target.assignNoRow(frame, type);
+        } else {
+            target.assign(frame, Arrays.asList(rows.toArray()), type, null);
+        }
     }
 
     /** The row type of the most recent result of a statement. Reusing the instance saves comparisons of types. */
     static final class RowTypeCache {
         private List<ResultColumn> columns = List.of();
-        private SqlType type = rowType(columns);
+        private SqlType type = ResultColumn.rowType(columns);
 
         SqlType of(List<ResultColumn> current) {
             if (!current.equals(columns)) {
                 columns = current;
-                type = rowType(current);
+                type = ResultColumn.rowType(current);
             }
             return type;
         }
@@ -202,10 +197,7 @@ record SqlSteps(BlockScope scope) {
                     throw new TarnException(ErrorCode.SYNTAX_ERROR, "INTO used with a command that cannot return data");
                 }
                 boolean found = rows.next();
-                @Nullable
-                Object[] row = found
-                        ? rows.toArray()
-                        : new @Nullable Object[rows.columns().size()];
+                List<@Nullable Object> row = found ? Arrays.asList(rows.toArray()) : null;
                 if (found ? (strict || single) && rows.next() : strict) {
                     TarnException error = found
                             ? new TarnException(ErrorCode.TOO_MANY_ROWS, "query returned more than one row")
@@ -213,8 +205,12 @@ record SqlSteps(BlockScope scope) {
                     String detail = scope.unit().printsParameters() ? arguments.get() : "";
                     throw detail.isEmpty() ? error : error.withDetail("parameters: " + detail);
                 }
-                target.assign(frame, Arrays.asList(row), types.of(rows.columns()));
-                return !found ? 0 : readsAll ? 1 + count(result) : 1;
+                if (!found) {
+                    target.assignNoRow(frame, types.of(rows.columns()));
+                    return 0;
+                }
+                target.assign(frame, row, types.of(rows.columns()), null);
+                return readsAll ? 1 + count(result) : 1;
             }
         }
     }
@@ -263,7 +259,7 @@ record SqlSteps(BlockScope scope) {
             try (Rows rows = execute(bound, 0, frame).rows()) {
                 frame.sql = null;
                 if (rows != null && rows.next()) {
-                    store(rows, rowType(rows.columns()), target, frame);
+                    store(rows, ResultColumn.rowType(rows.columns()), target, frame);
                 }
             }
         });
@@ -328,7 +324,7 @@ record SqlSteps(BlockScope scope) {
             }
             for (int i = 0; i < arguments.size(); i++) {
                 Object value = arguments.get(i).evaluate(frame);
-                parameters.get(i).assign(frame, value, frame.lastType);
+                parameters.get(i).assign(frame, value, frame.lastType, frame.lastDomain);
             }
             Bound bound = requireQuery(source.apply(frame));
             String opened = frame.statements()

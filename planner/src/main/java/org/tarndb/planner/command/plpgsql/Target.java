@@ -52,14 +52,19 @@ abstract class Target {
 
     /** Converts a value to a type that is known only during execution. */
     @Nullable
-    Object convert(Converter type, @Nullable Object value, SqlType from, Frame frame) {
+    Object convert(Converter type, @Nullable Object value, SqlType from, SqlType.@Nullable Domain domain, Frame frame) {
         return literal == null
-                ? type.convert(value, from, frame)
+                ? type.convert(value, from, domain, frame)
                 : literal.castTo(type.type()).evaluate(frame, type);
     }
 
     /** Converts and stores a value. */
-    abstract void assign(Frame frame, @Nullable Object value, SqlType from);
+    abstract void assign(Frame frame, @Nullable Object value, SqlType from, SqlType.@Nullable Domain domain);
+
+    /** Stores the NULLs that stand for a missing row of a type. */
+    void assignNoRow(Frame frame, SqlType type) {
+        assign(frame, Arrays.asList(new @Nullable Object[type.fields().size()]), type, null);
+    }
 
     /** Returns the declared type, or null if it is known only during execution. */
     @Nullable
@@ -70,8 +75,8 @@ abstract class Target {
     static Target of(Variable variable) {
         return new Target() {
             @Override
-            void assign(Frame frame, @Nullable Object value, SqlType from) {
-                variable.assign(frame, value, from);
+            void assign(Frame frame, @Nullable Object value, SqlType from, SqlType.@Nullable Domain domain) {
+                variable.assign(frame, value, from, domain);
             }
 
             @Override
@@ -136,7 +141,12 @@ abstract class Target {
     static Target ofList(List<Target> targets) {
         return new Target() {
             @Override
-            void assign(Frame frame, @Nullable Object value, SqlType from) {
+            void assignNoRow(Frame frame, SqlType type) {
+                assign(frame, null, type, null); // Untyped NULLs are checked against the domains of the variables.
+            }
+
+            @Override
+            void assign(Frame frame, @Nullable Object value, SqlType from, SqlType.@Nullable Domain domain) {
                 if (from.kind() != TypeKind.ROW) {
                     throw new TarnException(
                             ErrorCode.DATATYPE_MISMATCH, "cannot assign non-composite value to a row variable");
@@ -147,9 +157,10 @@ abstract class Target {
                                 .assign(
                                         frame,
                                         SqlType.elements(value).get(i),
-                                        from.fields().get(i).type());
+                                        from.fields().get(i).type(),
+                                        from.fields().get(i).domain());
                     } else {
-                        targets.get(i).assign(frame, null, SqlType.UNKNOWN);
+                        targets.get(i).assign(frame, null, SqlType.UNKNOWN, null);
                     }
                 }
             }
@@ -181,7 +192,7 @@ abstract class Target {
         }
 
         @Override
-        void assign(Frame frame, @Nullable Object value, SqlType from) {
+        void assign(Frame frame, @Nullable Object value, SqlType from, SqlType.@Nullable Domain domain) {
             SqlType type = requireAssigned(variable, frame);
             if (converter == null || !type.equals(rowType)) {
                 int found = Converter.fieldIndex(type, name);
@@ -199,8 +210,8 @@ abstract class Target {
             Object[] fields = old == null
                     ? new @Nullable Object[type.fields().size()]
                     : SqlType.elements(old).toArray();
-            fields[index] = convert(converter, value, from, frame);
-            variable.assign(frame, Arrays.asList(fields), type);
+            fields[index] = convert(converter, value, from, domain, frame);
+            variable.assign(frame, Arrays.asList(fields), type, null);
         }
     }
 
@@ -212,7 +223,8 @@ abstract class Target {
         private final List<Fragment> subscripts = new ArrayList<>();
         private @Nullable Binding binding;
 
-        private record Binding(List<SqlType> types, Converter value, CompiledExpr result) {}
+        private record Binding(
+                List<SqlType> types, Converter value, CompiledExpr result, SqlType.@Nullable Domain domain) {}
 
         Part(Variable variable, List<PlStatement.Selector> path, BlockScope scope) {
             this.variable = variable;
@@ -239,7 +251,7 @@ abstract class Target {
         }
 
         @Override
-        void assign(Frame frame, @Nullable Object value, SqlType from) {
+        void assign(Frame frame, @Nullable Object value, SqlType from, SqlType.@Nullable Domain domain) {
             SqlType type = requireAssigned(variable, frame);
             Parameters arguments = new Parameters(subscripts.size() + 2);
             arguments.set(0, type, frame.values[variable.slot()]);
@@ -251,9 +263,9 @@ abstract class Target {
             }
             Binding bound = binding != null && binding.types.equals(types) ? binding : bind(types);
             binding = bound;
-            arguments.set(1, bound.value.type(), convert(bound.value, value, from, frame));
+            arguments.set(1, bound.value.type(), convert(bound.value, value, from, domain, frame));
             frame.arguments = arguments;
-            variable.assign(frame, bound.result.value(frame), type);
+            variable.assign(frame, bound.result.value(frame), type, bound.domain);
         }
 
         private Binding bind(List<SqlType> types) {
@@ -273,9 +285,10 @@ abstract class Target {
             Expr result = part.assign(
                     new ParameterRef(0, types.get(0)),
                     new ParameterRef(1, part.target().type()),
+                    part.target().domain(),
                     expr -> expr);
             return new Binding(
-                    types, new Converter(part.target().withDomain(null), names), ExprCompiler.compile(result));
+                    types, new Converter(part.target(), names), ExprCompiler.compile(result), part.resultDomain());
         }
     }
 }

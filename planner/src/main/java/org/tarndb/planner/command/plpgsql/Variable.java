@@ -29,7 +29,7 @@ record Variable(
     }
 
     /** Converts and stores a value. */
-    void assign(Frame frame, @Nullable Object value, SqlType from) {
+    void assign(Frame frame, @Nullable Object value, SqlType from, SqlType.@Nullable Domain domain) {
         if (type == null) {
             if (value != null && from.kind() != TypeKind.ROW) {
                 throw new TarnException(
@@ -38,7 +38,7 @@ record Variable(
             frame.set(slot, value, from.kind() == TypeKind.ROW ? from : SqlType.UNKNOWN);
             return;
         }
-        Object converted = type.convert(value, from, frame);
+        Object converted = type.convert(value, from, domain, frame);
         if (converted == null && !type.declaration().nullable()) {
             throw new TarnException(
                     ErrorCode.NULL_VALUE_NOT_ALLOWED,

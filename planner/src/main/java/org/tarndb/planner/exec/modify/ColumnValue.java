@@ -1,14 +1,11 @@
 package org.tarndb.planner.exec.modify;
 
-import org.tarndb.planner.expr.Expr;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An expression whose result is stored in a table column.
  *
- * @param hasDomain whether the result already has the column's domain, so that it is not checked again
+ * @param domainCheck the check of the converted result, which is column 0, or null if it needs none
  */
-public record ColumnValue(int ordinal, RowExpr value, boolean hasDomain) {
-    public ColumnValue(int ordinal, Expr value) {
-        this(ordinal, new RowExpr(value), false);
-    }
-}
+public record ColumnValue(
+        int ordinal, RowExpr value, @Nullable RowExpr domainCheck) {}

@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.modify;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
@@ -37,15 +38,13 @@ public final class RowAssembler {
 
     /** Creates an assembler that checks no domains. */
     public RowAssembler(TableDef table, List<ColumnValue> generated) {
-        this(table, generated, List.of());
+        this(table, generated, Map.of());
     }
 
-    /** Creates an assembler. The column references in {@code generated} and {@code domainChecks} are ordinals. */
-    public RowAssembler(TableDef table, List<ColumnValue> generated, List<ColumnValue> domainChecks) {
+    /** Creates an assembler. The column references in {@code generated}, and the keys of {@code domainChecks}, are ordinals. */
+    public RowAssembler(TableDef table, List<ColumnValue> generated, Map<Integer, RowExpr> domainChecks) {
         this.checks = new RowExpr[table.columns().size()];
-        for (ColumnValue check : domainChecks) {
-            checks[check.ordinal()] = check.value();
-        }
+        domainChecks.forEach((ordinal, check) -> checks[ordinal] = check);
         this.generated = List.copyOf(generated);
         this.table = table;
         // The row checks omit a NOT NULL constraint as soon as a concurrent transaction has validated it.
@@ -95,10 +94,9 @@ public final class RowAssembler {
             row[ordinal] = assign(ordinal, column.value().evaluate(input, context), expr.type(), session);
         }
         // A generated column holds a placeholder until the row is encoded.
-        if (checks[ordinal] != null
-                && !column.hasDomain()
-                && (!columns[ordinal].isGenerated() || generated.contains(column))) {
-            checkDomain(ordinal, row, context);
+        RowExpr check = column.domainCheck();
+        if (check != null && (!columns[ordinal].isGenerated() || generated.contains(column))) {
+            check.evaluate(unused -> row[ordinal], context);
         }
     }
 
@@ -106,7 +104,7 @@ public final class RowAssembler {
     public void checkDomain(int ordinal, @Nullable Object[] row, EvaluationContext context) {
         RowExpr check = checks[ordinal];
         if (check != null) {
-            check.evaluate(column -> row[column], context);
+            check.evaluate(unused -> row[ordinal], context);
         }
     }
 

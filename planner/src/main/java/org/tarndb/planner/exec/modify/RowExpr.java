@@ -53,7 +53,7 @@ public final class RowExpr {
         }));
     }
 
-    Expr source() {
+    public Expr source() {
         return source;
     }
 
