@@ -47,3 +47,26 @@ b: EXECUTE p(0)
 --> b waits
 a: COMMIT
 --> b: error 23514
+
+-- A new constraint is never read with the labels of an older read snapshot.
+a: CREATE TYPE e AS ENUM ('x', 'y'); CREATE DOMAIN d AS e; CREATE TABLE t (v e); INSERT INTO t VALUES ('x')
+--> a: 1
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM t
+--> b: [[1]]
+c: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM t
+--> c: [[1]]
+a: ALTER TYPE e RENAME VALUE 'x' TO 'z'; ALTER DOMAIN d ADD CONSTRAINT k CHECK (VALUE::e <> 'z')
+b: SELECT v::d FROM t
+--> b: error 22P02
+a: ALTER DOMAIN d DROP CONSTRAINT k; ALTER TYPE e RENAME VALUE 'y' TO 'x'; ALTER DOMAIN d ADD CHECK (VALUE::e = 'x')
+c: SELECT v::d FROM t
+--> c: error 40001
+
+-- Likewise, a new routine does not read the table that used to have a name.
+a: CREATE TABLE t (n int); CREATE TABLE u AS SELECT 1 AS n
+--> a: 1
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE u
+--> b: [[1]]
+a: DROP TABLE t; ALTER TABLE u RENAME TO t; CREATE FUNCTION f() RETURNS bigint RETURN (SELECT count(*) FROM t)
+b: SELECT f()
+--> b: error 40001

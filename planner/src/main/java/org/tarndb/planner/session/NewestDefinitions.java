@@ -4,11 +4,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
@@ -70,6 +73,7 @@ final class NewestDefinitions {
                     && routine.parametersAndResult()
                             .flatMap(parameter -> parameter.value().typeAddresses().stream())
                             .allMatch(snapshot::contains)) {
+                requireSameMeaning(routine, snapshot, newest);
                 result = result.withSchema(routine.name().schema()).withObject(routine);
             }
         }
@@ -77,10 +81,34 @@ final class NewestDefinitions {
             SchemaObject old = snapshot.object(id);
             SchemaObject type = newest.object(id);
             if (old != null && type != null && !old.equals(type) && shouldReplace(old, type)) {
+                requireSameMeaning(type, snapshot, newest);
                 result = result.withObject(type.withName(old.name()));
             }
         }
         return result;
+    }
+
+    /** Throws SCHEMA_CHANGED if a name or label in the stored SQL of an object could denote another one in the snapshot. */
+    private static void requireSameMeaning(SchemaObject object, Catalog snapshot, Catalog newest) {
+        for (Dependency dependency : newest.dependenciesOf(object)) {
+            SchemaObject used = newest.object(dependency.referenced().id());
+            SchemaObject namesake = used == null || used instanceof RoutineDef || used.id() == object.id()
+                    ? null
+                    : snapshot.object(used.name());
+            if (used != null && namesake != null && (namesake.id() != used.id() || reusesLabel(namesake, used))) {
+                throw new TarnException(
+                                ErrorCode.SCHEMA_CHANGED,
+                                "could not serialize access due to a concurrent schema change")
+                        .withDetail("The newest " + object.describe() + " uses " + used.describe()
+                                + ", whose name or labels had another meaning in the read snapshot.");
+            }
+        }
+    }
+
+    private static boolean reusesLabel(SchemaObject old, SchemaObject newest) {
+        return old instanceof TypeDef before
+                && newest instanceof TypeDef after
+                && after.definition().reusesLabelOf(before.definition());
     }
 
     /**

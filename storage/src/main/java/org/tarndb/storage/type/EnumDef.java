@@ -96,6 +96,17 @@ public record EnumDef(
         return label;
     }
 
+    /** Returns whether this version of a type gives a label of another version to a different key. */
+    public boolean reusesLabelOf(EnumDef earlier) {
+        for (int i = 0; i < earlier.labels.size(); i++) {
+            int position = labels.indexOf(earlier.labels.get(i));
+            if (position >= 0 && !keys.get(position).equals(earlier.keys.get(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /** Returns whether this version of a type has every label of another version, with the same key. */
     public boolean includes(EnumDef earlier) {
         for (int i = 0; i < earlier.labels.size(); i++) {
