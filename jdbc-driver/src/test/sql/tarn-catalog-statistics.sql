@@ -54,8 +54,8 @@ SELECT count(pg_stat_reset());
 --> 1
 SELECT tup_inserted, temp_files, temp_bytes FROM pg_stat_database WHERE datname = current_database();
 --> 0|0|0
--- System views have no definitions, and their row types cannot be stored.
-SELECT definition IS NULL, view_definition IS NULL FROM pg_views JOIN information_schema.views ON table_name = viewname WHERE viewname = 'pg_tables';
+-- System views are not defined in SQL, and their row types cannot be stored.
+SELECT definition LIKE ' SELECT schemaname,%not defined in SQL%', view_definition = definition FROM pg_views JOIN information_schema.views ON table_name = viewname WHERE viewname = 'pg_tables';
 --> true|true
 CREATE VIEW system_rows AS SELECT c FROM pg_class c;
 --> ERROR 0A000

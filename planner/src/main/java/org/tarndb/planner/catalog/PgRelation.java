@@ -132,8 +132,16 @@ public record PgRelation(
         return index == null && object instanceof TableDef;
     }
 
-    /** Returns the query of a user's view or materialized view, or null. */
+    /** Returns the query of a view or materialized view, or null. That of a system view only selects from the view. */
     public @Nullable String query(Definitions definitions, boolean pretty, int wrap) {
+        if (object == null && kind() == 'v') {
+            return columns().stream()
+                    .map(column -> definitions.quote(column.name()))
+                    .collect(Collectors.joining(
+                            ",\n    ",
+                            " SELECT ",
+                            "\n   FROM " + name.schema() + "." + name.name() + " /* built in, not defined in SQL */;"));
+        }
         return index != null || object == null || object.query() == null
                 ? null
                 : definitions.query(object, pretty, wrap);

@@ -247,11 +247,7 @@ public final class InformationSchema {
                                         .filter(relation -> relation.kind() == 'v')
                                         .map(InformationSchema::asView)))
                 .name("table", ViewDef::name)
-                .column(
-                        "view_definition",
-                        (view, scan) -> !view.query().equals(NO_QUERY) && scan.owns(view)
-                                ? scan.definitions().query(view, false, 0)
-                                : null)
+                .column("view_definition", InformationSchema::definitionOf)
                 .text("check_option", view -> view.checkOption().name())
                 .column("is_updatable varchar", InformationSchema::isUpdatable)
                 .column("is_insertable_into varchar", InformationSchema::isUpdatable)
@@ -357,6 +353,15 @@ public final class InformationSchema {
     /** Returns the selected system relations as read-only views, whose queries are never read. */
     static Stream<ViewDef> systemViews(ViewBuilder.Scan scan) {
         return systemRelations(scan).map(InformationSchema::asView);
+    }
+
+    private static @Nullable String definitionOf(ViewDef view, ViewBuilder.Scan scan) {
+        if (!view.query().equals(NO_QUERY)) {
+            return scan.owns(view) ? scan.definitions().query(view, false, 0) : null;
+        }
+        return scan.services().authorizer().isAdministrator()
+                ? Objects.requireNonNull(scan.objects().relation(view.name())).query(scan.definitions(), false, 0)
+                : null;
     }
 
     private static ViewDef asView(PgRelation relation) {

@@ -4,6 +4,7 @@ import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
 
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -31,7 +32,8 @@ final class SessionViews {
             long holder,
             @Nullable Long pid,
             String mode,
-            boolean granted) {
+            boolean granted,
+            @Nullable Instant waitStart) {
         @Nullable
         Long target(String ofType, int index) {
             return type.equals(ofType) ? target.get(index) : null;
@@ -60,7 +62,8 @@ final class SessionViews {
                                 lock -> (lock.pid == null ? "-1/" + lock.holder : lock.holder + "/0"))
                         .column("pid", Lock::pid)
                         .column("mode", Lock::mode)
-                        .column("granted", Lock::granted),
+                        .column("granted", Lock::granted)
+                        .column("waitstart", Lock::waitStart),
                 view("pg_prepared_statements", scan -> scan.services().preparedStatements().stream())
                         .column("name", Prepared::name)
                         .column("statement", Prepared::sql)
@@ -140,7 +143,8 @@ final class SessionViews {
                 lock.owner().group().id(),
                 SessionLocks.sessionOf(lock.owner()),
                 name + "Lock",
-                lock.granted());
+                lock.granted(),
+                lock.granted() ? null : lock.owner().waitStart());
     }
 
     private static long lowBits(long number) {

@@ -1,5 +1,6 @@
 package org.tarndb.txn.lock;
 
+import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,10 +17,21 @@ public abstract class LockOwner {
     private boolean waiting;
     private LockOwner group = this;
 
+    private volatile @Nullable Instant waitStart;
+
     /** @param startNanos the {@code Clock.nanoTime} at which the owner began its work */
     protected LockOwner(long id, long startNanos) {
         this.id = id;
         this.startNanos = startNanos;
+    }
+
+    /** Returns when the owner last began to wait for a lock, or null if it never has. Thread-safe. */
+    public final @Nullable Instant waitStart() {
+        return waitStart;
+    }
+
+    final void setWaitStart(Instant time) {
+        waitStart = time;
     }
 
     public final long startNanos() {

@@ -256,6 +256,7 @@ public final class LockTable {
             long deadlineNanos,
             boolean backsOff,
             Cancellation cancellation) {
+        owner.setWaitStart(clock.now());
         WaitGraph.Wait wait = begin(owner, key, mode, backsOff);
         if (wait == null) {
             return;

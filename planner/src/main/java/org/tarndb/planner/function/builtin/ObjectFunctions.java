@@ -315,6 +315,7 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_get_ruledef(oid, pretty boolean = false) -> text",
                 "Definition of the rule of a view.",
                 a -> Optional.ofNullable(objects(a).relation(a.integer(0) - 1))
+                        .filter(view -> view.object() != null)
                         .flatMap(view -> Optional.ofNullable(view.query(definitions(a), a.bool(1), 0))
                                 .map(query -> "CREATE RULE \"_RETURN\" AS\n    ON SELECT TO "
                                         + (a.bool(1)
