@@ -142,7 +142,30 @@ public record Interval(int months, int days, long micros) implements Comparable<
     }
 
     private static Interval of(long months, long days, long micros) {
-        return exact(() -> new Interval(Math.toIntExact(months), Math.toIntExact(days), micros));
+        Interval result = exact(() -> new Interval(Math.toIntExact(months), Math.toIntExact(days), micros));
+        if (result.isInfinite()) {
+            throw DateTimes.outOfRange("interval");
+        }
+        return result;
+    }
+
+    /** Returns whether all fields have their minimum, or all their maximum, which PostgreSQL reads as infinite. */
+    private boolean isInfinite() {
+        return months == days
+                && ((days == Integer.MIN_VALUE && micros == Long.MIN_VALUE)
+                        || (days == Integer.MAX_VALUE && micros == Long.MAX_VALUE));
+    }
+
+    /** Returns this input value. Throws FEATURE_NOT_SUPPORTED if PostgreSQL reads it as infinite. */
+    public Interval requireFinite() {
+        if (isInfinite()) {
+            throw infinityNotSupported();
+        }
+        return this;
+    }
+
+    static TarnException infinityNotSupported() {
+        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "infinite intervals are not supported");
     }
 
     static <T> T exact(Supplier<T> computation) {

@@ -53,6 +53,7 @@ final class IntervalParser {
     private final boolean allNegative;
 
     private final Set<Unit> seen = EnumSet.noneOf(Unit.class);
+    private int years;
     private int months;
     private int days;
     private long micros;
@@ -67,7 +68,7 @@ final class IntervalParser {
         String input = text.replace('"', ' ').replace('\'', ' ').trim().toLowerCase(Locale.ROOT);
         require(input.length() <= MAX_LENGTH);
         if (input.endsWith("infinity")) {
-            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "infinite intervals are not supported");
+            throw Interval.infinityNotSupported();
         }
         boolean ago = input.endsWith(" ago");
         try {
@@ -82,8 +83,12 @@ final class IntervalParser {
         } catch (ArithmeticException e) {
             throw fieldOutOfRange();
         }
-        Interval interval = new Interval(months, days, micros);
-        return ago ? interval.negate() : interval;
+        int sign = ago ? -1 : 1;
+        Interval interval = Interval.exact(() -> new Interval(
+                Math.toIntExact(sign * (months + 12L * years)),
+                Math.multiplyExact(days, sign),
+                Math.multiplyExact(micros, sign)));
+        return interval.requireFinite();
     }
 
     private void readIsoFields(String input) {
@@ -148,11 +153,17 @@ final class IntervalParser {
         BigDecimal amount = new BigDecimal(number.replace(" ", "")).multiply(BigDecimal.valueOf(unit.size));
         amount = allNegative ? amount.abs().negate() : amount;
         switch (unit) {
-            case YEAR, DECADE, CENTURY, MILLENNIUM -> addMonths(amount.setScale(0, RoundingMode.HALF_EVEN));
+            case YEAR, DECADE, CENTURY, MILLENNIUM ->
+                addYears(amount.setScale(0, RoundingMode.HALF_EVEN).longValueExact());
             case MONTH -> addMonths(amount);
             case DAY, WEEK -> addDays(amount);
             default -> addMicros(amount);
         }
+    }
+
+    private void addYears(long inMonths) {
+        years = Math.addExact(years, Math.toIntExact(inMonths / 12));
+        months = Math.addExact(months, (int) (inMonths % 12));
     }
 
     private void addMonths(BigDecimal amount) {

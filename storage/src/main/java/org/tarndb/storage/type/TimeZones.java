@@ -69,6 +69,7 @@ public final class TimeZones {
             Pattern.compile(".*(Gaza|Guam|Hebron|Hong_Kong|Hongkong|Juba|Karachi|Khartoum|Saipan|Yakutat)");
 
     private static final Pattern POSIX = Pattern.compile("[a-z]*([+-]?)(1[0-7]|0?\\d)(?::([0-5]\\d))?");
+    private static final Pattern POSIX_WITH_SUMMER = Pattern.compile("(?i)[a-z]+[+-]?\\d[\\d:]*[a-z]+[-+\\d:]*(,.+)?");
     private static final Map<String, String> REGIONS = regions();
 
     private TimeZones() {}
@@ -115,6 +116,11 @@ public final class TimeZones {
      */
     public static ZoneId forValue(String name, ZoneId sessionZone, long epochMicros) {
         ZoneId zone = find(name, sessionZone, epochMicros);
+        if (zone == null && POSIX_WITH_SUMMER.matcher(name).matches()) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED, "POSIX time zones with summer time are not supported")
+                    .withHint("Use the name of a region, such as America/Chicago.");
+        }
         if (zone == null) {
             throw new TarnException(
                     ErrorCode.INVALID_PARAMETER_VALUE, "time zone " + Casts.quote(name) + " not recognized");

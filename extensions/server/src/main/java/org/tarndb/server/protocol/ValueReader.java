@@ -92,7 +92,7 @@ public final class ValueReader {
                     case INTERVAL -> {
                         long micros = data.getLong();
                         int days = data.getInt();
-                        yield new Interval(data.getInt(), days, micros);
+                        yield new Interval(data.getInt(), days, micros).requireFinite();
                     }
                     case JSONB -> {
                         require(data.get() == ValueWriter.JSONB_VERSION, type);
