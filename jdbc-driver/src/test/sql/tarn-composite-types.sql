@@ -54,12 +54,10 @@ CREATE TYPE d AS (a c, b c, c c, d c, e c, f c, g c, h c);
 CREATE TYPE e AS (a d);
 --> ERROR 54001
 
--- A row that is compared as one value remains one value when a definition is restored. PostgreSQL's own text fails.
+-- A row that is compared as one value cannot be stored. PostgreSQL's text for it does not restore.
 CREATE VIEW nested_rows AS SELECT ROW(ROW(1)) IN (SELECT ROW(1)) a, ROW(ROW(1, 2)) < ALL (SELECT ROW(1, 3)) b,
     ROW(ROW(n)) = ROW(ROW(n)) c, ROW(ROW(1)) = ROW((SELECT ROW(1))) d FROM (SELECT NULL::int n) s;
-DO $$ BEGIN EXECUTE 'CREATE OR REPLACE VIEW nested_rows AS ' || pg_get_viewdef('nested_rows'::regclass); END $$;
-SELECT * FROM nested_rows;
---> true|true|true|true
+--> ERROR 0A000
 -- A new column must not capture a name in a query that selects from a function of the row type.
 CREATE TABLE captured (id int);
 CREATE VIEW capturing AS SELECT to_jsonb(p) FROM jsonb_populate_record(NULL::captured, '{"id":4}') p;

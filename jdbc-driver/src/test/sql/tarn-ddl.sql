@@ -55,3 +55,21 @@ CREATE SEQUENCE persistent LOGGED;
 --> ERROR 42601
 ALTER SEQUENCE IF EXISTS persistent UNLOGGED;
 --> ERROR 42601
+
+-- Constructs whose text in PostgreSQL would not restore
+CREATE TABLE unprintable (a int, b bool);
+CREATE VIEW unprinted AS SELECT ROW(a)::record = ROW(1) FROM unprintable;
+--> ERROR 0A000
+CREATE VIEW unprinted AS SELECT ROW(ROW(1)) IN (SELECT ROW(1));
+--> ERROR 0A000
+CREATE VIEW unprinted AS SELECT indkey IN ('1', '2 3') FROM pg_index;
+--> ERROR 0A000
+CREATE VIEW unprinted AS SELECT max(a) FROM (unprintable x FULL JOIN unprintable y USING (a)) j;
+--> ERROR 0A000
+CREATE VIEW unprinted AS SELECT count(j) FROM (unprintable x JOIN unprintable y USING (a, b)) j;
+--> ERROR 0A000
+ALTER TABLE unprintable ADD CHECK ((a, (a, b)) <> (1, (1, true)));
+--> ERROR 0A000
+CREATE FUNCTION unprinted(a int) RETURNS bool RETURN ROW(a)::record = ROW(1);
+--> ERROR 0A000
+ALTER TABLE unprintable ALTER b TYPE bool USING ROW(a)::record = ROW(1);

@@ -158,11 +158,7 @@ final class CallBuilder {
                 ? builders.names.identifier(context.identifier()).text()
                 : LiteralBuilder.unquote(context.STRING());
         Position position = builders.source.position(context);
-        return call(
-                "extract",
-                position,
-                new Literal.StringLiteral(field.toLowerCase(Locale.ROOT), position),
-                expression(context.expression()));
+        return call("extract", position, new Literal.StringLiteral(field, position), expression(context.expression()));
     }
 
     Expression position(PositionContext context) {

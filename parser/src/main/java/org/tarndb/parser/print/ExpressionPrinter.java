@@ -266,7 +266,9 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         if (keyword.equals("extract") && arguments.get(0) instanceof Literal.StringLiteral field) {
             String word = field.value().toUpperCase(Locale.ROOT);
             out.add("EXTRACT(");
-            return (FIELDS.contains(word) ? out.add(word) : out.string(field.value()))
+            return (FIELDS.contains(word) && field.value().equals(word.toLowerCase(Locale.ROOT))
+                            ? out.add(word)
+                            : out.string(field.value()))
                     .add(" FROM ")
                     .expression(arguments.get(1))
                     .add(")");

@@ -59,6 +59,7 @@ public final class Coercer {
     private final IdentityHashMap<Object, String> fixedLiterals = new IdentityHashMap<>(0);
     private final IdentityHashMap<QualifiedName, Routine> routines = new IdentityHashMap<>(0);
     private final IdentityHashMap<Expression, SqlType> argumentTypes = new IdentityHashMap<>(0);
+    private final IdentityHashMap<Expr, Expr> wholeRows = new IdentityHashMap<>(0);
     private final List<RoutineDef> called = new ArrayList<>(0);
     private @Nullable EvaluationContext definingStatement;
 
@@ -368,8 +369,9 @@ public final class Coercer {
 
     /** Checks that a value can be stored in a column. The value is converted to the column's type during execution. */
     public Expr assign(Expr value, ColumnDef target, Node node) {
-        Expr expr = parameters.assign(value, target);
-        StatementErrors.locate(node, () -> requireConstructor(expr, target.type(), Coercions.Context.ASSIGNMENT));
+        Expr typed = parameters.assign(value, target);
+        Expr expr = StatementErrors.locate(
+                node, () -> requireConstructor(typed, target.type(), Coercions.Context.ASSIGNMENT));
         if (!Coercions.isAllowed(expr.type(), target.type(), Coercions.Context.ASSIGNMENT)) {
             throw errorAt(
                             node,
@@ -391,16 +393,28 @@ public final class Coercer {
         }
     }
 
+    /** Records the columns of a whole row that has no named type. */
+    void addWholeRow(Expr row, List<OutputColumn> columns) {
+        columns.forEach(column -> addField(column.expr()));
+        wholeRows.put(row, RowScope.rowOf(columns));
+    }
+
+    /** Returns whether a record is the whole row of a FROM item. Values are compared by identity. */
+    public boolean isWholeRow(Expr value) {
+        return wholeRows.containsKey(value);
+    }
+
     /**
-     * Checks the conversion of a record to a named row type, and returns the value. As in PostgreSQL, the record must
-     * be a row constructor or a whole row, and each field must convert. Otherwise throws CANNOT_COERCE.
+     * Checks the conversion of a record to a named row type, and returns the value to convert. As in PostgreSQL, the
+     * record must be a row constructor or a whole row, and each field must convert. Otherwise throws CANNOT_COERCE. A
+     * whole row becomes a constructor, which is not null even if an outer join has found no row.
      */
     Expr requireConstructor(Expr value, SqlType type, Coercions.Context context) {
         SqlType record = value.type();
         if (record.kind() != TypeKind.ROW || !record.isPseudoType() || type.compositeDef() == null) {
             return value;
         }
-        if (!(value instanceof RowValue row)) {
+        if (!(wholeRows.getOrDefault(value, value) instanceof RowValue row)) {
             throw Casts.cannotCast(record, type);
         }
         int extra = record.fields().size() - type.fields().size();
@@ -408,6 +422,7 @@ public final class Coercer {
             throw Casts.cannotCast(record, type)
                     .withDetail("Input has too " + (extra < 0 ? "few" : "many") + " columns.");
         }
+        List<Expr> fields = new ArrayList<>();
         for (int i = 0; i < type.fields().size(); i++) {
             SqlType from = record.fields().get(i).type();
             SqlType to = type.fields().get(i).type();
@@ -417,8 +432,9 @@ public final class Coercer {
                 throw Casts.cannotCast(record, type)
                         .withDetail("Cannot cast type " + from + " to " + to + " in column " + (i + 1) + ".");
             }
+            fields.add(field);
         }
-        return value;
+        return new RowValue(fields, record);
     }
 
     /** Gives the outputs of a query their final types. See {@link QueryPlanner#plan(Query, List)}. */

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.Between;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.InList;
@@ -92,6 +93,7 @@ final class ComparisonBinder {
                     subquery.row(),
                     row -> compareRows(operator, withoutDomains(operands), withoutDomains(RowField.all(row))));
         }
+        recordRowValues(operator, left, right);
         return areRows(left, right)
                 ? compareRows(operator, fields(left), fields(right))
                 : apply(operator, comparand(left), comparand(right));
@@ -99,6 +101,31 @@ final class ComparisonBinder {
 
     private static boolean areRows(Expression left, Expression right) {
         return left instanceof RowConstructor && right instanceof RowConstructor;
+    }
+
+    /** Records a comparison of row values whose printed form would compare fields, which treats nulls differently. */
+    private void recordRowValues(String operator, Expression left, Expression right) {
+        boolean found = left instanceof RowConstructor a && right instanceof RowConstructor b
+                ? (operator.equals("=") || operator.equals("<>"))
+                        && IntStream.range(
+                                        0,
+                                        Math.min(a.values().size(), b.values().size()))
+                                .anyMatch(i -> printAsRows(
+                                        a.values().get(i), b.values().get(i)))
+                : printAsRows(left, right);
+        if (found) {
+            context.references().setUnprintable(Unprintable.ROW_AS_VALUE);
+        }
+    }
+
+    private static boolean printAsRows(Expression left, Expression right) {
+        return printsAsRow(left) && (printsAsRow(right) || right instanceof ScalarSubquery);
+    }
+
+    private static boolean printsAsRow(Expression node) {
+        return node instanceof Cast cast
+                ? cast.type().builtinName().equals("record") && printsAsRow(cast.operand())
+                : node instanceof RowConstructor;
     }
 
     private Call apply(String operator, OutputColumn left, OutputColumn right) {
@@ -198,6 +225,8 @@ final class ComparisonBinder {
         if (!byField && (areRows(node.operand(), node.low()) || areRows(node.operand(), node.high()))) {
             throw StatementErrors.unsupported("BETWEEN with a row constructor as only one of its bounds", node);
         }
+        recordRowValues(">=", node.operand(), node.low());
+        recordRowValues("<=", node.operand(), node.high());
         Function<Expression, List<OutputColumn>> bind = byField ? this::fields : row -> List.of(comparand(row));
         List<OutputColumn> operand = bind.apply(node.operand());
         List<OutputColumn> low = bind.apply(node.low());
@@ -217,6 +246,7 @@ final class ComparisonBinder {
         if (node.values().size() == 1) {
             return compare("=", node.operand(), node.values().get(0));
         }
+        node.values().forEach(value -> recordRowValues("=", node.operand(), value));
         if (node.values().stream().allMatch(value -> areRows(node.operand(), value))) {
             return rowIn(node);
         }
@@ -252,6 +282,14 @@ final class ComparisonBinder {
             // Two local times can denote the same instant.
             all.replaceAll(value ->
                     Exprs.usesColumns(value) ? value : context.coercer().coerce(value, SqlType.TIMESTAMP_TZ));
+        }
+        if (all.get(0).type().isVector()
+                && all.stream()
+                                .skip(1)
+                                .filter(value -> !Exprs.usesColumns(value))
+                                .count()
+                        > 1) {
+            context.references().setUnprintable(Unprintable.VECTOR_LIST);
         }
         List<Expr> values = context.coercer().matchOids(all);
         return reuse(values.get(0), operand -> new InSet(operand, values.subList(1, values.size())));
@@ -324,6 +362,13 @@ final class ComparisonBinder {
                     left,
                     ErrorCode.SYNTAX_ERROR,
                     "subquery has too " + (fields.size() < columns.size() ? "many" : "few") + " columns");
+        }
+        if (fields.size() == 1 && fields.get(0).type().kind() == TypeKind.ROW) {
+            // PostgreSQL prints a single field without ROW.
+            Expression field = left instanceof RowConstructor row ? row.values().get(0) : left;
+            if (printsAsRow(field instanceof Cast cast ? cast.operand() : field)) {
+                context.references().setUnprintable(Unprintable.ROW_AS_VALUE);
+            }
         }
         for (int i = 0; i < fields.size(); i++) {
             SqlType type = context.overload(operator, List.of(fields.get(i).type(), columns.get(i)))

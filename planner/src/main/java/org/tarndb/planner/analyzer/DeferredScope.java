@@ -21,7 +21,7 @@ public record DeferredScope(RowScope row, Supplier<Scope> full) implements Scope
     }
 
     @Override
-    public @Nullable Expr wholeRow(QualifiedName relation) {
+    public @Nullable OutputColumn wholeRow(QualifiedName relation) {
         return row.wholeRow(relation);
     }
 

@@ -361,7 +361,7 @@ public final class ExpressionBinder {
             return column;
         }
         if (scope.columns(name) != null) {
-            return OutputColumn.of(name.last().text(), wholeRow(name));
+            return wholeRow(name);
         }
         QualifiedName qualifier = name.qualifier();
         throw qualifier == null
@@ -396,13 +396,18 @@ public final class ExpressionBinder {
         return variables == null || name == null ? null : variables.row(name, scope);
     }
 
-    Expr wholeRow(QualifiedName relation) {
+    OutputColumn wholeRow(QualifiedName relation) {
         OutputColumn variable = rowVariable(relation);
         if (variable != null) {
-            return variable.expr();
+            return variable;
         }
-        context.references().addWholeRow(columnsOf(relation, relation));
-        return Objects.requireNonNull(scope.wholeRow(relation));
+        List<OutputColumn> columns = columnsOf(relation, relation);
+        context.references().addWholeRow(columns);
+        OutputColumn row = Objects.requireNonNull(scope.wholeRow(relation));
+        if (Coercer.isRecord(row.expr().type())) {
+            coercer.addWholeRow(row.expr(), columns);
+        }
+        return row;
     }
 
     private static TarnException missingTable(QualifiedName name) {

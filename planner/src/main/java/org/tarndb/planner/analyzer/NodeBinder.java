@@ -172,7 +172,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitWholeRow(WholeRow node) {
-        return binder.wholeRow(node.table());
+        OutputColumn row = binder.wholeRow(node.table());
+        return domains.set(node, row.domain(), row.expr());
     }
 
     @Override
@@ -271,7 +272,15 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     private Expr cast(Cast node, SqlType type) {
-        return cast(binder.bindFor(node.operand(), type), type);
+        Expr operand = binder.bindFor(node.operand(), type);
+        if (node.operand() instanceof Collate
+                && Collate.strip(node.operand()) instanceof StringLiteral literal
+                && !type.kind().isCharacter()) {
+            // COLLATE leaves a literal untyped.
+            return cast(
+                    binder.bindOperand(literal), Collation.of(operand.type()).passTo(type));
+        }
+        return cast(operand, type);
     }
 
     /**
@@ -301,8 +310,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         return items.isEmpty() ? new Literal(type, List.of()) : cast(context.call("array", items), type);
     }
 
-    private Expr cast(Expr operand, SqlType type) {
-        coercer.requireConstructor(operand, type, Coercions.Context.EXPLICIT);
+    private Expr cast(Expr value, SqlType type) {
+        Expr operand = coercer.requireConstructor(value, type, Coercions.Context.EXPLICIT);
         if (operand instanceof RowValue row && row.type().isPseudoType() && type.compositeDef() != null) {
             context.references().addConstructor(type);
             List<Expr> fields = new ArrayList<>();

@@ -16,6 +16,7 @@ import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.api.ResultColumn;
@@ -51,6 +52,26 @@ public final class References {
     private final IdentityHashMap<QualifiedName, ExtensionDef> extensionCalls = new IdentityHashMap<>(0);
     /** The names of the fields that are selected from records. */
     private final Set<String> recordFields = new LinkedHashSet<>(0);
+
+    private final IdentityHashMap<DerivedTable, Set<Integer>> computedColumns = new IdentityHashMap<>(0);
+    private @Nullable Unprintable unprintable;
+
+    /** Records a construct that prevents storing the statement. Null allows storing text that is never printed. */
+    public void setUnprintable(@Nullable Unprintable construct) {
+        unprintable = construct;
+    }
+
+    /** Throws FEATURE_NOT_SUPPORTED if the statement contains an {@link Unprintable} construct. */
+    public void requirePrintable() {
+        if (unprintable != null) {
+            throw unprintable.error();
+        }
+    }
+
+    /** Returns the positions of the USING columns of an aliased join that need COALESCE or a cast. Modifiable. */
+    public Set<Integer> computedColumns(DerivedTable join) {
+        return computedColumns.computeIfAbsent(join, unused -> new LinkedHashSet<>());
+    }
 
     /**
      * Returns the names of the used columns of each table or view. As in PostgreSQL, a whole row uses none, unless a

@@ -321,8 +321,8 @@ public final class RoutineBinder {
     }
 
     /** Converts an argument. The call checks a domain's length or precision, because a cast would truncate. */
-    private Expr convert(Expr value, DomainDef.@Nullable Use domain, ColumnDef target) {
-        context.coercer().requireConstructor(value, target.type(), Coercions.Context.IMPLICIT);
+    private Expr convert(Expr argument, DomainDef.@Nullable Use domain, ColumnDef target) {
+        Expr value = context.coercer().requireConstructor(argument, target.type(), Coercions.Context.IMPLICIT);
         context.parameters().inferFrom(value, target);
         DomainDef.Use required = target.domain();
         if (required == null) {

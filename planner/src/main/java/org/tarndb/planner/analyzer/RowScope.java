@@ -3,7 +3,9 @@ package org.tarndb.planner.analyzer;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -12,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
@@ -31,6 +34,7 @@ import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -51,6 +55,7 @@ public final class RowScope implements Scope {
      * @param hidden the unnamed columns that follow the others: the encoded key and row of a base table, otherwise a
      *     constant. They are NULL only if an outer join found no row.
      * @param rowType supplies the type of a whole-row value, or null for a record of the columns
+     * @param domain the domain of a whole-row value, or null
      */
     public record Relation(
             @Nullable String name,
@@ -59,7 +64,20 @@ public final class RowScope implements Scope {
             @Nullable TableReference source,
             List<OutputColumn> columns,
             List<Expr> hidden,
-            Supplier<@Nullable SqlType> rowType) {
+            Supplier<@Nullable SqlType> rowType,
+            DomainDef.@Nullable Use domain) {
+        /** Creates an item whose whole row has no domain. */
+        public Relation(
+                @Nullable String name,
+                @Nullable String schema,
+                @Nullable TableDef table,
+                @Nullable TableReference source,
+                List<OutputColumn> columns,
+                List<Expr> hidden,
+                Supplier<@Nullable SqlType> rowType) {
+            this(name, schema, table, source, columns, hidden, rowType, null);
+        }
+
         /** Creates an item that is not a view. */
         public Relation(
                 @Nullable String name,
@@ -106,6 +124,9 @@ public final class RowScope implements Scope {
 
     /** The join and WHERE conditions that the row satisfies, innermost first. */
     private final List<Recheck.Condition> conditions = new ArrayList<>(1);
+
+    /** The join that has merged each USING column. */
+    private final Map<OutputColumn, Join> joins = new HashMap<>();
 
     private int width;
 
@@ -213,7 +234,8 @@ public final class RowScope implements Scope {
                             item.source,
                             shiftAll.apply(item.columns),
                             item.hidden.stream().map(shift).toList(),
-                            item.rowType),
+                            item.rowType,
+                            item.domain),
                     true);
         }
         for (Recheck.Condition condition : side.conditions) {
@@ -226,6 +248,7 @@ public final class RowScope implements Scope {
                                     condition.nullStart() + range,
                                     condition.nullEnd() + range));
         }
+        side.joins.forEach((column, join) -> joins.put(column.map(shift), join));
         List<OutputColumn> columns = shiftAll.apply(side.visible);
         visible.addAll(columns);
         return columns;
@@ -235,7 +258,8 @@ public final class RowScope implements Scope {
      * Replaces the two columns that a USING clause compares with one column. {@code position} is its index in
      * {@code SELECT *}.
      */
-    public void merge(OutputColumn left, OutputColumn right, OutputColumn merged, int position) {
+    public void merge(Join join, OutputColumn left, OutputColumn right, OutputColumn merged, int position) {
+        joins.put(merged, join);
         visible.remove(left);
         visible.remove(right);
         visible.add(position, merged);
@@ -382,17 +406,19 @@ public final class RowScope implements Scope {
                 : null;
     }
 
-    /** Returns the FROM item that supplies the result of {@link #column}, or null if a join computes it. */
+    /** Returns the FROM item that supplies the result of {@link #column}, which is a join for a USING column. */
     public @Nullable TableReference sourceOf(QualifiedName name, OutputColumn column) {
         QualifiedName qualifier = name.qualifier();
+        if (qualifier == null && joins.containsKey(column)) {
+            return joins.get(column);
+        }
         Expr value = column.expr() instanceof RowAddress address ? address.key() : column.expr();
         return relations.stream()
                 .filter(item -> qualifier != null
                         ? item.matches(qualifier)
                         : item.hidden.contains(value)
                                 || item.columns.stream()
-                                        .anyMatch(own -> own.expr().equals(column.expr())
-                                                && Objects.equals(own.domain(), column.domain()))
+                                        .anyMatch(own -> own.expr().equals(column.expr()))
                                 || (isTableColumn(name)
                                         && !visible.contains(column)
                                         && tableColumn(item, name) != null))
@@ -454,17 +480,18 @@ public final class RowScope implements Scope {
     }
 
     @Override
-    public @Nullable Expr wholeRow(QualifiedName name) {
+    public @Nullable OutputColumn wholeRow(QualifiedName name) {
         Relation relation = relation(name);
         if (relation == null) {
             return null;
         }
         if (relation.isScalar()) {
-            return relation.columns.get(0).expr();
+            OutputColumn value = relation.columns.get(0);
+            return OutputColumn.of(name.last().text(), value.expr()).withDomain(value.domain());
         }
         SqlType type = relation.rowType.get();
         Expr row = type == null ? rowOf(relation.columns) : new RowValue(OutputColumn.exprs(relation.columns), type);
-        return unlessMissing(relation, row);
+        return OutputColumn.of(name.last().text(), unlessMissing(relation, row)).withDomain(relation.domain);
     }
 
     /** Returns a value that is NULL if an outer join has found no row of an item. */

@@ -22,7 +22,7 @@ public interface Scope {
 
     /** Returns the current row of a FROM item as one value, or null if there is no such item. */
     @Nullable
-    Expr wholeRow(QualifiedName relation);
+    OutputColumn wholeRow(QualifiedName relation);
 
     /** Analyzes a subquery. Returns null if subqueries are not allowed. */
     default @Nullable BoundSubquery subquery(Query query) {

@@ -53,9 +53,11 @@ import org.tarndb.parser.ast.expression.UnaryExpression;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.expression.Window;
 import org.tarndb.parser.ast.expression.WindowFrame;
+import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Bindings;
@@ -114,8 +116,25 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
      * An operation. It is printed later than it is built, because indentation depends on the place.
      *
      * @param literal the text of a constant, or null
+     * @param inner the operand of COLLATE, or of an implicit cast that another cast hides; otherwise null
+     * @param collation the name in COLLATE, or null
      */
-    record Term(Form form, ColumnDef type, @Nullable String literal, Runnable printer) {
+    record Term(
+            Form form,
+            ColumnDef type,
+            @Nullable String literal,
+            Runnable printer,
+            @Nullable Term inner,
+            @Nullable String collation) {
+        Term(Form form, ColumnDef type, @Nullable String literal, Runnable printer) {
+            this(form, type, literal, printer, null, null);
+        }
+
+        /** Returns the term for a place that does not show implicit casts. */
+        Term withHiddenCast() {
+            return inner == null || collation != null ? this : new Term(form, type, null, inner.printer);
+        }
+
         SqlType base() {
             return type.type();
         }
@@ -170,7 +189,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     private Term hiddenCast(Term operand, ColumnDef type) {
         boolean needed = operand.type.typeOid() != type.typeOid()
                 || (modifier(type) >= 0 && modifier(type) != modifier(operand.type));
-        return needed
+        return needed && operand.collation == null
                 ? new Term(cast(operand, type).form, type, null, () -> operand(operand, Form.OTHER, false))
                 : operand;
     }
@@ -242,7 +261,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     /** Prints a key of ORDER BY, DISTINCT ON or PARTITION BY, where an output could hide a column. */
-    void sortKey(Expression node) {
+    void sortKey(Expression written) {
+        Expression node = queries.joins.shown(written);
         if (queries.isColumn(node)) {
             out.add(queries.sortColumn(node));
         } else {
@@ -328,7 +348,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     // Types and casts
 
     Term term(Expression node) {
-        return node.accept(this);
+        return queries.joins.shown(node).accept(this);
     }
 
     private List<Term> terms(List<Expression> nodes) {
@@ -351,6 +371,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     private static long modifier(ColumnDef type) {
         return type.domain() == null ? TypeOids.modifier(type.type()) : -1;
+    }
+
+    static boolean isSameType(ColumnDef a, ColumnDef b) {
+        return a.typeOid() == b.typeOid() && modifier(a) == modifier(b);
     }
 
     String typeName(ColumnDef type) {
@@ -443,6 +467,16 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private Term cast(Term operand, ColumnDef type) {
+        // The cast moves below COLLATE, unless the result would be a collation on a type that Tarn cannot collate.
+        if (operand.collation != null && !ExtensionType.isString(type.type().baseType())) {
+            Term value = operand;
+            while (value.collation != null) {
+                value = Objects.requireNonNull(value.inner);
+            }
+            Term converted =
+                    explicit(value.literal == null || type.type().kind().isCharacter() ? value : resolve(value), type);
+            return collate(converted, operand.collation);
+        }
         if (operand.form == Form.CONSTANT && operand.type.typeOid() == type.typeOid() && modifier(operand.type) < 0) {
             return new Term(
                     Form.CALL,
@@ -460,7 +494,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         Form form = !relabels ? Form.CALL : isSimple(operand, Form.OTHER, false) ? Form.SIMPLE : Form.OTHER;
         return new Term(form, type, null, () -> {
             out.strict("(");
-            operand(operand, Form.OTHER, false);
+            operand(operand.withHiddenCast(), Form.OTHER, false);
             out.strict(")").add("::" + typeName(type));
         });
     }
@@ -671,7 +705,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         return operation(form, type, "", operands, " " + operatorName(operator, operands) + " ", "");
     }
 
-    /** Adds a cast to a row constructor that would otherwise be compared field by field with a row or a subquery. */
+    /**
+     * Adds a cast to a row constructor that would otherwise be compared field by field with a row or a subquery. New
+     * definitions cannot contain such a comparison, but existing ones must keep their meaning in a dump.
+     */
     private Term asValue(Term left, Term right) {
         return left.form == Form.ROW && (right.form == Form.ROW || right.form == Form.PREDICATE) ? labeled(left) : left;
     }
@@ -744,7 +781,31 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitColumnReference(ColumnReference node) {
-        return make(Form.SIMPLE, node, () -> out.add(queries.column(node.name(), false)));
+        return queries.joins.isExpanded(node)
+                ? joinColumn(
+                        Objects.requireNonNull(queries.joins.origin(node.name())),
+                        node.name().last().text())
+                : make(Form.SIMPLE, node, () -> out.add(queries.column(node.name(), false)));
+    }
+
+    /** Returns a column of a FROM item in terms of the joined tables. */
+    private Term joinColumn(TableReference item, String label) {
+        ColumnDef type = queries.joins.typeOf(item, label);
+        if (!(item instanceof Join join)) {
+            return new Term(Form.SIMPLE, type, null, () -> out.add(queries.column(item, label)));
+        }
+        List<Term> inputs = new ArrayList<>();
+        for (TableReference side : queries.joins.inputs(join, label)) {
+            Term value = joinColumn(side, label);
+            Term converted = explicit(value, type);
+            inputs.add(
+                    converted == value
+                            ? value
+                            : new Term(converted.form, type, null, converted.printer, value.withHiddenCast(), null));
+        }
+        return inputs.size() == 1
+                ? inputs.get(0)
+                : new Term(Form.SIMPLE, type, null, () -> list("COALESCE(", inputs, ")"));
     }
 
     @Override
@@ -838,8 +899,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private Term distinct(Term left, Term right) {
-        return operation(
-                Form.PREDICATE, BOOLEAN, "", operands("=", asValue(left, right), right), " IS DISTINCT FROM ", "");
+        return operation(Form.PREDICATE, BOOLEAN, "", operands("=", left, right), " IS DISTINCT FROM ", "");
     }
 
     @Override
@@ -963,6 +1023,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         }
         // PostgreSQL prints a single field without ROW, and then cannot read it if the field is itself a row.
         boolean nested = operands.size() == 1
+                && operands.get(0).base().kind() == TypeKind.ROW
                 && isRow(left instanceof RowConstructor row ? row.values().get(0) : left);
         String prefix = nested ? "ROW(" : operands.size() > 1 ? "(" : "";
         return test(
@@ -999,6 +1060,18 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     @Override
     public Term visitCast(Cast node) {
         ColumnDef type = typeOf(node);
+        if (bindings.parameters().containsKey(node)) {
+            // Stored SQL has these two forms for the implicit conversion of a routine's argument.
+            if (node.operand() instanceof FunctionCall call
+                    && call.name().texts().equals(List.of("coalesce"))
+                    && call.arguments().size() == 1
+                    && call.arguments().get(0) instanceof ArrayConstructor array) {
+                return convert(term(array), type);
+            }
+            if (node.operand() instanceof Cast inner && isSameType(typeOf(inner), type) && type.domain() == null) {
+                return implicitRow(inner.operand(), term(inner), type.type());
+            }
+        }
         if (node.operand() instanceof ArrayConstructor array && type.type().kind() == TypeKind.ARRAY) {
             DomainDef.Use domain = type.domain();
             return domain == null || domain.array()
@@ -1032,7 +1105,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 array.values().stream()
                         .map(value -> value instanceof ArrayConstructor inner
                                 ? castArray(inner, type)
-                                : value instanceof RowConstructor row
+                                : queries.asConstructor(value) instanceof RowConstructor row
                                                 && element.type().compositeDef() != null
                                         ? castRow(row, element)
                                         : explicit(term(value), nested ? type : element))
@@ -1042,16 +1115,22 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     private Term explicit(Term operand, ColumnDef type) {
         Term typed = operand.isUnknown() ? convert(operand, type) : operand;
-        return typed.type.typeOid() == type.typeOid() && modifier(typed.type) == modifier(type)
-                ? typed
-                : cast(typed, type);
+        return isSameType(typed.type, type) ? typed : cast(typed, type);
     }
 
     @Override
     public Term visitCollate(Collate node) {
-        Term operand = resolve(term(node.operand()));
-        return operation(
-                Form.OTHER, operand.type, "", List.of(operand), "", " COLLATE " + names.quote(node.collation()));
+        return collate(term(node.operand()), node.collation());
+    }
+
+    private Term collate(Term operand, String collation) {
+        Term typed = resolve(operand);
+        SqlType type = typed.base().baseType();
+        if (!ExtensionType.isString(type) && (!type.kind().isCharacter() || type.equals(SqlType.BYTE_CHAR))) {
+            return typed;
+        }
+        Term term = operation(Form.OTHER, typed.type, "", List.of(typed), "", " COLLATE " + names.quote(collation));
+        return new Term(term.form, term.type, null, term.printer, operand, collation);
     }
 
     @Override
@@ -1123,8 +1202,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             node = node instanceof Slice slice ? slice.operand() : ((Subscript) node).operand();
         }
         Term container = term(node);
-        boolean bare = node instanceof ColumnReference column
-                ? !queries.isVariable(column.name())
+        boolean bare = queries.joins.shown(node) instanceof ColumnReference column
+                ? queries.isColumn(column) && !queries.isVariable(column.name())
                 : node instanceof FieldSelection;
         boolean sliced = steps.stream().anyMatch(Slice.class::isInstance);
         return make(Form.SIMPLE, last, () -> {
@@ -1222,7 +1301,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         List<Term> arguments = builtInArguments(node, given);
         // Keyword syntax does not show implicit casts.
         List<Term> shown = IntStream.range(0, given.size())
-                .mapToObj(i -> (given.get(i).isUnknown() ? arguments : given).get(i))
+                .mapToObj(i ->
+                        (given.get(i).isUnknown() ? arguments : given).get(i).withHiddenCast())
                 .toList();
         if (name.equals("extract")
                 && given.get(0).literal != null
@@ -1231,7 +1311,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     Form.CALL,
                     node,
                     () -> list(
-                            "EXTRACT(" + names.quoteBuiltIn(Objects.requireNonNull(given.get(0).literal)) + " FROM ",
+                            "EXTRACT(" + names.quote(Objects.requireNonNull(given.get(0).literal)) + " FROM ",
                             shown.subList(1, 2),
                             ")"));
         }
@@ -1335,6 +1415,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         .toList()
                         .indexOf(SqlPrinter.print(item.expression()));
                 if (position >= 0
+                        && given.get(position).collation == null
                         && (given.get(position).base().kind() == TypeKind.VARCHAR
                                 || ExtensionType.isString(given.get(position).base()))) {
                     key(item.expression(), arguments.get(position));

@@ -31,6 +31,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.RowConstructor;
@@ -70,6 +71,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -109,6 +111,7 @@ final class QueryDeparser {
     private record Target(Expression value, String label) {}
 
     final ExpressionDeparser expressions;
+    final JoinColumns joins;
     private final PgNames names;
     private final BindContext context;
     private final Bindings bindings;
@@ -123,14 +126,17 @@ final class QueryDeparser {
     /** The query of the current INSERT, whose literals remain untyped. */
     private @Nullable Query insertedRows;
 
-    /** The columns that the joins so far have merged. */
-    private final Set<String> joined = new HashSet<>();
-
     /** The FROM items inside each aliased join, which are visible only there. */
     private final Map<Join, List<Alias>> hidden = new IdentityHashMap<>();
 
     /** The names to print in the USING clause of each join. */
     private final Map<Join, List<String>> usingNames = new IdentityHashMap<>();
+
+    /** The printed names, by label, of the columns that the joins around each FROM item merge. */
+    private final Map<TableReference, Map<String, String>> mergedNames = new IdentityHashMap<>();
+
+    /** The USING names that the other columns of each FROM item must avoid. */
+    private final Map<TableReference, Set<String>> reservedNames = new IdentityHashMap<>();
 
     private int depth;
 
@@ -150,6 +156,7 @@ final class QueryDeparser {
         this.bindings = Objects.requireNonNull(context.bindings());
         this.out = out;
         this.owner = owner;
+        this.joins = new JoinColumns(context);
         this.expressions = new ExpressionDeparser(deparser, context, out, this);
     }
 
@@ -157,7 +164,7 @@ final class QueryDeparser {
     String column(QualifiedName name, boolean qualified) {
         String column = names.quote(columnName(name));
         Alias source = sourceOf(name);
-        if (omitsQualifiers) {
+        if (omitsQualifiers || joins.origin(name) instanceof Join) {
             return column;
         }
         if (source != null) {
@@ -183,14 +190,9 @@ final class QueryDeparser {
     }
 
     private @Nullable Alias sourceOf(QualifiedName name) {
-        TableReference source = bindings.sources().get(name);
+        TableReference source = joins.origin(name);
         if (source == null && inserted != null && bindings.sources().containsKey(name)) {
-            return (name.isSimple()
-                            ? inserted.depth == depth
-                                    || !joined.contains(name.last().text())
-                            : name.texts().get(0).equals(inserted.stored))
-                    ? inserted
-                    : null;
+            return name.isSimple() || name.texts().get(0).equals(inserted.stored) ? inserted : null;
         }
         return source == null ? null : aliasFor(source);
     }
@@ -199,7 +201,18 @@ final class QueryDeparser {
         return aliases.stream().filter(alias -> alias.item == item).findFirst().orElse(null);
     }
 
+    /** Returns the qualified name of a column of a FROM item other than a join. */
+    String column(TableReference item, String label) {
+        Alias source = Objects.requireNonNull(aliasFor(item));
+        return qualifier(source, true) + names.quote(source.column(label));
+    }
+
     private String columnName(QualifiedName name) {
+        if (joins.origin(name) instanceof Join join && usingNames.containsKey(join)) {
+            return usingNames
+                    .get(join)
+                    .get(joins.usingOf(join).indexOf(name.last().text()));
+        }
         Alias source = sourceOf(name);
         return source == null ? name.last().text() : source.column(name.last().text());
     }
@@ -248,8 +261,8 @@ final class QueryDeparser {
                 .findFirst()
                 .orElseThrow();
         nested(() -> {
-            declare(target.getKey(), Map.of());
-            DmlDeparser.sources(statement).forEach(item -> declare(item, Map.of()));
+            declare(target.getKey());
+            declare(DmlDeparser.sources(statement));
             with(with);
             inserted = statement instanceof Insert ? aliasFor(target.getKey()) : null;
             insertedRows = statement instanceof Insert insert && insert.source() != null
@@ -358,16 +371,18 @@ final class QueryDeparser {
                 : names.quote(source.printed) + ".*";
     }
 
-    /** Returns the constructor for a whole row of a subquery, or the node itself if it is another expression. */
+    /** Returns the constructor for a whole row without a named type, or the node itself if it is another expression. */
     Expression asConstructor(Expression node) {
         Alias source = rowSource(node);
-        return source != null && source.item instanceof DerivedTable
+        return source != null
+                        && source.item != null
+                        && expressions.term(node).base().compositeDef() == null
                 ? new RowConstructor(references(source, columnsOf(source.item), node), node.position())
                 : node;
     }
 
     List<OutputColumn> columnsOf(Node node) {
-        return bindings.columns().getOrDefault(node, List.of());
+        return bindings.columnsOf(node);
     }
 
     void subquery(Query query, boolean namesMatter) {
@@ -397,7 +412,7 @@ final class QueryDeparser {
         List<OutputColumn> columns = columnsOf(query);
         List<Target> targets = new ArrayList<>();
         if (clauses.body() instanceof Select select) {
-            select.from().forEach(item -> declare(item, Map.of()));
+            declare(select.from());
         }
         with(clauses.with());
         if (clauses.body() instanceof Select select) {
@@ -406,6 +421,7 @@ final class QueryDeparser {
                     .mapToObj(i -> labels.isEmpty() ? targets.get(i) : new Target(targets.get(i).value, labels.get(i)))
                     .toList();
             windows = select.windows();
+            group(select, clauses.orderBy(), targets);
             out.level += STEP;
             out.add(select.distinct() ? " SELECT DISTINCT" : " SELECT");
             distinctOn(select.distinctOn(), clauses.orderBy(), targets);
@@ -449,25 +465,96 @@ final class QueryDeparser {
                 : new QueryExpression(null, query, List.of(), null, List.of(), query.position());
     }
 
-    /**
-     * Chooses the names of a FROM item.
-     *
-     * @param using the printed names, by label, of the columns that the enclosing joins merge
-     */
-    private void declare(TableReference item, Map<String, String> using) {
-        if (item instanceof Join join) {
-            Map<String, String> all = new HashMap<>(using);
-            List<String> printed = new ArrayList<>();
-            for (Identifier name : usingOf(join)) {
-                all.putIfAbsent(name.text(), unique(name.text(), all::containsValue));
-                printed.add(all.get(name.text()));
-            }
-            usingNames.put(join, printed);
-            joined.addAll(all.keySet());
-            declare(join.left(), all);
-            declare(join.right(), all);
+    /** Passes the clauses of a grouped query to {@link JoinColumns#group}. */
+    private void group(Select select, List<SortItem> order, List<Target> targets) {
+        List<FunctionCall> aggregates = bindings.aggregates().get(select);
+        if (aggregates == null) {
             return;
         }
+        List<Expression> results = new ArrayList<>(select.distinctOn());
+        targets.forEach(target -> results.add(target.value));
+        Stream.ofNullable(select.having()).forEach(results::add);
+        order.forEach(item -> results.add(item.expression()));
+        for (Select.NamedWindow window : select.windows()) {
+            results.addAll(window.specification().partitionBy());
+            window.specification().orderBy().forEach(item -> results.add(item.expression()));
+        }
+        List<Expression> keys = Stream.ofNullable(select.groupBy())
+                .flatMap(clause -> clause.elements().stream())
+                .flatMap(QueryDeparser::flatten)
+                .flatMap(element -> setsOf(element).stream())
+                .flatMap(set -> set.expressions().stream())
+                .map(key -> resolveGrouped(key, targets))
+                .toList();
+        joins.group(select, aggregates, keys, results);
+    }
+
+    /** Returns the sets that are written in an element other than GROUPING SETS. */
+    private static List<GroupingElement.GroupingSet> setsOf(GroupingElement element) {
+        return element instanceof GroupingElement.GroupingSet set
+                ? List.of(set)
+                : element instanceof GroupingElement.Rollup rollup
+                        ? rollup.sets()
+                        : ((GroupingElement.Cube) element).sets();
+    }
+
+    /** Returns whether a FROM item contains a computed USING column that no alias can qualify. */
+    private boolean hasUnqualifiedColumn(TableReference item) {
+        Join join = item instanceof Join plain ? plain : joinOf(item);
+        return join != null
+                && ((join == item && joins.computesColumn(join))
+                        || hasUnqualifiedColumn(join.left())
+                        || hasUnqualifiedColumn(join.right()));
+    }
+
+    /**
+     * Chooses the names of the USING columns in a FROM item.
+     *
+     * @param outer the printed names, by label, of the columns that the enclosing joins merge
+     * @param reserved the USING names to avoid
+     * @param global whether the names must be unique in the whole query, so that all items share {@code reserved}
+     */
+    private void nameUsing(TableReference item, Map<String, String> outer, Set<String> reserved, boolean global) {
+        mergedNames.put(item, outer);
+        reservedNames.put(item, reserved);
+        Join join = item instanceof Join plain ? plain : joinOf(item);
+        if (join == null) {
+            return;
+        }
+        Set<String> taken = global ? reserved : new HashSet<>(reserved);
+        Map<String, String> own = new HashMap<>(outer);
+        Map<String, String> inner = join == item ? own : new HashMap<>();
+        List<String> printed = new ArrayList<>();
+        Iterator<String> labels = labelsOf(item).iterator();
+        for (String column : joins.usingOf(join)) {
+            // PostgreSQL moves the name that a join alias gives to the joined items.
+            String name = own.computeIfAbsent(labels.next(), label -> unique(label, taken::contains));
+            name = unique(name, printed::contains);
+            taken.add(name);
+            printed.add(name);
+            inner.put(column, name);
+        }
+        usingNames.put(join, printed);
+        mergedNames.put(item, own);
+        nameUsing(join.left(), inner, taken, global);
+        nameUsing(join.right(), inner, taken, global);
+    }
+
+    /** Chooses the names of the FROM items of a query. */
+    private void declare(List<TableReference> items) {
+        boolean global = items.stream().anyMatch(this::hasUnqualifiedColumn);
+        Set<String> reserved = new HashSet<>();
+        items.forEach(item -> nameUsing(item, Map.of(), reserved, global));
+        items.forEach(this::declare);
+    }
+
+    private void declare(TableReference item) {
+        if (item instanceof Join join) {
+            declare(join.left());
+            declare(join.right());
+            return;
+        }
+        Map<String, String> using = mergedNames.getOrDefault(item, Map.of());
         TableReference.TableAlias alias = aliasOf(item);
         String stored = alias != null ? alias.name().text() : ownName(item);
         int written = alias == null ? 0 : alias.written();
@@ -475,7 +562,7 @@ final class QueryDeparser {
         Join join = joinOf(item);
         if (join != null) {
             int first = aliases.size();
-            declare(join, usingAliases((DerivedTable) item, join, using));
+            declare(join);
             List<Alias> inner = aliases.subList(first, aliases.size());
             hidden.put(join, List.copyOf(inner));
             inner.replaceAll(child -> child.withStored(""));
@@ -497,39 +584,8 @@ final class QueryDeparser {
                 columns.set(i, using.getOrDefault(label, label));
             }
         }
-        makeUnique(columns, labels, using);
+        makeUnique(columns, labels, using, reservedNames.getOrDefault(item, Set.of()));
         add(item, stored, written > 0 ? stored : ownName(item), labels, columns);
-    }
-
-    /**
-     * Returns the names that a join alias gives to the USING columns, which PostgreSQL moves to the joined items.
-     * Returns none if that could change the meaning of an unqualified name inside the join.
-     */
-    private Map<String, String> usingAliases(DerivedTable item, Join join, Map<String, String> outer) {
-        Map<String, String> renamed = new HashMap<>();
-        Iterator<String> labels = labelsOf(item).iterator();
-        for (Identifier name : usingOf(join)) {
-            String label = labels.next();
-            renamed.put(name.text(), unique(outer.getOrDefault(label, label), renamed::containsValue));
-        }
-        SqlPrinter.rewrite(item.query(), new SqlRewriter() {
-            @Override
-            public List<SelectItem> selectItem(SelectItem selected) {
-                return ((Select) item.query()).items().contains(selected) ? List.of() : List.of(selected);
-            }
-
-            @Override
-            public QualifiedName column(QualifiedName name) {
-                String text = name.last().text();
-                if (name.isSimple()
-                        && bindings.sources().get(name) == null
-                        && (renamed.containsKey(text) || renamed.containsValue(text))) {
-                    renamed.clear();
-                }
-                return name;
-            }
-        });
-        return renamed;
     }
 
     private Alias add(
@@ -540,14 +596,20 @@ final class QueryDeparser {
     }
 
     /** Numbers the repeated labels, and the names that repeat or that an unqualified name in the query would denote. */
-    private void makeUnique(List<String> columns, List<String> labels, Map<String, String> using) {
-        Set<String> reserved = new HashSet<>(using.values());
-        bindings.sources().forEach((name, source) -> {
-            if (source == null && name.isSimple()) {
-                reserved.add(name.last().text());
+    private void makeUnique(
+            List<String> columns, List<String> labels, Map<String, String> using, Set<String> reserved) {
+        // After a rename, a column of a subquery could capture the name of an outer computed column.
+        Map<String, String> outer = new HashMap<>();
+        bindings.expressions().forEach((node, value) -> {
+            if (value instanceof CorrelationRef
+                    && node instanceof ColumnReference column
+                    && joins.origin(column.name()) instanceof Join join
+                    && usingNames.containsKey(join)) {
+                outer.put(columnName(column.name()), column.name().last().text());
             }
         });
-        Set<String> taken = new HashSet<>();
+        Set<String> taken = new HashSet<>(reserved);
+        taken.addAll(using.values());
         Set<String> seen = new HashSet<>();
         for (int i : IntStream.range(0, columns.size())
                 .boxed()
@@ -555,11 +617,13 @@ final class QueryDeparser {
                 .toList()) {
             String label = labels.get(i);
             boolean repeats = !label.isEmpty() && !seen.add(label);
-            boolean keeps = !repeats
-                    && (using.containsKey(label)
-                            || (columns.get(i).equals(label) && !taken.contains(label) && !using.containsValue(label)));
-            if (!keeps) {
-                columns.set(i, unique(columns.get(i), name -> taken.contains(name) || reserved.contains(name)));
+            if (repeats || !using.containsKey(label)) {
+                columns.set(
+                        i,
+                        unique(
+                                columns.get(i),
+                                name -> taken.contains(name)
+                                        || !outer.getOrDefault(name, label).equals(label)));
             }
             taken.add(columns.get(i));
             labels.set(i, repeats ? label + "\0" + i : label);
@@ -583,9 +647,7 @@ final class QueryDeparser {
             Alias alias = Objects.requireNonNull(aliasFor(item));
             return printed ? alias.columns : alias.labels;
         }
-        List<String> using = printed
-                ? Objects.requireNonNull(usingNames.get(join))
-                : usingOf(join).stream().map(Identifier::text).toList();
+        List<String> using = printed ? Objects.requireNonNull(usingNames.get(join)) : joins.usingOf(join);
         List<String> columns = new ArrayList<>(using);
         for (TableReference side : List.of(join.left(), join.right())) {
             columnNames(side, printed).stream()
@@ -803,9 +865,10 @@ final class QueryDeparser {
             boolean untyped,
             boolean namesMatter) {
         for (int i = 0; i < targets.size(); i++) {
-            Expression value = targets.get(i).value;
+            Expression value = joins.shown(targets.get(i).value);
             String label = labels.isEmpty() ? targets.get(i).label : labels.get(i);
             String implied = value instanceof ColumnReference column
+                            && isColumn(value)
                             && bindings.sources().containsKey(column.name())
                     ? columnName(column.name())
                     : namesMatter ? null : "?column?";
@@ -886,7 +949,8 @@ final class QueryDeparser {
     }
 
     private String keyText(Expression key) {
-        return isColumn(key) ? columnText(key, true) : SqlPrinter.print(key);
+        Expression shown = joins.shown(key);
+        return isColumn(shown) ? columnText(shown, true) : SqlPrinter.print(shown);
     }
 
     private String columnText(Expression node, boolean qualified) {
@@ -947,7 +1011,7 @@ final class QueryDeparser {
 
     /** Returns whether an expression is a column, which may be written as a field of a whole row. */
     boolean isColumn(Expression node) {
-        return node instanceof ColumnReference
+        return (node instanceof ColumnReference && !joins.isExpanded(node))
                 || (node instanceof FieldSelection field && columnOf(field, false) != null);
     }
 
@@ -999,12 +1063,7 @@ final class QueryDeparser {
                     .add(")");
         } else {
             out.add(element instanceof GroupingElement.Rollup ? "ROLLUP(" : "CUBE(")
-                    .list(
-                            element instanceof GroupingElement.Rollup rollup
-                                    ? rollup.sets()
-                                    : ((GroupingElement.Cube) element).sets(),
-                            ", ",
-                            set -> grouping(set, targets, true))
+                    .list(setsOf(element), ", ", set -> grouping(set, targets, true))
                     .add(")");
         }
     }
@@ -1102,16 +1161,16 @@ final class QueryDeparser {
                 QualifiedName name = node instanceof ColumnReference column
                         ? column.name()
                         : node instanceof WholeRow row ? row.table() : null;
-                lateral[0] |= name != null
-                        && aliases.stream()
-                                .anyMatch(other -> other.depth == depth
-                                        && (bindings.sources().containsKey(name)
-                                                ? other.item != null
-                                                        && other.item
-                                                                == bindings.sources()
-                                                                        .get(name)
-                                                : other.stored.equals(
-                                                        name.last().text())));
+                if (name == null) {
+                    return node;
+                }
+                TableReference source = bindings.sources().get(name);
+                while (source instanceof Join join) {
+                    source = join.left();
+                }
+                Alias item =
+                        source != null ? aliasFor(source) : bindings.sources().containsKey(name) ? null : named(name);
+                lateral[0] |= item != null && item.depth == depth;
                 return node;
             }
         });
@@ -1139,15 +1198,6 @@ final class QueryDeparser {
                                 ? call.arguments().stream().map(array -> with.apply(call, List.of(array)))
                                 : Stream.of(call))
                         .toList();
-    }
-
-    private List<Identifier> usingOf(Join join) {
-        return join.natural()
-                ? labelsOf(join.left())
-                        .filter(labelsOf(join.right()).toList()::contains)
-                        .map(Identifiers::of)
-                        .toList()
-                : join.using();
     }
 
     private void join(Join join) {

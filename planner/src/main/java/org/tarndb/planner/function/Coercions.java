@@ -206,7 +206,12 @@ public final class Coercions {
                 + (candidate.equals(SqlType.NAME) || candidate.isVector()
                         ? Collections.frequency(types, SqlType.UNKNOWN)
                         : 0);
-        return matching == types.size() ? candidate : Collation.of(types).passTo(candidate.unconstrained());
+        if (matching == types.size()) {
+            return candidate;
+        }
+        Collation collation = Collation.of(types);
+        boolean sameModifiers = types.stream().map(collation::passTo).allMatch(collation.passTo(candidate)::equals);
+        return collation.passTo(sameModifiers ? candidate : candidate.unconstrained());
     }
 
     private static boolean convertsWithinCategory(SqlType from, SqlType to) {

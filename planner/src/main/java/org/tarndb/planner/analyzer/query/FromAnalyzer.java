@@ -50,6 +50,7 @@ import org.tarndb.planner.exec.scan.ParameterScan;
 import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.scan.UnpopulatedScan;
 import org.tarndb.planner.expr.Coalesce;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
@@ -147,6 +148,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                     name.schema(),
                     node,
                     () -> InformationSchema.rowType(name),
+                    null,
                     environment);
         }
         SchemaObject relation = names.requireRelation(node.name());
@@ -160,6 +162,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                     node.alias() == null ? name.schema() : null,
                     node,
                     table::rowType,
+                    null,
                     environment);
         }
         if (relation instanceof TableDef table) {
@@ -174,6 +177,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 node.alias() == null ? name.schema() : null,
                 node,
                 () -> names.find(node.name()) instanceof ViewDef ? relation.rowType() : null,
+                null,
                 environment);
     }
 
@@ -277,12 +281,19 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             environment.context().references().addJoinList(((Select) node.query()).items());
         }
         AnalyzedQuery query = new QueryAnalyzer(node.lateral() ? lateral : environment).analyzeTyped(node.query());
+        if (node.join() != null) {
+            IntStream.range(0, query.columns().size())
+                    .filter(i -> !(query.columns().get(i).expr() instanceof ColumnRef))
+                    .forEach(environment.context().references().computedColumns(node)::add);
+        }
         return FromItem.of(query, node.alias(), null, node, environment);
     }
 
     @Override
     public FromItem visitTableFunction(TableFunction node) {
-        AnalyzedQuery query = new TableFunctionAnalyzer(lateral, node).analyze();
+        TableFunctionAnalyzer analyzer = new TableFunctionAnalyzer(lateral, node);
+        AnalyzedQuery results = analyzer.analyze();
+        AnalyzedQuery query = analyzer.expandRows(results);
         TableAlias alias = FromItem.alias(node.alias(), TableFunctionAnalyzer.defaultName(node));
         References references = environment.context().references();
         SqlType rowType = null;
@@ -303,7 +314,9 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             }
         }
         SqlType wholeRow = rowType;
-        return FromItem.of(new AnalyzedQuery(query.input(), columns), alias, null, node, () -> wholeRow, environment);
+        DomainDef.Use domain = rowType == null ? null : results.columns().get(0).domain();
+        return FromItem.of(
+                new AnalyzedQuery(query.input(), columns), alias, null, node, () -> wholeRow, domain, environment);
     }
 
     @Override
@@ -407,7 +420,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
                 default ->
                     !hasCommonType.test(left) && hasCommonType.test(right) ? right : left.withExpr(unified.get(0));
             };
-            row.merge(left, right, merged.withDomain(domain), equalities.size());
+            row.merge(node, left, right, merged.withDomain(domain), equalities.size());
             equalities.add(equality);
         }
         return Logical.and(equalities);

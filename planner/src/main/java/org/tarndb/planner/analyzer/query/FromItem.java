@@ -15,6 +15,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -31,16 +32,17 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
             @Nullable String schema,
             @Nullable TableReference source,
             Environment environment) {
-        return of(query, alias, schema, source, () -> null, environment);
+        return of(query, alias, schema, source, () -> null, null, environment);
     }
 
-    /** Creates an item whose whole-row value has a named type, unless that is null. */
+    /** Creates an item whose whole-row value has a named type and a domain, unless those are null. */
     static FromItem of(
             AnalyzedQuery query,
             @Nullable TableAlias alias,
             @Nullable String schema,
             @Nullable TableReference source,
             Supplier<@Nullable SqlType> rowType,
+            DomainDef.@Nullable Use domain,
             Environment environment) {
         List<OutputColumn> outputs = new ArrayList<>();
         for (OutputColumn output : query.columns()) {
@@ -52,7 +54,7 @@ record FromItem(RelNode rel, RowScope row, boolean readsWorkTable) {
         values.add(Literal.TRUE);
         List<Expr> hidden = List.of(new ColumnRef(columns.size(), SqlType.BOOLEAN, false));
         Relation relation = new Relation(
-                alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, rowType);
+                alias == null ? null : alias.name().text(), schema, null, source, columns, hidden, rowType, domain);
         return new FromItem(
                 environment.subqueries().project(query.input(), values), new RowScope().add(relation, false), false);
     }

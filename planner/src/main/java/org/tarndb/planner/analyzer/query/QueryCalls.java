@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.expr.ColumnRef;
@@ -23,6 +24,7 @@ final class QueryCalls {
     private final List<BoundCall> calls = new ArrayList<>();
     private final Map<BoundCall, Expr> columns = new HashMap<>();
     private final WindowBinder windows;
+    private final List<FunctionCall> aggregates = new ArrayList<>();
     private boolean bindsKeys;
 
     QueryCalls(Environment environment, RowScope row) {
@@ -45,7 +47,10 @@ final class QueryCalls {
     }
 
     /** Returns the virtual column for an occurrence of a call. Equal calls share a column unless they are volatile. */
-    Expr add(BoundCall call) {
+    Expr add(FunctionCall node, BoundCall call) {
+        if (call.kind() == CallKind.AGGREGATE || call.kind() == CallKind.GROUPING) {
+            aggregates.add(node);
+        }
         BoundCall distinct = call;
         while (!bindsKeys && columns.containsKey(distinct) && call.isVolatile()) {
             distinct = distinct.repeat();
@@ -59,6 +64,11 @@ final class QueryCalls {
             calls.add(call);
             return new ColumnRef(row.width() + calls.size() - 1, call.type(), call.nullable());
         });
+    }
+
+    /** Returns the syntax of the aggregate and GROUPING calls, including those that are written in subqueries. */
+    List<FunctionCall> aggregates() {
+        return aggregates;
     }
 
     List<BoundCall> ofKind(CallKind... kinds) {

@@ -90,8 +90,8 @@ record QueryScope(
     }
 
     @Override
-    public @Nullable Expr wholeRow(QualifiedName relation) {
-        Expr value = row.wholeRow(relation);
+    public @Nullable OutputColumn wholeRow(QualifiedName relation) {
+        OutputColumn value = row.wholeRow(relation);
         OuterRow outer = environment.outer();
         if (value != null || outer == null) {
             return value;
@@ -118,7 +118,7 @@ record QueryScope(
             forgetCaptures.run();
             return outer.capture(outer.scope().call(node, kind));
         }
-        return requireAllowed(node, kind).add(call);
+        return requireAllowed(node, kind).add(node, call);
     }
 
     private QueryCalls requireAllowed(FunctionCall node, CallKind kind) {

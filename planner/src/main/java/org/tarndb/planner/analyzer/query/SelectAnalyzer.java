@@ -8,22 +8,30 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal.ExactNumber;
+import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.LockClause;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.QueryExpression.RowLimit;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.LockClauses;
 import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.References;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.Unprintable;
 import org.tarndb.planner.analyzer.query.AnalyzedQuery.Source;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -178,9 +186,35 @@ final class SelectAnalyzer {
                 needed.addAll(call.arguments());
             }
         }
+        recordAggregates();
         grouping.rejectOmittedOuterKeys(needed, select);
         pipeline.aggregate(
                 grouping.cover(needed, from.row(), select, environment.context().references()));
+    }
+
+    /** Records the facts about aggregates that storing and printing the query need. */
+    private void recordAggregates() {
+        Bindings bindings = environment.context().bindings();
+        if (bindings != null) {
+            bindings.aggregates().put(select, calls.aggregates());
+        }
+        References references = environment.context().references();
+        for (RowScope.Relation item : from.row().relations()) {
+            // PostgreSQL prints these values with the names of the joined tables, which the alias hides.
+            if (item.source() instanceof DerivedTable derived && derived.join() != null) {
+                List<Expr> columns = OutputColumn.exprs(item.columns());
+                Predicate<Expr> isComputed = value -> value instanceof RowValue
+                        ? environment.context().coercer().isWholeRow(value)
+                                && Exprs.children(value).equals(columns)
+                        : item.hidden().contains(value)
+                                || references.computedColumns(derived).contains(columns.indexOf(value));
+                if (calls.ofKind(CallKind.AGGREGATE, CallKind.GROUPING).stream()
+                        .flatMap(call -> call.inputs().stream())
+                        .anyMatch(input -> Exprs.contains(input, isComputed))) {
+                    references.setUnprintable(Unprintable.AGGREGATED_JOIN);
+                }
+            }
+        }
     }
 
     private void checkLocking(List<LockClause> locks, boolean grouped) {

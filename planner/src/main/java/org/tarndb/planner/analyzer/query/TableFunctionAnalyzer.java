@@ -45,6 +45,7 @@ import org.tarndb.txn.snapshot.SnapshotTable;
 record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     private static final String CLAUSE = "functions in FROM";
 
+    /** Returns the results of the calls, in which a row is one column. See {@link #expandRows}. */
     AnalyzedQuery analyze() {
         Expression value = node.expression();
         if (value != null) {
@@ -104,16 +105,13 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
             columns.add(OutputColumn.of("ordinality", new Literal(SqlType.BIGINT, 1L)));
         }
         requireDefined(columns.get(0).expr().type());
-        return expand(columns);
+        return singleRow(columns);
     }
 
-    /** Returns a query of one row, in which row values are replaced by their fields. */
-    private AnalyzedQuery expand(List<OutputColumn> columns) {
+    private AnalyzedQuery singleRow(List<OutputColumn> columns) {
         return new AnalyzedQuery(
                 environment.compilation().values(List.of(OutputColumn.exprs(columns))),
-                OutputColumn.references(OutputColumn.columns(columns), 0).stream()
-                        .flatMap(TableFunctionAnalyzer::expandRow)
-                        .toList());
+                OutputColumn.references(OutputColumn.columns(columns), 0));
     }
 
     private void requireDefined(SqlType type) {
@@ -178,8 +176,7 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
             results.set(i, results.get(i).map(row -> checkResult(call, row)));
         }
         return new AnalyzedQuery(
-                scan(environment.compilation().cluster(), calls, node.withOrdinality(), false),
-                results.stream().flatMap(TableFunctionAnalyzer::expandRow).toList());
+                scan(environment.compilation().cluster(), calls, node.withOrdinality(), false), results);
     }
 
     /** Replaces {@code unnest(a, b)} with one call for each array. */
@@ -209,6 +206,17 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         return DomainBinder.checkResult(call.name().last().text(), call.arguments(), row, environment.context());
     }
 
+    /** Replaces the rows that the functions return with their fields. */
+    AnalyzedQuery expandRows(AnalyzedQuery results) {
+        return SnapshotArguments.isSnapshot(node)
+                ? results
+                : new AnalyzedQuery(
+                        results.input(),
+                        results.columns().stream()
+                                .flatMap(TableFunctionAnalyzer::expandRow)
+                                .toList());
+    }
+
     private static Stream<OutputColumn> expandRow(OutputColumn column) {
         return column.expr().type().kind() == TypeKind.ROW
                 ? OutputColumn.fieldsOf(column.expr()).stream()
@@ -225,9 +233,10 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         SqlType row = definedRow(node, bound);
         if (bound.overload().definition().kind() == FunctionDefinition.Kind.SCALAR) {
             Expr value = Call.of(bound.overload().withResultType(row), bound.arguments());
-            return expand(List.of(OutputColumn.of(alias(), checkResult(callOf(node), value))));
+            return singleRow(List.of(OutputColumn.of(alias(), checkResult(callOf(node), value))));
         }
-        List<OutputColumn> columns = OutputColumn.fieldsOf(checkResult(callOf(node), new ColumnRef(0, row, true)));
+        List<OutputColumn> columns =
+                List.of(OutputColumn.of(alias(), checkResult(callOf(node), new ColumnRef(0, row, true))));
         FunctionScan.SetCall call = new FunctionScan.SetCall(bound.overload().withResultType(row), bound.arguments());
         return new AnalyzedQuery(scan(environment.compilation().cluster(), List.of(call), false, false), columns);
     }

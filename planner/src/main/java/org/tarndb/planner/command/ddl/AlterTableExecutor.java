@@ -351,6 +351,7 @@ final class AlterTableExecutor {
                     value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
             BindContext names = origin.newBindContext();
             ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
+            names.references().setUnprintable(null);
             Set<String> sequences = lockSequences(
                     ObjectReferences.inRowExpression(source, table.name(), current, names.names(), names.coercer()));
             boolean fill = conversion.isFill(sequences)

@@ -18,7 +18,9 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ArrayConstructor;
 import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
@@ -84,6 +86,7 @@ class ObjectReferences implements SqlRewriter {
         this.names = names;
         this.coercer = coercer;
         if (coercer != null) {
+            coercer.references().requirePrintable();
             uses.addAll(coercer.references().rowTypeUses());
             uses.addAll(coercer.references().extensions());
         }
@@ -245,7 +248,16 @@ class ObjectReferences implements SqlRewriter {
         // With its casts written out, a call in a dump keeps its meaning even if more overloads exist by then.
         SqlType converted = coercer == null ? null : coercer.argumentType(expression);
         if (converted != null && withCast.add(expression)) {
-            expression = ColumnTypeDependents.cast(expression, converted);
+            expression = implicitCast(expression, converted);
+        }
+        // A literal that is read as another type than a string has no collation.
+        if (coercer != null
+                && expression instanceof Cast cast
+                && cast.operand() instanceof Collate
+                && Collate.strip(cast.operand()) instanceof Literal.StringLiteral literal
+                && Stream.ofNullable(coercer.typeOf(literal.value()))
+                        .anyMatch(type -> !type.baseType().kind().isCharacter())) {
+            expression = new Cast(literal, cast.type(), cast.position());
         }
         // A field of a table's whole row is stored as a column, so that it follows a rename and prevents a drop.
         if (coercer != null
@@ -276,6 +288,20 @@ class ObjectReferences implements SqlRewriter {
             return new Cast(operand, cast.type(), cast.position());
         }
         return expression instanceof FunctionCall call ? call(call) : expression;
+    }
+
+    /**
+     * Writes out the conversion of an argument, in a form from which the deparser can recover the argument. COALESCE
+     * keeps the cast from applying to the elements of an array constructor, and a row is cast twice.
+     */
+    private static Cast implicitCast(Expression argument, SqlType type) {
+        Expression operand = argument;
+        if (argument instanceof ArrayConstructor) {
+            operand = FunctionCall.of(new Identifier("coalesce", false, argument.position()), List.of(argument));
+        } else if (type.compositeDef() != null && !(argument instanceof Literal)) {
+            operand = ColumnTypeDependents.cast(argument, type);
+        }
+        return ColumnTypeDependents.cast(operand, type);
     }
 
     /** Qualifies the names of users' objects in a literal of an OID alias type, or of an array of one. */

@@ -1,0 +1,219 @@
+package org.tarndb.planner.deparse;
+
+import java.util.Collections;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ArraySubquery;
+import org.tarndb.parser.ast.expression.BinaryExpression;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.Exists;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.InQuery;
+import org.tarndb.parser.ast.expression.QuantifiedComparison;
+import org.tarndb.parser.ast.expression.ScalarSubquery;
+import org.tarndb.parser.ast.query.Join;
+import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SortItem;
+import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.Bindings;
+import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.storage.catalog.ColumnDef;
+
+/**
+ * The columns that joins merge with USING. Such a column is <em>computed</em> if it needs COALESCE or a cast. In the
+ * clauses that follow grouping, PostgreSQL prints the computation instead of the name, except within a grouping key.
+ */
+final class JoinColumns {
+    private final BindContext context;
+    private final Bindings bindings;
+    private final Set<Expression> expanded = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Map<Expression, Expression> equalKeys = new IdentityHashMap<>();
+
+    JoinColumns(BindContext context) {
+        this.context = context;
+        this.bindings = Objects.requireNonNull(context.bindings());
+    }
+
+    private Stream<OutputColumn> find(TableReference item, String label) {
+        return bindings.columnsOf(item).stream().filter(column -> column.label().equals(label));
+    }
+
+    ColumnDef typeOf(TableReference item, String label) {
+        OutputColumn column = find(item, label).findFirst().orElseThrow();
+        return ExpressionDeparser.of(column.expr().type()).withDomain(column.domain());
+    }
+
+    /** Returns the labels of the columns that a join merges. */
+    List<String> usingOf(Join join) {
+        return join.natural()
+                ? bindings.columnsOf(join.left()).stream()
+                        .map(OutputColumn::label)
+                        .filter(label -> find(join.right(), label).findAny().isPresent())
+                        .toList()
+                : join.using().stream().map(Identifier::text).toList();
+    }
+
+    /** Returns the sides that supply the value of a join's column. */
+    List<TableReference> inputs(Join join, String label) {
+        List<TableReference> sides = Stream.of(join.left(), join.right())
+                .filter(side -> find(side, label).findAny().isPresent())
+                .toList();
+        if (sides.size() == 1 || join.type() == Join.Type.FULL) {
+            return sides;
+        }
+        boolean right = join.type() == Join.Type.RIGHT
+                || (join.type() == Join.Type.INNER
+                        && converts(join, join.left(), label)
+                        && !converts(join, join.right(), label));
+        return List.of(right ? join.right() : join.left());
+    }
+
+    private boolean converts(Join join, TableReference side, String label) {
+        return !ExpressionDeparser.isSameType(typeOf(side, label), typeOf(join, label));
+    }
+
+    /** Returns the join that computes a column of a FROM item, or else the item from which it is copied. */
+    TableReference origin(TableReference item, String label) {
+        if (!(item instanceof Join join)) {
+            return item;
+        }
+        List<TableReference> inputs = inputs(join, label);
+        return inputs.size() > 1 || converts(join, inputs.get(0), label) ? join : origin(inputs.get(0), label);
+    }
+
+    /** Returns the origin of a column name, or null if it belongs to no FROM item. */
+    @Nullable
+    TableReference origin(QualifiedName name) {
+        TableReference source = bindings.sources().get(name);
+        return source == null ? null : origin(source, name.last().text());
+    }
+
+    boolean computesColumn(Join join) {
+        return usingOf(join).stream().anyMatch(label -> origin(join, label) == join);
+    }
+
+    /** Returns whether a node is a computed column that prints as its computation. */
+    boolean isExpanded(Expression node) {
+        return expanded.contains(node);
+    }
+
+    /** Returns the grouping key that is printed in place of a node, or else the node. */
+    Expression shown(Expression node) {
+        return equalKeys.getOrDefault(node, node);
+    }
+
+    /**
+     * Decides how the computed columns of a grouped query print.
+     *
+     * @param keys the grouping keys
+     * @param results the expressions that are evaluated after grouping
+     */
+    void group(Select select, List<FunctionCall> aggregates, List<Expression> keys, List<Expression> results) {
+        List<Join> joins = select.from().stream().flatMap(JoinColumns::joinsIn).toList();
+        if (joins.stream().noneMatch(this::computesColumn)) {
+            return;
+        }
+        Set<Expression> decided = Collections.newSetFromMap(new IdentityHashMap<>());
+        Consumer<Expression> expand = node -> {
+            if (decided.add(node)
+                    && node instanceof ColumnReference column
+                    && origin(column.name()) instanceof Join join
+                    && joins.contains(join)) {
+                expanded.add(node);
+            }
+        };
+        keys.forEach(key -> visit(key, decided::add));
+        for (FunctionCall call : aggregates) {
+            // The direct arguments of an ordered-set aggregate are evaluated after grouping.
+            Stream.concat(
+                            Stream.ofNullable(call.withinGroup().isEmpty() ? call : call.filter()),
+                            call.withinGroup().stream().map(SortItem::expression))
+                    .forEach(input -> visit(input, expand));
+        }
+        // In a subquery, the computation of a grouped column would read ungrouped ones.
+        SqlRewriter inSubquery = visitor(node -> {
+            if (keys.stream().anyMatch(key -> isSameName(key, node))) {
+                decided.add(node);
+            }
+            expand.accept(node);
+        });
+        results.forEach(result -> visit(result, node -> {
+            keys.stream()
+                    .filter(key -> !decided.contains(node) && isSameValue(key, node))
+                    .findFirst()
+                    .ifPresent(key -> equalKeys.put(node, key));
+            if (equalKeys.containsKey(node)) {
+                visit(node, decided::add);
+            }
+            Stream.ofNullable(subqueryOf(node)).forEach(query -> SqlPrinter.rewrite(query, inSubquery));
+            expand.accept(node);
+        }));
+    }
+
+    private static boolean isSameName(Expression key, Expression node) {
+        return key instanceof ColumnReference a
+                && node instanceof ColumnReference b
+                && a.name().texts().equals(b.name().texts());
+    }
+
+    private boolean isSameValue(Expression key, Expression node) {
+        Expr value = bindings.expressions().get(key);
+        return value != null
+                && Exprs.usesColumns(value)
+                && value.equals(bindings.expressions().get(node))
+                && Objects.equals(context.domains().of(key), context.domains().of(node));
+    }
+
+    private static Stream<Join> joinsIn(TableReference item) {
+        return item instanceof Join join
+                ? Stream.concat(Stream.of(join), Stream.concat(joinsIn(join.left()), joinsIn(join.right())))
+                : Stream.empty();
+    }
+
+    private static @Nullable Query subqueryOf(Expression node) {
+        if (node instanceof ScalarSubquery scalar) {
+            return scalar.query();
+        } else if (node instanceof ArraySubquery array) {
+            return array.query();
+        } else if (node instanceof Exists exists) {
+            return exists.query();
+        } else if (node instanceof InQuery in) {
+            return in.query();
+        }
+        return node instanceof QuantifiedComparison comparison ? comparison.query() : null;
+    }
+
+    /** Visits each node before its operands, possibly more than once. */
+    private static void visit(Expression root, Consumer<Expression> action) {
+        SqlPrinter.rewrite(root, visitor(action));
+    }
+
+    private static SqlRewriter visitor(Consumer<Expression> action) {
+        return new SqlRewriter() {
+            @Override
+            public Expression expression(Expression node) {
+                action.accept(node);
+                // The printer does not report the inner links of a chain of operators.
+                for (Expression link = node; link instanceof BinaryExpression binary; link = binary.left()) {
+                    action.accept(binary.left());
+                }
+                return node;
+            }
+        };
+    }
+}
