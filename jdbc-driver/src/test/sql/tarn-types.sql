@@ -53,3 +53,18 @@ SELECT '-2147483648 months -2147483648 days -9223372036854775808 us'::interval;
 --> ERROR 0A000
 SET TIME ZONE 'CST7CDT,M4.1.0,M10.5.0';
 --> ERROR 0A000
+
+-- In PostgreSQL, the letters of a POSIX session zone become an abbreviation for its offset.
+SET TimeZone = 'UTC-2';
+SELECT to_char('2020-01-01 GMT'::timestamptz, 'HH24 TZ');
+--> 02 UTC
+SELECT '2020-01-01 UTC'::timestamptz;
+--> ERROR 0A000
+SELECT now() AT TIME ZONE 'UTC';
+--> ERROR 0A000
+SET TimeZone = 'CST-8';
+--> ERROR 0A000
+SET TimeZone = 'JST-9';
+SELECT to_char(now(), 'TZ');
+--> ERROR 0A000
+RESET TimeZone;

@@ -70,6 +70,10 @@ public final class TimeZones {
 
     private static final Pattern POSIX = Pattern.compile("[a-z]*([+-]?)(1[0-7]|0?\\d)(?::([0-5]\\d))?");
     private static final Pattern POSIX_WITH_SUMMER = Pattern.compile("(?i)[a-z]+[+-]?\\d[\\d:]*[a-z]+[-+\\d:]*(,.+)?");
+
+    /** The prefix that stands for the letters of a POSIX zone if they are absent, or neither UTC nor GMT. */
+    private static final String OTHER_LETTERS = "UT";
+
     private static final Map<String, String> REGIONS = regions();
 
     private TimeZones() {}
@@ -105,7 +109,36 @@ public final class TimeZones {
      */
     public static ZoneId forSession(String name) {
         String region = REGIONS.get(name.toLowerCase(Locale.ROOT));
-        return region == null ? forValue(name, ZoneOffset.UTC, 0) : ZoneId.of(region);
+        if (region != null) {
+            return ZoneId.of(region);
+        }
+        ZoneId zone = forValue(name, ZoneOffset.UTC, 0);
+        String letters = name.toUpperCase(Locale.ROOT).replaceFirst("[^A-Z].*", "");
+        if (letters.length() == name.length() || !(zone instanceof ZoneOffset offset)) {
+            return zone;
+        }
+        // The letters of a POSIX zone are its abbreviation, but a ZoneId can keep only these.
+        if (letters.equals("UTC") || letters.equals("GMT")) {
+            return ZoneId.ofOffset(letters, offset);
+        }
+        if (!ABBREVIATIONS.getOrDefault(letters.toLowerCase(Locale.ROOT), zone).equals(zone)) {
+            throw redefined(letters);
+        }
+        return ZoneId.ofOffset(OTHER_LETTERS, offset);
+    }
+
+    /** Returns the letters of a zone such as {@code GMT+08:00}, or an empty string for a region or a plain offset. */
+    private static String lettersOf(ZoneId zone) {
+        String id = zone.getId();
+        return id.contains(":") || id.equals(OTHER_LETTERS) ? id.replaceFirst("[+-].*", "") : "";
+    }
+
+    private static TarnException redefined(String abbreviation) {
+        return new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "redefining the abbreviation " + Casts.quote(abbreviation)
+                                + " with the session's time zone is not supported")
+                .withHint("Set the time zone to a region, such as Asia/Shanghai or Etc/GMT-8.");
     }
 
     /**
@@ -147,6 +180,9 @@ public final class TimeZones {
     }
 
     private static @Nullable ZoneId abbreviated(String abbreviation, ZoneId sessionZone, long epochMicros) {
+        if (!abbreviation.equalsIgnoreCase(OTHER_LETTERS) && abbreviation.equalsIgnoreCase(lettersOf(sessionZone))) {
+            throw redefined(lettersOf(sessionZone));
+        }
         ZoneRules rules = sessionZone.getRules();
         Instant time = Instant.ofEpochSecond(epochMicros / DateTimes.MICROS_PER_SECOND);
         REDEFINED_ABBREVIATIONS.forEach((region, abbreviations) -> {
@@ -183,7 +219,9 @@ public final class TimeZones {
     /** Returns whether a literal contains an abbreviation whose meaning depends on the session's zone. */
     public static boolean hasRegionalAbbreviation(String text) {
         return Stream.of(text.toLowerCase(Locale.ROOT).split("[^a-z]+", -1))
-                .anyMatch(word -> REGIONAL_ABBREVIATIONS.values().stream().anyMatch(table -> table.containsKey(word))
+                .anyMatch(word -> word.equals("utc")
+                        || word.equals("gmt")
+                        || REGIONAL_ABBREVIATIONS.values().stream().anyMatch(table -> table.containsKey(word))
                         || REDEFINED_ABBREVIATIONS.values().stream().anyMatch(names -> names.contains(word)));
     }
 
@@ -196,7 +234,11 @@ public final class TimeZones {
         ZoneRules rules = time.getZone().getRules();
         List<ZoneOffsetTransition> transitions = rules.getTransitions();
         String id = time.getZone().getId();
-        boolean misnamed = MISNAMED_ZONES.matcher(id).matches();
+        String letters = lettersOf(time.getZone());
+        if (!letters.isEmpty() && !letters.equals(OTHER_LETTERS)) {
+            return letters;
+        }
+        boolean misnamed = !letters.isEmpty() || MISNAMED_ZONES.matcher(id).matches();
         if (!misnamed
                 && !transitions.isEmpty()
                 && time.toInstant().isBefore(transitions.get(0).getInstant())) {
