@@ -148,3 +148,63 @@ SELECT typname, typlen, typtype, typcategory FROM pg_type WHERE typname IN ('gtr
 --> gtsvector|-1|b|U
 SELECT pg_typeof(NULL::other._hstore)::text, 'other._ghstore'::regtype::text;
 --> other.hstore[]|other.ghstore[]
+
+-- An array type keeps its name until its element type is renamed, or another object takes the name.
+CREATE SCHEMA kept;
+CREATE VIEW kept_names AS SELECT string_agg(a.typname || ':' || e.typname, ' ' ORDER BY e.typname) FROM pg_type a JOIN pg_type e ON e.oid = a.typelem JOIN pg_namespace n ON n.oid = a.typnamespace WHERE nspname LIKE 'kept%';
+CREATE TABLE kept.k (a int);
+BEGIN;
+SAVEPOINT s;
+CREATE TABLE kept._k ();
+ROLLBACK TO s;
+COMMIT;
+TABLE kept_names;
+--> _k:k
+CREATE TABLE kept._k ();
+DROP TABLE kept._k;
+ALTER TABLE kept.k ALTER a TYPE text;
+CREATE TABLE kept._m ();
+ALTER TABLE kept._m RENAME TO m;
+CREATE TABLE kept.n ();
+ALTER TABLE kept.n RENAME TO _n;
+ALTER SCHEMA kept RENAME TO kept2;
+TABLE kept_names;
+--> __n:_n __k:k _m_1:m
+CREATE TABLE _k ();
+ALTER TABLE _k SET SCHEMA kept2;
+--> ERROR 42710
+
+-- A missing value keeps a user-defined type, but SQL cannot extract it.
+CREATE TYPE pair AS (n int, s text);
+CREATE TABLE extended ();
+ALTER TABLE extended ADD a pair DEFAULT '(1,x)', ADD b _u[] DEFAULT '{x}', ADD c u DEFAULT 1, ADD d pair[] DEFAULT '{"(2,)"}', ADD e u[] DEFAULT '{1}';
+SELECT attmissingval::text, to_json(attmissingval)::text, array_length(attmissingval, 1) FROM pg_attribute WHERE attrelid = 'extended'::regclass AND attnum > 0 ORDER BY attnum;
+--> {"(1,x)"}|[{"n":1,"s":"x"}]|1
+--> {"{x}"}|[["x"]]|1
+--> {1}|[1]|1
+--> {"{\"(2,)\"}"}|[[{"n":2,"s":null}]]|1
+--> {"{1}"}|[[1]]|1
+SELECT attmissingval[1] FROM pg_attribute;
+--> ERROR 42804
+SELECT unnest(attmissingval) FROM pg_attribute;
+--> ERROR 42804
+SELECT attmissingval::text[] FROM pg_attribute;
+--> ERROR 42846
+SELECT attmissingval || attmissingval FROM pg_attribute;
+--> ERROR 42883
+
+-- Only DROP reports a missing index as an undefined object.
+REINDEX INDEX missing;
+--> ERROR 42P01
+REINDEX INDEX missing.missing;
+--> ERROR 3F000
+ALTER INDEX missing RENAME TO other;
+--> ERROR 42P01
+ALTER INDEX missing SET (fillfactor = 50);
+--> ERROR 42P01
+COMMENT ON INDEX missing IS '';
+--> ERROR 42P01
+DROP INDEX missing;
+--> ERROR 42704
+DROP INDEX missing.missing;
+--> ERROR 3F000

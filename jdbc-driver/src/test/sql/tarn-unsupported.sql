@@ -109,6 +109,10 @@ ALTER DATABASE tarn SET search_path FROM CURRENT;
 --> ERROR 0A000
 CREATE TABLE toasted (a text) WITH (toast.autovacuum_enabled = false);
 --> ERROR 0A000
+DROP AGGREGATE x(*);
+--> ERROR 0A000
+ALTER AGGREGATE x(int ORDER BY int) RENAME TO y;
+--> ERROR 0A000
 CREATE AGGREGATE sized(int) (SFUNC = int4pl, STYPE = int, SSPACE = 16);
 --> ERROR 0A000
 CREATE TABLE filled (a int);

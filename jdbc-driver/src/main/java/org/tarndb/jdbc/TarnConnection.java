@@ -48,7 +48,9 @@ import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.metrics.Metrics;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
+import org.tarndb.storage.type.TypeKind;
 
 /** A JDBC connection backed by one {@link Session}. The package documentation describes thread safety. */
 final class TarnConnection
@@ -90,6 +92,13 @@ final class TarnConnection
     }
 
     // Session access for statements and result sets
+
+    /** Returns the name of a type for metadata, which remains usable after the connection is closed. */
+    String typeName(SqlType type) throws SQLException {
+        return type.kind() == TypeKind.ARRAY && !isClosed()
+                ? callLocked(() -> session.typeName(type))
+                : type.shortName();
+    }
 
     /** Acquires the session lock. The caller must call {@link #unlockSession()}. */
     void lockSession() {

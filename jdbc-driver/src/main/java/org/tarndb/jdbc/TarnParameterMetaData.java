@@ -10,10 +10,12 @@ import org.tarndb.storage.type.SqlType;
 
 /** The inferred types of a prepared statement's parameters. */
 final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
+    private final TarnConnection connection;
     private final List<SqlType> types;
     private final List<Integer> modes;
 
-    TarnParameterMetaData(List<SqlType> types, List<Integer> modes) {
+    TarnParameterMetaData(TarnConnection connection, List<SqlType> types, List<Integer> modes) {
+        this.connection = connection;
         this.modes = modes;
         this.types = types;
     }
@@ -61,7 +63,7 @@ final class TarnParameterMetaData implements JdbcWrapper, ParameterMetaData {
 
     @Override
     public String getParameterTypeName(int parameter) throws SQLException {
-        return type(parameter).shortName();
+        return connection.typeName(type(parameter));
     }
 
     @Override

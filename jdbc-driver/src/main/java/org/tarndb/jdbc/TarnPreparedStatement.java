@@ -258,7 +258,9 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     @Override
     public @Nullable ResultSetMetaData getMetaData() throws SQLException {
         requireOpen();
-        return prepared.kind() == StatementKind.QUERY ? new TarnResultSetMetaData(prepared.columns()) : null;
+        return prepared.kind() == StatementKind.QUERY
+                ? new TarnResultSetMetaData(connection, prepared.columns())
+                : null;
     }
 
     @Override
@@ -280,7 +282,7 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
             }
             column += modes.get(i) == ParameterMetaData.parameterModeIn ? 0 : 1;
         }
-        return new TarnParameterMetaData(types, modes);
+        return new TarnParameterMetaData(connection, types, modes);
     }
 
     // JDBC forbids the methods that take SQL text on a prepared statement.

@@ -360,7 +360,7 @@ final class TarnResultSet implements ResultSet, JdbcWrapper {
     @Override
     public ResultSetMetaData getMetaData() throws SQLException {
         requireOpen();
-        return new TarnResultSetMetaData(layout.columns());
+        return new TarnResultSetMetaData(connection, layout.columns());
     }
 
     @Override

@@ -12,9 +12,11 @@ import org.tarndb.storage.type.SqlType;
 
 /** The names and types of a result's columns. */
 final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
+    private final TarnConnection connection;
     private final List<ResultColumn> columns;
 
-    TarnResultSetMetaData(List<ResultColumn> columns) {
+    TarnResultSetMetaData(TarnConnection connection, List<ResultColumn> columns) {
+        this.connection = connection;
         this.columns = columns;
     }
 
@@ -68,7 +70,7 @@ final class TarnResultSetMetaData implements JdbcWrapper, ResultSetMetaData {
 
     @Override
     public String getColumnTypeName(int column) throws SQLException {
-        return type(column).shortName();
+        return connection.typeName(type(column));
     }
 
     @Override

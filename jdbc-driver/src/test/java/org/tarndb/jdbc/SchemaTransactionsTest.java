@@ -6,6 +6,7 @@ import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.column;
 import static org.tarndb.jdbc.Sql.run;
 
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.ResultSet;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -196,5 +198,32 @@ class SchemaTransactionsTest {
         first.commit();
         second.commit();
         assertEquals(List.of(1), column(first, "SELECT a.x FROM a JOIN b ON a.x = b.x"));
+    }
+
+    @Test
+    void arrayTypeNamesSurviveConcurrentDdlAndReopening(@TempDir Path directory) throws SQLException {
+        String url = "jdbc:tarn:" + directory;
+        String query = "SELECT typname FROM pg_type WHERE typelem = 'e'::regtype";
+        try (Connection a = DriverManager.getConnection(url);
+                Connection b = DriverManager.getConnection(url)) {
+            a.setAutoCommit(false);
+            run(a, "CREATE TABLE _e ()");
+            run(b, "CREATE TYPE e AS ENUM ()");
+            a.commit();
+            run(b, "DROP TABLE _e");
+            run(b, "CREATE TABLE uses (c e[])");
+            assertEquals(List.of("__e"), column(b, query));
+        }
+        for (int i = 0; i < 2; i++) {
+            try (Connection connection = DriverManager.getConnection(url);
+                    Statement statement = connection.createStatement()) {
+                assertEquals(List.of("__e"), column(connection, query));
+                assertEquals(List.of("__e"), column(connection.getMetaData().getColumns(null, null, "uses", null), 6));
+                assertEquals(
+                        "__e",
+                        statement.executeQuery("TABLE uses").getMetaData().getColumnTypeName(1));
+                statement.execute("CHECKPOINT");
+            }
+        }
     }
 }

@@ -258,4 +258,17 @@ class TransactionStatusTest {
             run(observer, "SHUTDOWN");
         }
     }
+
+    @Test
+    void viewShowsLateReadOnlyMode() throws SQLException {
+        try (Connection connection = Sql.connect()) {
+            String query = "SELECT is_read_only FROM information_schema.tarn_transactions";
+            connection.setAutoCommit(false);
+            run(connection, "SAVEPOINT s");
+            run(connection, "SET TRANSACTION READ ONLY");
+            assertEquals("YES", queryValue(connection, query));
+            run(connection, "ROLLBACK TO s");
+            assertEquals("NO", queryValue(connection, query));
+        }
+    }
 }

@@ -39,6 +39,9 @@ final class UnsupportedFeatures {
             new Feature("(GRANT|REVOKE) .* ON (TYPE|DOMAIN|LANGUAGE|TABLESPACE)", "$1 ON $2"),
             new Feature("ALTER (USER|ROLE) \\S+ (SET|RESET|IN DATABASE)", "ALTER $1 ... $2"),
             new Feature("CREATE (OR REPLACE )?AGGREGATE", "this form of CREATE AGGREGATE"),
+            new Feature(
+                    "(DROP|ALTER|COMMENT ON) AGGREGATE .*(\\( \\* \\)|ORDER BY)",
+                    "an ordered-set aggregate or one without parameters"),
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?(;|<EOF>|\\( \\w+ =)", "a base type or shell type"),
             new Feature("COMMENT ON (ROLE|DATABASE)", "COMMENT ON $1"),
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS RANGE", "a range type"));

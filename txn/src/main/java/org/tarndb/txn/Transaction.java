@@ -124,6 +124,15 @@ public final class Transaction {
         return state.isReadOnly();
     }
 
+    public boolean becameReadOnly() {
+        return state.becameReadOnly();
+    }
+
+    /** Records whether the caller has stopped admitting writes, which monitoring reports as read-only. */
+    public void setBecameReadOnly(boolean value) {
+        state.setBecameReadOnly(value);
+    }
+
     /**
      * Lets a read-only transaction execute writing statements. Its reads are not validated, so the caller must admit
      * only statements that change no data that other sessions can see.

@@ -43,7 +43,7 @@ public record TransactionInfo(
                 transaction.id(),
                 transaction.abortSignal().isCancelled() ? State.ABORTED : State.IN_PROGRESS,
                 transaction.isolation(),
-                transaction.isReadOnly(),
+                transaction.isReadOnly() || transaction.becameReadOnly(),
                 nowNanos - transaction.startNanos(),
                 owner.statement(),
                 transaction.changes().writeSet().size(),

@@ -22,8 +22,8 @@ import org.apache.ratis.rpc.CallId;
 import org.apache.ratis.thirdparty.com.google.protobuf.ByteString;
 import org.apache.ratis.util.IOUtils;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
 
 /** The client of other nodes' {@link PeerService}. Requests block for a few seconds at most. Thread-safe. */
 final class PeerClient implements AutoCloseable {

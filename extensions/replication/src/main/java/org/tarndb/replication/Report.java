@@ -1,8 +1,8 @@
 package org.tarndb.replication;
 
 import java.util.List;
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.txn.cluster.NodeStatus;
 
 /**

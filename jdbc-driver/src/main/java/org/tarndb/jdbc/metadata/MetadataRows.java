@@ -109,14 +109,15 @@ public final class MetadataRows {
             for (int i = 0; i < table.columns().size(); i++) {
                 TableInfo.Column column = table.columns().get(i);
                 if (filter.test(column.name())) {
-                    rows.add(columnRow(table, column, i + 1));
+                    rows.add(columnRow(session, table, column, i + 1));
                 }
             }
         }
         return toRows(MetadataColumns.COLUMNS, rows);
     }
 
-    private static @Nullable Object[] columnRow(TableInfo table, TableInfo.Column column, int position) {
+    private static @Nullable Object[] columnRow(
+            Session session, TableInfo table, TableInfo.Column column, int position) {
         var type = column.type();
         return row(
                 TableInfo.CATALOG,
@@ -124,7 +125,7 @@ public final class MetadataRows {
                 table.name(),
                 column.name(),
                 column.domain() == null ? JdbcTypes.typeCode(type.kind()) : Types.DISTINCT,
-                Objects.requireNonNullElse(column.domain(), type.shortName()),
+                Objects.requireNonNullElse(column.domain(), session.typeName(type)),
                 JdbcTypes.precision(type),
                 null,
                 JdbcTypes.scale(type),
@@ -267,7 +268,7 @@ public final class MetadataRows {
                         DatabaseMetaData.bestRowSession,
                         column.name(),
                         JdbcTypes.typeCode(type.kind()),
-                        type.shortName(),
+                        session.typeName(type),
                         JdbcTypes.precision(type),
                         null,
                         JdbcTypes.scale(type),

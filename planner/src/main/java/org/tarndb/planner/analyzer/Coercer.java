@@ -131,7 +131,10 @@ public final class Coercer {
                     }
                 }
             }
-            return Call.of(type.shortName(), name);
+            boolean namesOnly = type.baseType().equals(OidAlias.REGCLASS.type())
+                    && from.isCharacter()
+                    && Coercions.isAllowed(expr.type(), type, Coercions.Context.IMPLICIT);
+            return Call.of(namesOnly ? "$relation" : type.shortName(), name);
         }
         if (isUnknown(expr) && expr instanceof ParameterRef parameter) {
             return coerce(parameters.infer(parameter.index(), type), type);
@@ -286,7 +289,7 @@ public final class Coercer {
         argumentTypes.put(argument, type);
     }
 
-    /** Returns the type to which an argument of a stored routine is converted implicitly, or null. */
+    /** Returns the type to which an argument of a routine or cast function is converted implicitly, or null. */
     public @Nullable SqlType argumentType(Expression argument) {
         return argumentTypes.get(argument);
     }

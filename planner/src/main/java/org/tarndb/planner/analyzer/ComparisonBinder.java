@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.Between;
 import org.tarndb.parser.ast.expression.Cast;
@@ -37,6 +38,7 @@ import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -81,8 +83,13 @@ final class ComparisonBinder {
     /** Converts the untyped values beside an array of a domain. The result is mutable. */
     List<Expr> withDomain(List<Expression> nodes, List<Expr> bound) {
         List<Expr> values = new ArrayList<>(bound);
-        DomainBinder.unify(values, binder.domainsOf(nodes), context);
+        unify("=", values, binder.domainsOf(nodes));
         return values;
+    }
+
+    private void unify(String operator, List<Expr> operands, List<DomainDef.@Nullable Use> domains) {
+        DomainBinder.requireSameArrays(operator, operands, domains);
+        DomainBinder.unify(operands, domains, context);
     }
 
     Expr compare(String operator, Expression left, Expression right) {
@@ -136,7 +143,7 @@ final class ComparisonBinder {
             Collections.replaceAll(
                     operands, Literal.ofNull(ResolvedCall.UNDEFINED_RECORD), Literal.ofNull(SqlType.UNKNOWN));
         }
-        DomainBinder.unify(operands, Arrays.asList(left.domain(), right.domain()), context);
+        unify(operator, operands, Arrays.asList(left.domain(), right.domain()));
         Call result = context.call(operator, operands);
         requireSimilar(left.expr().type(), right.expr().type());
         if (result.type().kind() != TypeKind.BOOLEAN) {
@@ -261,16 +268,19 @@ final class ComparisonBinder {
         List<Expression> nodes =
                 Stream.concat(Stream.of(node.operand()), node.values().stream()).toList();
         List<Expr> all = withDomain(nodes, binder.bindOperands(nodes));
-        List<Expr> typed =
-                all.stream().filter(value -> !Coercer.isUnknown(value)).toList();
-        Exprs.types(typed).stream().distinct().forEach(type -> {
-            context.overload("=", List.of(typed.get(0).type(), type));
-            requireSimilar(typed.get(0).type(), type);
-        });
-        if (typed.size() < all.size()) {
-            SqlType common = Coercions.commonType("IN", Exprs.types(all));
-            all.replaceAll(value -> context.coercer().resolveLike(value, common));
+        if (all.stream().anyMatch(Coercer::isUnknown)) {
+            resolveList(all);
         }
+        if (Coercer.isUnknown(all.get(0))) { // A literal gets a type in each comparison.
+            return Logical.or(all.stream()
+                    .skip(1)
+                    .map(value -> context.call("=", List.of(all.get(0), value)))
+                    .toList());
+        }
+        Exprs.types(all).stream().distinct().forEach(type -> {
+            context.overload("=", List.of(all.get(0).type(), type));
+            requireSimilar(all.get(0).type(), type);
+        });
         if (all.get(0).type().kind() == TypeKind.REAL
                 && Coercions.commonType("IN", Exprs.types(all)).kind() == TypeKind.REAL) {
             // Unlike the operands of "=", constants in a list are rounded to the common type.
@@ -293,6 +303,36 @@ final class ComparisonBinder {
         }
         List<Expr> values = context.coercer().matchOids(all);
         return reuse(values.get(0), operand -> new InSet(operand, values.subList(1, values.size())));
+    }
+
+    /**
+     * Infers the types in an IN list, whose operand comes first. As in PostgreSQL, two or more values without columns get
+     * their common type with the operand, and any other value is compared separately.
+     */
+    private void resolveList(List<Expr> all) {
+        Coercer coercer = context.coercer();
+        Expr operand = all.get(0);
+        // A parameter of the embedded driver must be able to hold a value of any type in the list.
+        boolean adapts = operand instanceof ParameterRef
+                && Coercer.isUnknown(operand)
+                && !context.parameters().awaitsType(operand);
+        List<Expr> shared = Stream.concat(
+                        Stream.of(operand), all.stream().skip(1).filter(value -> adapts || !Exprs.usesColumns(value)))
+                .toList();
+        SqlType common = shared.size() > 2 ? Coercions.findCommonType(Exprs.types(shared)) : null;
+        if (common != null) {
+            int start = operand instanceof Literal && shared.size() < all.size() ? 1 : 0;
+            all.subList(start, all.size()).replaceAll(value -> coercer.resolveLike(value, common));
+        } else if (context.parameters().awaitsType(operand)) {
+            for (Expr value : all.subList(1, all.size())) {
+                SqlType type = Coercer.operandType(coercer.resolve(value).type());
+                all.set(0, context.parameters().inferExactly((ParameterRef) operand, type));
+            }
+        }
+        SqlType type = all.get(0).type();
+        if (type.kind() != TypeKind.UNKNOWN) {
+            all.replaceAll(value -> coercer.resolveComparand(value, type));
+        }
     }
 
     /**
@@ -355,7 +395,8 @@ final class ComparisonBinder {
 
     /** Binds the left side of a comparison with a subquery. */
     private List<Expr> operands(String operator, Expression left, BoundSubquery subquery) {
-        List<Expr> fields = new ArrayList<>(OutputColumn.exprs(fields(left)));
+        List<OutputColumn> declared = fields(left);
+        List<Expr> fields = new ArrayList<>(OutputColumn.exprs(declared));
         List<SqlType> columns = types(subquery);
         if (fields.size() != columns.size()) {
             throw errorAt(
@@ -375,8 +416,11 @@ final class ComparisonBinder {
                     .argumentTypes()
                     .get(0);
             List<Expr> pair = Arrays.asList(fields.get(i), Literal.ofNull(columns.get(i)));
-            DomainBinder.unify(
-                    pair, Arrays.asList(null, subquery.columns().get(i).domain()), context);
+            unify(
+                    operator,
+                    pair,
+                    Arrays.asList(
+                            declared.get(i).domain(), subquery.columns().get(i).domain()));
             fields.set(i, context.coercer().resolveComparand(pair.get(0), type));
         }
         return fields;

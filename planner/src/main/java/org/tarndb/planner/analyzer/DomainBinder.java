@@ -2,7 +2,9 @@ package org.tarndb.planner.analyzer;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +20,7 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.FieldChecks;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.function.BoundedContext;
 import org.tarndb.planner.function.ConstantContext;
@@ -30,6 +33,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
 
 /** Binder for the constraints of domains, which the catalog stores as SQL text. */
 public final class DomainBinder {
@@ -76,6 +80,34 @@ public final class DomainBinder {
         }
         values.replaceAll(value -> Coercer.isUnknown(value) ? input(value, array, context) : value);
         return array.domain();
+    }
+
+    /**
+     * Rejects the operands of an array operator if they differ in the domain of their elements, or if only one is a vector.
+     * Overload resolution sees neither. A parameter without a domain is exempt, because the embedded driver cannot
+     * give it one.
+     */
+    public static void requireSameArrays(String operator, List<Expr> values, List<DomainDef.@Nullable Use> domains) {
+        Map<Long, String> types = new LinkedHashMap<>();
+        for (int i = 0; i < values.size() && types.size() < 2; i++) {
+            SqlType type = values.get(i).type();
+            DomainDef.Use domain = ExpressionDomains.element(domains.get(i), true);
+            if (type.kind() == TypeKind.ARRAY && domain != null) {
+                types.put(domain.oid(), domain.definition().name() + "[]");
+            } else if (type.kind() == TypeKind.ARRAY
+                    && !Coercer.isRecord(type.element())
+                    && !(values.get(i) instanceof ParameterRef)) {
+                types.put(
+                        (long) TypeOids.of(type),
+                        ParameterTypes.withoutModifiers(type).toString());
+            }
+        }
+        if (types.size() > 1) {
+            throw new TarnException(
+                            ErrorCode.UNDEFINED_FUNCTION,
+                            "operator does not exist: " + String.join(" " + operator + " ", types.values()))
+                    .withHint("You might need to add explicit type casts.");
+        }
     }
 
     static List<ColumnDef> declarations(List<Expr> values, List<DomainDef.@Nullable Use> domains) {

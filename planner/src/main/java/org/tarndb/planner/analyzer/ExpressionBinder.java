@@ -7,6 +7,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
@@ -43,6 +44,8 @@ import org.tarndb.storage.type.TypeKind;
  * in a {@link Scope}, and functions and operators in the {@link FunctionRegistry}. Not thread-safe.
  */
 public final class ExpressionBinder {
+    private static final Set<String> ARRAY_COMPARISONS = Set.of("@>", "<@", "&&", "nullif");
+
     /**
      * The name of a hidden FROM item that holds {@code merge_action()}. The NUL character prevents clashes with user
      * names.
@@ -126,6 +129,10 @@ public final class ExpressionBinder {
     /** Gives the untyped arguments of a polymorphic built-in function the domain of the others, in {@code bound}. */
     public void inferDomains(ResolvedCall call, List<Expression> nodes, List<Expr> bound) {
         List<DomainDef.@Nullable Use> domains = domainsOf(nodes);
+        String name = call.definition().sqlName();
+        if (ARRAY_COMPARISONS.contains(name)) {
+            DomainBinder.requireSameArrays(name.equals("nullif") ? "=" : name, bound, domains);
+        }
         if (domains.stream().allMatch(Objects::isNull)) {
             return;
         }

@@ -238,7 +238,10 @@ public record NameResolver(Catalog catalog, SearchPath path) {
                     .withDetail("It is the primary key of table \"" + table.name()
                             + "\", whose rows are stored in key order.");
         }
-        return errorAt(name, ErrorCode.UNDEFINED_OBJECT, "index \"" + name + "\" does not exist");
+        if (!name.isSimple() && !Catalog.isSystemSchema(qualified.schema()) && !qualified.isTemporary()) {
+            requireSchema(qualified.schema());
+        }
+        return undefined(name, ObjectKind.TABLE);
     }
 
     /** Throws UNDEFINED_SCHEMA if the schema does not exist. */

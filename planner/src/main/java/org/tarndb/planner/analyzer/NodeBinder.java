@@ -5,6 +5,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -81,6 +82,7 @@ import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
@@ -89,6 +91,19 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     /** The functions through which PostgreSQL applies the length or precision of a type. */
     private static final Set<String> TYPE_MODIFIER_FUNCTIONS = Set.of(
             "bit", "bpchar", "interval", "numeric", "time", "timestamp", "timestamptz", "timetz", "varbit", "varchar");
+
+    /** The parameter types of the cast functions whose calls accept more types than the casts do. */
+    private static final Map<String, TypeKind> CAST_PARAMETERS = Map.of(
+            "bool",
+            TypeKind.INTEGER,
+            "int4",
+            TypeKind.BIT,
+            "int8",
+            TypeKind.BIT,
+            "time",
+            TypeKind.TIMESTAMP_WITH_TIME_ZONE,
+            "timetz",
+            TypeKind.TIMESTAMP_WITH_TIME_ZONE);
 
     /** Functions whose first argument is a unit that may be written without quotes. */
     private static final Set<String> UNIT_FIRST = Set.of("timestampadd", "timestampdiff");
@@ -420,6 +435,13 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                 && Casts.exists(bound.get(0).type(), target)) {
             return cast(bound.get(0), target);
         }
+        TypeKind source = CAST_PARAMETERS.get(function);
+        if (target != null
+                && source != null
+                && Coercions.isAllowed(bound.get(0).type(), SqlType.of(source), Coercions.Context.IMPLICIT)) {
+            coercer.setArgumentType(arguments.get(0), SqlType.of(source));
+            return cast(coercer.coerce(bound.get(0), SqlType.of(source)), target);
+        }
         if (function.equals("nullif") && mixesSystemStrings(Exprs.types(bound))) {
             List<Expr> texts = coercer.coerce(bound, List.of(SqlType.TEXT, SqlType.TEXT));
             Expr result = context.call(function, texts);
@@ -500,7 +522,9 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     /** Returns the type of a cast that is written as a call, such as {@code date(x)}, or null for any other name. */
     private static @Nullable SqlType castTarget(String function) {
-        SqlType type = BuiltinTypes.names().contains(function) ? BuiltinTypes.find(function, List.of()) : null;
+        SqlType type = BuiltinTypes.names().contains(function) || function.equals("regclass")
+                ? BuiltinTypes.find(function, List.of())
+                : null;
         return type != null && type.shortName().equals(function) ? type : null;
     }
 
@@ -773,7 +797,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (operand.type().equals(SqlType.NAME)) {
             return Call.of("_pg_name_bytes", operand);
         }
-        if (operand.type().kind() != TypeKind.ARRAY
+        if ((operand.type().kind() != TypeKind.ARRAY || operand.type().equals(SystemType.ANYARRAY))
                 && operand.type().kind() != TypeKind.JSONB
                 && !ColumnPart.hasSubscripts(operand.type(), "[]")) {
             throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, "cannot subscript type " + operand.type());

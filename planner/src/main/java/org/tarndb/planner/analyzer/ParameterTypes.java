@@ -18,6 +18,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
 
 /** The declared and inferred parameter types of one statement. Not thread-safe. */
 public final class ParameterTypes {
@@ -136,6 +137,15 @@ public final class ParameterTypes {
         }
         Expr typed = infer(parameter.index(), type);
         if (!Coercions.isAllowed(typed.type(), type, Coercions.Context.IMPLICIT)) {
+            throw inconsistent(parameter, typed.type(), type);
+        }
+        return typed;
+    }
+
+    /** Gives a parameter a type, and throws AMBIGUOUS_PARAMETER if it has another one. */
+    Expr inferExactly(ParameterRef parameter, SqlType type) {
+        Expr typed = infer(parameter.index(), type);
+        if (TypeOids.of(typed.type()) != TypeOids.of(type)) {
             throw inconsistent(parameter, typed.type(), type);
         }
         return typed;

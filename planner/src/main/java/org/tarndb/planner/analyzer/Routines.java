@@ -122,7 +122,7 @@ public final class Routines {
             throw StatementErrors.unsupported("type " + SqlPrinter.print(node.type()) + " in a routine", node);
         }
         ColumnDef value = node.ofColumn() ? column(node.type().name(), names) : TypeNames.declare(node.type(), names);
-        boolean keeps = value.domain() != null;
+        boolean keeps = value.domain() != null || value.type().isVector();
         return new Parameter(
                 new ColumnDef(name, keeps ? value.type() : value.type().unconstrained(), true, null)
                         .withDomain(value.domain()),

@@ -9,7 +9,6 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.error.Suggestions;
-import org.tarndb.planner.catalog.ArrayTypeNames;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -84,12 +83,11 @@ public final class TypeNames {
         if (name.array() || !last.startsWith("_")) {
             return name;
         }
-        ArrayTypeNames arrays = new ArrayTypeNames(names.catalog());
         Predicate<ObjectName> isType =
-                candidate -> exists(candidate, names) || exists(arrays.elementOf(candidate), names);
+                candidate -> exists(candidate, names) || names.catalog().elementTypeOf(candidate) != null;
         ObjectName system = new ObjectName(Catalog.PG_CATALOG, name.builtinName()); // An extension may be there.
         ObjectName resolved = isType.test(system) ? system : names.resolve(name.name(), isType);
-        ObjectName element = exists(resolved, names) ? null : arrays.elementOf(resolved);
+        ObjectName element = names.catalog().elementTypeOf(resolved);
         if (element == null) {
             return name;
         }
@@ -99,8 +97,8 @@ public final class TypeNames {
         return found != null && definesType(found) ? array : name;
     }
 
-    private static boolean exists(@Nullable ObjectName type, NameResolver names) {
-        SchemaObject object = type == null ? null : names.catalog().object(type);
+    private static boolean exists(ObjectName type, NameResolver names) {
+        SchemaObject object = names.catalog().object(type);
         return object != null && definesType(object);
     }
 

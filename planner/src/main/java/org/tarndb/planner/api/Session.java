@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
 
 /**
@@ -170,6 +171,9 @@ public interface Session extends AutoCloseable {
 
     /** Describes the views in {@link TableInfo#SYSTEM_SCHEMA} that pass a filter. */
     List<TableInfo> systemViews(TableInfo.Filter filter);
+
+    /** Returns the name of a type in {@code pg_type}. The name of an array type depends on the catalog. */
+    String typeName(SqlType type);
 
     /** Describes all overloads of the built-in, application and stored functions, and all procedures. */
     List<FunctionInfo> functions();

@@ -47,10 +47,10 @@ public final class IndexKeyTypes {
                         extension));
     }
 
-    /** Returns the name of the extension that has a key type, or null. */
+    /** Returns the name of the extension that has a key type or its array type, or null. */
     static @Nullable String extensionOf(String typeName) {
         for (GistKey key : GIST_KEYS) {
-            if (key.name.equals(typeName)) {
+            if (key.name.equals(typeName.startsWith("_") ? typeName.substring(1) : typeName)) {
                 return key.extension;
             }
         }

@@ -105,7 +105,7 @@ public final class PgObjects {
         private final Map<Object, List<PgType>> typesByKey = new HashMap<>();
 
         public BuiltIns(Map<ObjectName, List<ColumnDef>> systemViews) {
-            ArrayTypeNames arrayNames = new ArrayTypeNames(Catalog.empty());
+            Catalog catalog = Catalog.empty();
             systemViews.forEach((name, columns) -> relations.add(new PgRelation(
                     Optional.ofNullable(SystemRelation.find(name.name()))
                             .map(SystemRelation::oid)
@@ -117,7 +117,7 @@ public final class PgObjects {
             for (TypeOids.Entry type : TypeOids.entries()) {
                 ObjectName name = new ObjectName(Catalog.PG_CATALOG, type.name());
                 types.addAll(withArray(
-                        new PgType(type.oid(), name, type.type(), type.length(), type.arrayOid(), null), arrayNames));
+                        new PgType(type.oid(), name, type.type(), type.length(), type.arrayOid(), null), catalog));
             }
             for (PseudoType type : PseudoType.values()) {
                 if (type != PseudoType.RECORD && type != PseudoType.VOID) {
@@ -125,7 +125,7 @@ public final class PgObjects {
                 }
             }
             types.add(pseudoType(INTERNAL_OID, "internal", 8));
-            SystemDomains.ALL.forEach(domain -> types.addAll(typesOf(domain, arrayNames)));
+            SystemDomains.ALL.forEach(domain -> types.addAll(typesOf(domain, catalog)));
             int position = SystemRelation.all().size();
             for (PgRelation view : relations) {
                 SystemRelation declared = SystemRelation.find(view.name().name());
@@ -137,7 +137,7 @@ public final class PgObjects {
                                 view.columns().stream().map(column -> new SqlType.Field(column.name(), column.type())));
                 long oid = TypeOids.of(row);
                 types.addAll(
-                        withArray(new PgType(oid, view.name(), row, -1, oid + 1, null, null, view.oid()), arrayNames));
+                        withArray(new PgType(oid, view.name(), row, -1, oid + 1, null, null, view.oid()), catalog));
             }
             relationsByKey.putAll(relations.stream().collect(groupingBy(PgRelation::oid)));
             relationsByKey.putAll(
@@ -242,7 +242,6 @@ public final class PgObjects {
     }
 
     private final Catalog catalog;
-    private final ArrayTypeNames arrayNames;
     private final Supplier<BuiltIns> builtIns;
     private final Map<String, Long> schemas =
             new TreeMap<>(Map.of(Catalog.PG_CATALOG, PG_CATALOG_OID, Catalog.INFORMATION_SCHEMA, 13000L));
@@ -254,7 +253,6 @@ public final class PgObjects {
 
     public PgObjects(Catalog catalog, Supplier<BuiltIns> builtIns) {
         this.catalog = catalog;
-        this.arrayNames = new ArrayTypeNames(catalog);
         this.builtIns = builtIns;
         Set<Long> used = new HashSet<>();
         for (String name : catalog.schemas()) {
@@ -281,7 +279,7 @@ public final class PgObjects {
     /** Selects the objects of all schemas that have a name, or whose index, constraint or array type has it. */
     public Selection withName(String name) {
         List<SchemaObject> objects = catalog.objectsWithName(name);
-        if (name.startsWith("_") || IndexKeyTypes.extensionOf(name) != null) {
+        if (IndexKeyTypes.extensionOf(name) != null) {
             objects = distinct(Stream.concat(
                     objects.stream(),
                     schemas.keySet().stream()
@@ -394,10 +392,10 @@ public final class PgObjects {
     }
 
     public List<PgType> typesOf(SchemaObject object) {
-        return typesOf(object, arrayNames);
+        return typesOf(object, catalog);
     }
 
-    private static List<PgType> typesOf(SchemaObject object, ArrayTypeNames arrayNames) {
+    private static List<PgType> typesOf(SchemaObject object, Catalog catalog) {
         long oid = typeOid(object);
         if (object instanceof TypeDef || object.hasRowType()) {
             SqlType type = object instanceof TypeDef definition ? definition.type() : object.rowType();
@@ -411,7 +409,7 @@ public final class PgObjects {
                             null,
                             object,
                             object.hasRowType() ? TypeOids.ofObject(object.id()) : 0),
-                    arrayNames);
+                    catalog);
         }
         if (object instanceof ExtensionDef extension) {
             Stream<PgType> declared = extension.types().stream()
@@ -424,19 +422,19 @@ public final class PgObjects {
                             TypeOids.of(SqlType.array(type)),
                             object));
             return Stream.concat(declared, IndexKeyTypes.of(extension))
-                    .flatMap(type -> withArray(type, arrayNames).stream())
+                    .flatMap(type -> withArray(type, catalog).stream())
                     .toList();
         }
         if (object instanceof DomainDef domain) {
             SqlType base = domain.value().type();
             long arrayOid = base.kind() == TypeKind.ARRAY ? 0 : oid + 1;
-            return withArray(new PgType(oid, object.name(), base, TypeOids.length(base), arrayOid, object), arrayNames);
+            return withArray(new PgType(oid, object.name(), base, TypeOids.length(base), arrayOid, object), catalog);
         }
         return List.of();
     }
 
-    private static List<PgType> withArray(PgType type, ArrayTypeNames names) {
-        return type.arrayOid() == 0 ? List.of(type) : List.of(type, type.array(names.arrayOf(type.name())));
+    private static List<PgType> withArray(PgType type, Catalog catalog) {
+        return type.arrayOid() == 0 ? List.of(type) : List.of(type, type.array(catalog.arrayTypeOf(type.name())));
     }
 
     /** Returns the identity of an object in {@code pg_catalog}, or null if no view lists it. */
@@ -637,7 +635,7 @@ public final class PgObjects {
 
     /** Selects the object that may define a type or an array type. */
     private Selection withTypeName(ObjectName name) {
-        ObjectName element = Objects.requireNonNullElse(arrayNames.elementOf(name), name);
+        ObjectName element = Objects.requireNonNullElse(catalog.elementTypeOf(name), name);
         String extension = IndexKeyTypes.extensionOf(element.name());
         SchemaObject object = catalog.object(element);
         object = object == null && extension != null ? catalog.extension(extension) : object;

@@ -11,7 +11,7 @@ import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.codec.KeyWriter;
-import org.tarndb.storage.codec.Varint;
+import org.tarndb.storage.format.Varint;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 

@@ -1,5 +1,8 @@
 package org.tarndb.planner.function;
 
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+
 /** The aggregate algorithms of the executor. {@link AggregateFunctions} describes those that SQL can call. */
 public enum AggregateFunction {
     COUNT_STAR,
@@ -50,5 +53,14 @@ public enum AggregateFunction {
     /** An aggregate from CREATE AGGREGATE. */
     USER_DEFINED,
     /** A bit mask of the argument columns that are not in the row's grouping set. */
-    GROUPING
+    GROUPING;
+
+    /** Returns true for the fraction of a percentile, and throws NUMERIC_OUT_OF_RANGE for any other number. */
+    public static boolean checkFraction(double fraction) {
+        if (!(fraction >= 0 && fraction <= 1)) {
+            throw new TarnException(
+                    ErrorCode.NUMERIC_OUT_OF_RANGE, "percentile value " + fraction + " is not between 0 and 1");
+        }
+        return true;
+    }
 }

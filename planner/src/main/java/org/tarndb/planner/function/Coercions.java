@@ -169,7 +169,7 @@ public final class Coercions {
         SqlType common = commonCandidate(types);
         for (SqlType type : types) {
             if (!convertsWithinCategory(type, common)) {
-                throw category(type) == category(common)
+                throw shareCategory(type, common)
                         ? new TarnException(
                                 ErrorCode.CANNOT_COERCE,
                                 construct + " could not convert type " + type + " to " + common)
@@ -215,8 +215,12 @@ public final class Coercions {
     }
 
     private static boolean convertsWithinCategory(SqlType from, SqlType to) {
-        return from.kind() == TypeKind.UNKNOWN
-                || (category(from) == category(to) && isAllowed(from, to, Context.IMPLICIT));
+        return from.kind() == TypeKind.UNKNOWN || (shareCategory(from, to) && isAllowed(from, to, Context.IMPLICIT));
+    }
+
+    /** Returns whether two types can have a common type. {@code "char"} converts to text, but is not a string type. */
+    private static boolean shareCategory(SqlType a, SqlType b) {
+        return category(a) == category(b) && isByte(a) == isByte(b);
     }
 
     /** Returns the category of a type, represented by the preferred type of that category. */

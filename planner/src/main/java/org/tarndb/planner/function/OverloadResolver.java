@@ -100,6 +100,7 @@ final class OverloadResolver {
         SqlType common = Coercions.findCommonType(polymorphicInputs(signature, true));
         return identical.stream().distinct().count() <= 1
                 && common != null
+                && !common.equals(SystemType.ANYELEMENT)
                 && rangeInputs(signature, true).stream()
                         .allMatch(range -> range.subtype().equals(common));
     }
@@ -341,7 +342,20 @@ final class OverloadResolver {
                     ? ranges.get(0).multirangeType()
                     : ranges.get(0).rangeType();
         }
+        SqlType shared = types.stream().noneMatch(SqlType::isVector)
+                ? null
+                : Coercions.findCommonType(IntStream.range(0, types.size())
+                        .filter(i -> signature.typeOf(i) == pseudo)
+                        .mapToObj(types::get)
+                        .toList());
+        if (shared != null && shared.isVector() && pseudo != Pseudo.ANYCOMPATIBLEARRAY && !name.equals("[:]")) {
+            return shared;
+        }
         SqlType element = Coercions.commonType(name, inputs);
+        if (element.equals(SystemType.ANYELEMENT) && !pseudo.isArray()) {
+            throw new TarnException(
+                    ErrorCode.DATATYPE_MISMATCH, "cannot determine element type of \"anyarray\" argument");
+        }
         if (pseudo.isArray() && element.kind() == TypeKind.ARRAY) {
             throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "could not find array type for data type " + element);
         }

@@ -48,6 +48,7 @@ final class DefaultPortal implements Portal {
     private String command = "";
     private boolean started;
     private boolean failed;
+    private boolean buffered;
     private @Nullable Rows rows;
     private long updateCount;
 
@@ -113,12 +114,17 @@ final class DefaultPortal implements Portal {
 
     /** Replaces the remaining rows with a copy, so that they no longer depend on the transaction or the settings. */
     void buffer(UnaryOperator<Rows> materialize) {
+        buffered = true;
         if (rows != null && !failed) {
             failed = true;
             current = null;
             rows = materialize.apply(rows);
             failed = false;
         }
+    }
+
+    boolean isBuffered() {
+        return buffered;
     }
 
     Footprint footprint() {
@@ -162,7 +168,6 @@ final class DefaultPortal implements Portal {
                 cancellation,
                 onDemand
                         && prepared != null
-                        && lifetime == Lifetime.UNTIL_TRANSACTION_END
                         && !prepared.session().transaction().commitsEachStatement());
     }
 

@@ -44,6 +44,7 @@ import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
@@ -52,7 +53,10 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
+import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.job.RefreshJob;
@@ -117,7 +121,7 @@ public final class DefaultSession implements Session {
                         () -> executor().currentContext(),
                         () -> settings().isReplica(),
                         triggers),
-                cancellation -> executor().fireDeferredTriggers(cancellation),
+                this::runDeferredWork,
                 () -> afterTransaction(false));
         this.settings = new SessionSettings(
                 this,
@@ -367,7 +371,6 @@ public final class DefaultSession implements Session {
         executor.requireNotNested();
         boolean committed = false;
         try {
-            bufferHeldCursors();
             commit.run();
             committed = true;
         } catch (TarnException e) {
@@ -377,16 +380,13 @@ public final class DefaultSession implements Session {
         }
     }
 
-    /** Completes the queries of cursors that outlive the transaction. An error in one rolls the transaction back. */
-    private void bufferHeldCursors() {
-        try {
-            if (!transaction.hasFailed()) {
-                objects.bufferHeldCursors(rows -> materialize(rows, 0));
+    /** Fires the deferred triggers and completes the cursors WITH HOLD. Either can create more of the other. */
+    private void runDeferredWork(Cancellation cancellation) {
+        do {
+            if (transaction.hasDeferredTriggers()) {
+                executor.fireDeferredTriggers(cancellation);
             }
-        } catch (RuntimeException | Error e) {
-            transaction.rollback();
-            throw e;
-        }
+        } while (objects.bufferHeldCursors(rows -> materialize(rows, 0), cancellation));
     }
 
     private void afterTransaction(boolean committed) {
@@ -587,6 +587,18 @@ public final class DefaultSession implements Session {
     public List<TableInfo> tables(TableInfo.Filter filter) {
         ReadView view = view();
         return describe(view, TableDescriptions.find(view.catalog(), filter));
+    }
+
+    @Override
+    public String typeName(SqlType type) {
+        Catalog catalog = transaction.latestCatalog();
+        SchemaObject element =
+                type.kind() == TypeKind.ARRAY ? catalog.containerOf(TypeOids.objectIdOf(TypeOids.of(type))) : null;
+        return element == null
+                ? type.shortName()
+                : catalog.arrayTypeOf(new ObjectName(
+                                element.name().schema(), type.element().shortName()))
+                        .name();
     }
 
     @Override

@@ -16,6 +16,7 @@ import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.session.DefaultPortal.Lifetime;
 import org.tarndb.planner.session.RetainedMemory.Footprint;
 import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TypeOids;
@@ -229,13 +230,18 @@ final class SessionObjects {
         });
     }
 
-    /** Computes the remaining rows of the cursors WITH HOLD that the current transaction declared. */
-    void bufferHeldCursors(UnaryOperator<Rows> materialize) {
-        for (DefaultPortal portal : portals.values()) {
-            if (portal.lifetime() == Lifetime.UNTIL_ROLLBACK) {
-                portal.buffer(materialize);
+    /** Computes the remaining rows of the new cursors WITH HOLD, and returns whether there were any. */
+    boolean bufferHeldCursors(UnaryOperator<Rows> materialize, Cancellation cancellation) {
+        boolean found = false;
+        for (DefaultPortal portal : List.copyOf(portals.values())) { // A query can open and close cursors.
+            if (portal.lifetime() == Lifetime.UNTIL_ROLLBACK && !portal.isBuffered()) {
+                try (Cancellation.Registration link = portal.cancellation().follow(cancellation)) {
+                    portal.buffer(materialize);
+                }
+                found = true;
             }
         }
+        return found;
     }
 
     /** Closes all portals, except for cursors WITH HOLD that a committed transaction declared. */

@@ -61,7 +61,7 @@ final class SessionTransaction {
     private final Database database;
     private final RetainedMemory.Account retained;
     private final RowEvaluator rowEvaluator;
-    private final Consumer<Cancellation> deferredTriggers;
+    private final Consumer<Cancellation> deferredWork;
     private final Runnable onAbort;
     private final SessionLocks locks;
     private final SessionActivity activity;
@@ -80,9 +80,6 @@ final class SessionTransaction {
     private @Nullable Durability nextDurability;
 
     private @Nullable Transaction open;
-
-    /** Whether {@link #open} was made read-only after its start. The end of a savepoint restores the earlier value. */
-    private boolean becameReadOnly;
 
     private MigrationRules.@Nullable RowLimit rowLimit;
 
@@ -113,7 +110,7 @@ final class SessionTransaction {
     /**
      * Creates the state.
      *
-     * @param deferredTriggers fires the deferred triggers of the open transaction
+     * @param deferredWork fires the deferred triggers and completes the cursors WITH HOLD before a commit
      * @param onAbort runs when an error has ended a transaction outside a block
      */
     SessionTransaction(
@@ -121,9 +118,9 @@ final class SessionTransaction {
             int processId,
             RetainedMemory.Account retained,
             RowEvaluator rowEvaluator,
-            Consumer<Cancellation> deferredTriggers,
+            Consumer<Cancellation> deferredWork,
             Runnable onAbort) {
-        this.deferredTriggers = deferredTriggers;
+        this.deferredWork = deferredWork;
         this.onAbort = onAbort;
         this.retained = retained;
         this.database = database;
@@ -423,7 +420,7 @@ final class SessionTransaction {
     boolean readOnly() {
         Transaction transaction = open;
         return transaction != null
-                ? transaction.isReadOnly() || becameReadOnly
+                ? transaction.isReadOnly() || transaction.becameReadOnly()
                 : nextReadOnly != null ? nextReadOnly : sessionReadOnly;
     }
 
@@ -459,12 +456,15 @@ final class SessionTransaction {
         sessionReadOnly = readOnly;
     }
 
+    /** Returns whether {@link #open} was made read-only after its start. The end of a savepoint restores the value. */
     boolean becameReadOnly() {
-        return becameReadOnly;
+        return open != null && open.becameReadOnly();
     }
 
     void restoreAccessMode(boolean becameReadOnly) {
-        this.becameReadOnly = becameReadOnly && open != null;
+        if (open != null) {
+            open.setBecameReadOnly(becameReadOnly);
+        }
     }
 
     /**
@@ -476,7 +476,7 @@ final class SessionTransaction {
             requireNotStarted("transaction modes");
         }
         if (open != null) {
-            becameReadOnly |= Boolean.TRUE.equals(readOnly);
+            open.setBecameReadOnly(open.becameReadOnly() || Boolean.TRUE.equals(readOnly));
             return;
         }
         if (isolation != null) {
@@ -711,8 +711,8 @@ final class SessionTransaction {
         if (!savepoints.isEmpty()) {
             restoreAccessMode(savepoints.get(0).becameReadOnly()); // Deferred triggers run outside the savepoints.
         }
-        if (hasDeferredTriggers()) {
-            fireDeferredTriggers(cancellation);
+        if (blockFailure == null) {
+            runDeferredWork(cancellation);
         }
         Transaction transaction = open;
         TarnException failure = blockFailure;
@@ -730,12 +730,12 @@ final class SessionTransaction {
         }
     }
 
-    /** Fires the triggers while the transaction is still open for their statements. Rolls back if one fails. */
-    private void fireDeferredTriggers(Cancellation cancellation) {
+    /** Runs the work while the transaction is still open for its statements. Rolls back if it fails. */
+    private void runDeferredWork(Cancellation cancellation) {
         boolean wasInScript = inScript;
         inScript = true;
         try {
-            deferredTriggers.accept(cancellation);
+            deferredWork.accept(cancellation);
         } catch (RuntimeException | Error e) {
             rollback();
             throw e;
@@ -784,7 +784,6 @@ final class SessionTransaction {
 
     private void end() {
         open = null;
-        becameReadOnly = false;
         rowLimit = null;
         startTime = null;
         keepSavepoints(0);
@@ -839,7 +838,7 @@ final class SessionTransaction {
                 locks.transactionLockCount(),
                 settings,
                 lastPortalNumber,
-                becameReadOnly,
+                becameReadOnly(),
                 totalBytes);
 
         retained.resize(savepointBytes(), totalBytes);

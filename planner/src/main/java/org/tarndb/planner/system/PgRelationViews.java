@@ -350,7 +350,7 @@ final class PgRelationViews {
                 .column("atthasmissing", a -> a.missingValue() != null)
                 .column("attmissingval", a -> {
                     Object value = a.missingValue();
-                    return value == null ? null : List.of(new TypedElement(a.type(), value).pack());
+                    return value == null ? null : List.of(new TypedElement(a.type(), a.column.domain(), value).pack());
                 })
                 .column("attidentity", a -> switch (a.column.generation()) {
                     case IDENTITY_ALWAYS -> "a";

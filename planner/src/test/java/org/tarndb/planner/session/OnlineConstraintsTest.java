@@ -244,7 +244,7 @@ class OnlineConstraintsTest {
         client.run("ALTER INDEX i RENAME TO j");
         client.run("ALTER TABLE t RENAME CONSTRAINT c TO d");
         client.run("ALTER TABLE t RENAME CONSTRAINT t_pkey TO pk");
-        client.fails(ErrorCode.UNDEFINED_OBJECT, "ALTER INDEX i RENAME TO k");
+        client.fails(ErrorCode.UNDEFINED_TABLE, "ALTER INDEX i RENAME TO k");
         client.run("ALTER INDEX IF EXISTS i RENAME TO k");
         client.fails(ErrorCode.DUPLICATE_TABLE, "ALTER INDEX j RENAME TO d");
         client.fails(ErrorCode.DUPLICATE_TABLE, "ALTER TABLE t RENAME CONSTRAINT d TO pk");
@@ -338,7 +338,7 @@ class OnlineConstraintsTest {
         assertEquals("[[4]]", client.text("SELECT id FROM t WHERE v = 30"));
         client.run("REINDEX INDEX i");
         client.run("REINDEX TABLE t");
-        client.fails(ErrorCode.UNDEFINED_OBJECT, "REINDEX INDEX nothing");
+        client.fails(ErrorCode.UNDEFINED_TABLE, "REINDEX INDEX nothing");
         client.fails(ErrorCode.UNDEFINED_TABLE, "REINDEX TABLE nothing ONLINE");
         assertConsistent("t");
     }

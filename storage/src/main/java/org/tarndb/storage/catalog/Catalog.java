@@ -84,7 +84,7 @@ public final class Catalog {
     public static Catalog empty() {
         return new Catalog(
                 new TreeMap<>(Map.of(DEFAULT_SCHEMA, 0L)),
-                ObjectGraph.of(List.of()),
+                ObjectGraph.of(List.of(), Map.of()),
                 0,
                 new TreeMap<>(),
                 new TreeMap<>(),
@@ -168,10 +168,45 @@ public final class Catalog {
 
     /** Returns the table, view, sequence or type with a name, the extension that has such a type, or null. */
     public @Nullable SchemaObject object(ObjectName name) {
-        List<ObjectAddress> found = find(Namespace.RELATION, name);
-        return found.isEmpty() || found.get(0).kind().isPart()
+        Outline found = graph.find(Namespace.RELATION, name);
+        return found == null ? null : found.object;
+    }
+
+    /** Returns the name of the array type of a type, which may be built in. */
+    public ObjectName arrayTypeOf(ObjectName element) {
+        Outline found = graph.find(Namespace.RELATION, element);
+        return new ObjectName(
+                element.schema(),
+                found == null || found.arrayNames.isEmpty()
+                        ? ArrayTypeNames.candidate(element.name(), 0)
+                        : found.arrayNames.get(
+                                ArrayTypeNames.elementsOf(found.object).indexOf(element.name())));
+    }
+
+    /** Returns the name of the element type of a user-defined array type, or null. */
+    public @Nullable ObjectName elementTypeOf(ObjectName array) {
+        Outline found = graph.find(Namespace.ARRAY_TYPE, array);
+        return found == null
                 ? null
-                : object(found.get(0).id());
+                : new ObjectName(
+                        array.schema(),
+                        ArrayTypeNames.elementsOf(found.object).get(found.arrayNames.indexOf(array.name())));
+    }
+
+    /** Returns the name of a type or array type that keeps an object from moving to another schema, or null. */
+    public @Nullable String typeConflictIn(String schema, SchemaObject object) {
+        return graph.conflictIn(schema, Objects.requireNonNull(graph.outlines().get(object.id())));
+    }
+
+    /** Returns the names of array types by object ID, for the objects in which a conflict has affected one. */
+    Map<Long, List<String>> irregularArrayNames() {
+        Map<Long, List<String>> found = new TreeMap<>();
+        for (Outline outline : graph.outlines().values()) {
+            if (!outline.arrayNames.equals(ArrayTypeNames.regular(outline.object))) {
+                found.put(outline.object.id(), outline.arrayNames);
+            }
+        }
+        return found;
     }
 
     /** Returns the objects and parts that have a name, in the creation order of the objects. */

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
-import org.tarndb.storage.codec.RecordCodec;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
+import org.tarndb.storage.format.RecordCodec;
 import org.tarndb.storage.format.Stored;
 
 /** Serialization of a catalog for checkpoints, backups and replicas. See docs/internals/file-format.md. */
@@ -22,7 +22,8 @@ public final class CatalogCodec {
             @Stored(5) List<PublicationDef> publications,
             @Stored(6) Map<ObjectAddress, String> comments,
             @Stored(7) AccessControl access,
-            @Stored(8) List<Long> schemaIds)
+            @Stored(8) List<Long> schemaIds,
+            @Stored(9) Map<Long, List<String>> arrayNames)
             implements Supplier<Catalog> {
         StoredCatalog(Catalog catalog) {
             this(
@@ -33,7 +34,8 @@ public final class CatalogCodec {
                     List.copyOf(catalog.publications().values()),
                     catalog.comments(),
                     catalog.access(),
-                    catalog.schemas().stream().map(catalog::schemaId).toList());
+                    catalog.schemas().stream().map(catalog::schemaId).toList(),
+                    catalog.irregularArrayNames());
         }
 
         @Override
@@ -46,7 +48,7 @@ public final class CatalogCodec {
             publications.forEach(publication -> byName.put(publication.name(), publication));
             return new Catalog(
                     ids,
-                    ObjectGraph.of(objects),
+                    ObjectGraph.of(objects, arrayNames),
                     lastObjectId,
                     new TreeMap<>(properties),
                     byName,

@@ -7,6 +7,8 @@ package org.tarndb.storage.catalog;
 public enum Namespace {
     /** Tables, views, sequences, indexes and types. A name is unique in its schema. */
     RELATION,
+    /** Array types. Each name leads to the object that defines the element type, and no other type has it. */
+    ARRAY_TYPE,
     /** Functions and procedures. A name and its input types are unique in their schema. */
     ROUTINE,
     /** Extensions. A name is unique in the database. */

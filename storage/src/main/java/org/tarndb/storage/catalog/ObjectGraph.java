@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +25,8 @@ record ObjectGraph(
         IdMap<List<ForeignKeyReference>> references,
         IdMap<TableDef> altered,
         IdMap<TableDef> deferring) {
-    static ObjectGraph of(List<SchemaObject> objects) {
+    /** Creates a graph. {@code arrayNames} holds the result of {@link Catalog#irregularArrayNames}. */
+    static ObjectGraph of(List<SchemaObject> objects, Map<Long, List<String>> arrayNames) {
         ObjectGraph graph = new ObjectGraph(
                 IdMap.empty(),
                 new IdIndex<>(),
@@ -36,7 +38,11 @@ record ObjectGraph(
         // The second pass completes the outlines that refer to later objects.
         for (int pass = 0; pass < 2; pass++) {
             for (SchemaObject object : objects) {
-                graph = graph.with(object.id(), object);
+                List<String> arrays = arrayNames.getOrDefault(object.id(), List.of());
+                graph = graph.with(
+                        object.id(),
+                        object,
+                        pass > 0 && arrays.isEmpty() ? ArrayTypeNames.choose(object, graph) : arrays);
             }
         }
         return graph;
@@ -48,10 +54,59 @@ record ObjectGraph(
         return outline == null ? null : outline.object;
     }
 
-    /** Returns a copy with an object set, or removed if it is null. */
+    /** Returns the first object with a name, or null. */
+    @Nullable
+    Outline find(Namespace namespace, ObjectName name) {
+        List<ObjectAddress> found = names.get(new Outline.Name(namespace, name));
+        return found.isEmpty() || found.get(0).kind().isPart()
+                ? null
+                : outlines.get(found.get(0).id());
+    }
+
+    boolean hasType(ObjectName name) {
+        Outline named = find(Namespace.RELATION, name);
+        return (named != null && named.object.kind() != ObjectKind.SEQUENCE)
+                || find(Namespace.ARRAY_TYPE, name) != null;
+    }
+
+    /** Returns a copy with an object set, or removed if it is null. Names its array types as PostgreSQL does. */
     ObjectGraph with(long id, @Nullable SchemaObject object) {
+        if (object == null) {
+            return with(id, null, List.of());
+        }
         Outline before = outlines.get(id);
-        Outline after = object == null ? null : new Outline(object);
+        String schema = object.name().schema();
+        List<String> types = ArrayTypeNames.elementsOf(object);
+        if (before != null
+                && ArrayTypeNames.elementsOf(before.object).equals(types)
+                && (before.object.name().schema().equals(schema) || conflictIn(schema, before) == null)) {
+            return with(id, object, before.arrayNames);
+        }
+        ObjectGraph graph = this;
+        for (String name : object instanceof SequenceDef ? List.of(object.name().name()) : types) {
+            // An array type gives up its name to another object.
+            Outline holder = graph.find(Namespace.ARRAY_TYPE, new ObjectName(schema, name));
+            if (holder != null && holder.object.id() != id) {
+                List<String> arrays = new ArrayList<>(holder.arrayNames);
+                arrays.set(arrays.indexOf(name), ArrayTypeNames.choose(schema, name, graph));
+                graph = graph.with(holder.object.id(), holder.object, List.copyOf(arrays));
+            }
+        }
+        return graph.with(id, object, ArrayTypeNames.choose(object, graph));
+    }
+
+    /** Returns the name of a type or array type of an object that is taken in another schema, or null. */
+    @Nullable
+    String conflictIn(String schema, Outline moved) {
+        return Stream.concat(ArrayTypeNames.elementsOf(moved.object).stream(), moved.arrayNames.stream())
+                .filter(name -> hasType(new ObjectName(schema, name)))
+                .findFirst()
+                .orElse(null);
+    }
+
+    private ObjectGraph with(long id, @Nullable SchemaObject object, List<String> arrayNames) {
+        Outline before = outlines.get(id);
+        Outline after = object == null ? null : new Outline(object, arrayNames);
         if (after != null) {
             after.object.outline(after, this);
         }

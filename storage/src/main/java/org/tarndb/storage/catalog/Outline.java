@@ -15,6 +15,8 @@ final class Outline {
     record Name(Namespace namespace, ObjectName name) {}
 
     final SchemaObject object;
+    /** The names of the array types, in the order of {@link ArrayTypeNames#elementsOf}. */
+    final List<String> arrayNames;
     /** The names of the object and of all its parts. */
     final Map<ObjectAddress, String> parts = new LinkedHashMap<>();
 
@@ -27,9 +29,14 @@ final class Outline {
     final Map<ObjectAddress, ObjectAddress> owners = new HashMap<>();
 
     /** Starts with the object, its schema and its columns. */
-    Outline(SchemaObject object) {
+    Outline(SchemaObject object, List<String> arrayNames) {
+        this.arrayNames = arrayNames;
         this.object = object;
         ObjectAddress address = add(object.kind(), 0, object.name().name(), object.namespace());
+        for (String array : arrayNames) {
+            names.put(
+                    new Name(Namespace.ARRAY_TYPE, new ObjectName(object.name().schema(), array)), address);
+        }
         depend(
                 address,
                 Dependency.Type.NORMAL,

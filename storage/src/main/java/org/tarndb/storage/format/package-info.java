@@ -1,4 +1,4 @@
-/** Checksums, section framing and errors shared by all database files. See docs/internals/file-format.md. */
+/** Checksums, section framing, records and errors shared by all database files. See docs/internals/file-format.md. */
 @NullMarked
 package org.tarndb.storage.format;
 

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.Varint;
+import org.tarndb.storage.format.Varint;
 
 /**
  * A decoded block of sorted entries. Keys are expanded when the block is read, so searches and reverse scans need no

@@ -2,8 +2,8 @@ package org.tarndb.storage.run;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import org.tarndb.storage.codec.Varint;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Varint;
 
 /** A reusable encoder for a {@link Block}. Not thread-safe. */
 final class BlockBuilder {

@@ -1,7 +1,7 @@
 package org.tarndb.storage.run;
 
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
 
 /**
  * The metadata of a run, which the manifest stores so that opening a database reads no run.

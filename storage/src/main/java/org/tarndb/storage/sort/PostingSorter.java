@@ -4,7 +4,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.Varint;
+import org.tarndb.storage.format.Varint;
 import org.tarndb.storage.index.KeyDictionary;
 
 /**

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.Varint;
+import org.tarndb.storage.format.Varint;
 
 /**
  * An in-memory buffer that packs sort entries into large byte arrays (slabs), with no object per entry. Not

@@ -2,7 +2,7 @@ package org.tarndb.storage.sort;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.Varint;
+import org.tarndb.storage.format.Varint;
 
 /** A temporary file of sorted entries, encoded as in {@link SortBuffer}. It is written once and then read once. Not thread-safe. */
 final class SortedRun implements SortedEntries {

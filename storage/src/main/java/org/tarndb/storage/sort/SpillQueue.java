@@ -9,8 +9,8 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
 
 /**
  * A queue of work items that moves them to a temporary file when they exceed a heap size. An item consists of a tag

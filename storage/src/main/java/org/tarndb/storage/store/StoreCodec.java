@@ -2,8 +2,8 @@ package org.tarndb.storage.store;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.tree.Cursor;

@@ -132,7 +132,9 @@ final class ArrayType extends NestedType {
 
     @Override
     boolean canConvert(SqlType from) {
-        return from.kind() == kind() && Casts.exists(from.element(), element);
+        return from.kind() == kind()
+                && (equals(from) || !from.equals(SystemType.ANYARRAY))
+                && Casts.exists(from.element(), element);
     }
 
     @Override

@@ -33,6 +33,10 @@ final class DateTimeParser {
     private static final Pattern SEPARATOR = Pattern.compile("[\\s\\p{Punct}&&[^-+.:/]]+");
 
     private static final Pattern DATE = Pattern.compile("(\\d+|[a-z]+)([-/.])(\\d+|[a-z]+)\\2(\\d+):?");
+    /** The input of a time with a date: a Julian day, or a date that the time follows or a full zone name ends. */
+    private static final Pattern DATED_TIME = Pattern.compile(
+            "(?s).*j\\d.*|" + DATE + "(?:" + SEPARATOR + "\\d+:.*|.*(?:[a-z]/[\\w/+-]+|[a-z]{3}[+-]?\\d[\\w:]*))");
+
     private static final Pattern TIME = Pattern.compile("t?(\\d+):(\\d+)(?::(\\d+(?:\\.\\d*)?))?");
     private static final Pattern MINUTES_SECONDS = Pattern.compile("(\\d+):(\\d+\\.\\d*)");
     private static final Pattern COMPACT_DATE = Pattern.compile("(\\d{2,})(\\d\\d)(\\d\\d)");
@@ -137,7 +141,10 @@ final class DateTimeParser {
     private long timeOfDay(ZoneId sessionZone) {
         boolean dated = month != null || !numbers.isEmpty();
         require(time != NO_TIME);
-        require(dated || zone == null || zone.getRules().isFixedOffset());
+        require(
+                dated
+                        ? DATED_TIME.matcher(input).matches()
+                        : zone == null || zone.getRules().isFixedOffset());
         long day = dated ? epochDay() : 0;
         if (type.kind() == TypeKind.TIME) {
             return time;

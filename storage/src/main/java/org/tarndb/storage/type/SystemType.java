@@ -79,6 +79,11 @@ public final class SystemType extends TextType {
     }
 
     @Override
+    public boolean dependsOnZone() {
+        return equals(ANYELEMENT);
+    }
+
+    @Override
     public SqlType unconstrained() {
         return this;
     }

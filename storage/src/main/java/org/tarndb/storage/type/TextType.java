@@ -1,8 +1,6 @@
 package org.tarndb.storage.type;
 
 import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -60,9 +58,7 @@ class TextType extends SqlType {
             return text.isEmpty() ? text : byteText(firstByte(text));
         }
         if (isName()) {
-            CharBuffer characters = CharBuffer.wrap(text);
-            StandardCharsets.UTF_8.newEncoder().encode(characters, ByteBuffer.allocate(precision()), true);
-            return text.substring(0, characters.position());
+            return Utf8.truncate(text, precision());
         }
         if (precision() == UNSPECIFIED || text.length() <= precision()) {
             return text;

@@ -1,6 +1,7 @@
 package org.tarndb.storage.type;
 
 import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.tarndb.storage.error.ErrorCode;
@@ -56,6 +57,13 @@ public final class Utf8 {
                     ErrorCode.INVALID_PARAMETER_VALUE,
                     "invalid Unicode string: unpaired surrogate at position " + position);
         }
+    }
+
+    /** Returns the longest prefix of whole characters whose encoding has at most {@code maxBytes} bytes. */
+    public static String truncate(String text, int maxBytes) {
+        CharBuffer characters = CharBuffer.wrap(text);
+        StandardCharsets.UTF_8.newEncoder().encode(characters, ByteBuffer.allocate(maxBytes), true);
+        return text.substring(0, characters.position());
     }
 
     /** Returns the encoded length in bytes. */

@@ -1,7 +1,7 @@
 package org.tarndb.storage.version;
 
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.format.Stored;
 
 /**

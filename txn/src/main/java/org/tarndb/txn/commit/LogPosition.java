@@ -2,8 +2,8 @@ package org.tarndb.txn.commit;
 
 import java.util.List;
 import java.util.UUID;
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
 
 /**
  * A position in the replicated log of a cluster. A checkpoint stores it together with the data.

@@ -55,6 +55,7 @@ public final class TransactionState extends ActiveTransaction {
     private final TransactionOwner owner;
     private final IsolationLevel isolation;
     private final boolean readOnly;
+    private volatile boolean becameReadOnly;
     private final RowEvaluator evaluator;
     private final WriteSetIndexes writeSetIndexes;
     private final LockEscalation escalation = new LockEscalation();
@@ -135,6 +136,14 @@ public final class TransactionState extends ActiveTransaction {
 
     public boolean isReadOnly() {
         return readOnly;
+    }
+
+    public boolean becameReadOnly() {
+        return becameReadOnly;
+    }
+
+    public void setBecameReadOnly(boolean value) {
+        becameReadOnly = value;
     }
 
     /** Returns the table whose rows a running ALTER TABLE is replacing, or null. */

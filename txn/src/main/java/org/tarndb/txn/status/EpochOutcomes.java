@@ -1,7 +1,7 @@
 package org.tarndb.txn.status;
 
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
 
 /** A circular bitmap of the committed transactions among the most recent ones of an epoch. Not thread-safe. */
 final class EpochOutcomes {

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.ByteReader;
-import org.tarndb.storage.codec.ByteWriter;
+import org.tarndb.storage.format.ByteReader;
+import org.tarndb.storage.format.ByteWriter;
 
 /**
  * The outcomes of the last {@value EpochOutcomes#WINDOW} transactions in each of the last {@value #MAX_EPOCHS}

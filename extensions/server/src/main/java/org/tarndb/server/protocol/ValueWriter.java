@@ -184,21 +184,29 @@ public final class ValueWriter {
             ZoneId zone) {
         if (element.equals(SystemType.ANYELEMENT) && values.size() == 1 && values.get(0) instanceof String packed) {
             TypedElement only = TypedElement.unpack(packed);
-            writeArray(out, only.type(), null, List.of(only.value()), zone);
+            DomainDef.Use use = (DomainDef.Use) only.domain();
+            writeArrayHeader(out, use == null ? TypeOids.of(only.type()) : use.oid(), values);
+            write(out, only.type(), use, only.value(), true, zone, TextStyle.DEFAULT);
             return;
         }
+        writeArrayHeader(
+                out,
+                domain == null
+                        ? TypeOids.of(element)
+                        : TypeOids.ofObject(domain.definition().id()),
+                values);
+        for (Object value : values) {
+            write(out, element, null, value, true, zone, TextStyle.DEFAULT);
+        }
+    }
+
+    private static void writeArrayHeader(MessageWriter out, long elementOid, List<@Nullable Object> values) {
         ArrayShape shape = ArrayShape.of(values);
         out.int32(shape.dimensions())
                 .int32(values.stream().anyMatch(Objects::isNull) ? 1 : 0)
-                .int32(
-                        domain == null
-                                ? TypeOids.of(element)
-                                : (int) TypeOids.ofObject(domain.definition().id()));
+                .int32((int) elementOid);
         for (int i = 0; i < shape.dimensions(); i++) {
             out.int32(shape.length(i)).int32(shape.lower(i));
-        }
-        for (Object value : values) {
-            write(out, element, null, value, true, zone, TextStyle.DEFAULT);
         }
     }
 

@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer.query;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -34,6 +35,7 @@ import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Bindings;
+import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionDomains;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.OutputColumn;
@@ -405,6 +407,7 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             OutputColumn left = usingColumn(leftColumns, name, "left");
             OutputColumn right = usingColumn(rightColumns, name, "right");
             List<Expr> pair = List.of(left.expr(), right.expr());
+            DomainBinder.requireSameArrays("=", pair, Arrays.asList(left.domain(), right.domain()));
             Expr equality = context.call("=", pair);
             List<Expr> unified = context.coercer().unify("JOIN/USING", pair);
             DomainDef.Use domain = ExpressionDomains.common(Stream.of(left.domain(), right.domain()));

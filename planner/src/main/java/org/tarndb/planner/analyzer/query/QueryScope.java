@@ -14,7 +14,10 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.storage.type.TypeKind;
 
 /**
  * The scope of an expression in a query: the row of its FROM clause, then the rows of the enclosing queries.
@@ -118,7 +121,15 @@ record QueryScope(
             forgetCaptures.run();
             return outer.capture(outer.scope().call(node, kind));
         }
-        return requireAllowed(node, kind).add(node, call);
+        Expr result = requireAllowed(node, kind).add(node, call);
+        if (!node.withinGroup().isEmpty()
+                && environment.context().functionName(node).startsWith("percentile_")
+                && call.arguments().get(0).type().kind() != TypeKind.ARRAY) {
+            // The accumulator reads the fraction from its rows, so it cannot check that of an empty group.
+            Expr valid = Call.of("$check_fraction", call.arguments().get(0));
+            return new Case(List.of(new Case.When(valid, result)), result, result.type());
+        }
+        return result;
     }
 
     private QueryCalls requireAllowed(FunctionCall node, CallKind kind) {

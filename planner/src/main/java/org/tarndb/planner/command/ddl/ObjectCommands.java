@@ -111,7 +111,17 @@ public final class ObjectCommands {
         if (node.type() == ObjectType.SCHEMA) {
             return ObjectAddress.schema(schemaName(name));
         }
-        IndexDef index = index(names, name);
+        IndexDef index;
+        try {
+            index = index(names, name);
+        } catch (TarnException e) {
+            throw e.code() == ErrorCode.UNDEFINED_TABLE
+                    ? errorAt(
+                            name,
+                            ErrorCode.UNDEFINED_OBJECT,
+                            DdlContext.missing(node.type(), name.last().text()))
+                    : e;
+        }
         return ObjectAddress.index(
                 index.id() == ForeignKeyDef.PRIMARY_KEY
                         ? index
@@ -185,7 +195,13 @@ public final class ObjectCommands {
     private static void moveIfNeeded(DdlContext ddl, SchemaObject object, String schema) {
         SchemaObject current = ddl.catalog().object(object.id());
         if (current != null && !current.name().schema().equals(schema)) {
+            String conflict = ddl.catalog().typeConflictIn(schema, current);
             ddl.renames().rename(current, new ObjectName(schema, current.name().name()));
+            if (conflict != null) { // The rename reports conflicts between relations, which take precedence.
+                throw new TarnException(
+                        ErrorCode.DUPLICATE_OBJECT,
+                        "type \"" + conflict + "\" already exists in schema \"" + schema + "\"");
+            }
         }
     }
 

@@ -9,8 +9,6 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.vector.ColumnVector;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.SqlType;
@@ -119,10 +117,7 @@ final class OrderedSetAccumulator extends BufferingAccumulator {
         if (!(argument instanceof Double fraction)) {
             return null;
         }
-        if (!(fraction >= 0 && fraction <= 1)) {
-            throw new TarnException(
-                    ErrorCode.NUMERIC_OUT_OF_RANGE, "percentile value " + fraction + " is not between 0 and 1");
-        }
+        AggregateFunction.checkFraction(fraction);
         if (call.function() == AggregateFunction.PERCENTILE_DISC) {
             return rows.get(Math.max(0, (int) Math.ceil(fraction * rows.size()) - 1))[1];
         }

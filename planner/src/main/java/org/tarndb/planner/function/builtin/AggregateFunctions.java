@@ -138,6 +138,10 @@ final class AggregateFunctions implements FunctionLibrary {
                         + " percentile_disc(fractions float8[], anyelement) -> anyarray",
                 "Returns the first value at or above a percentile.",
                 AggregateFunction.PERCENTILE_DISC);
+        d.scalar(
+                "$check_fraction(float8) -> boolean",
+                "Checks the fraction of a percentile.",
+                a -> AggregateFunction.checkFraction((Double) a.value(0)));
         d.orderedSetAggregate(
                         "rank(any, any...) -> bigint",
                         "Returns the `rank` that an additional row would have.",

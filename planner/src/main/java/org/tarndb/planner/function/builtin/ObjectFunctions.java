@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -177,22 +178,27 @@ final class ObjectFunctions implements FunctionLibrary {
     }
 
     private static void casts(Declarations d) {
+        d.scalar(
+                        "$relation(text) -> regclass; $relation(text[]) -> regclass[]",
+                        "Implements the cast from `text`, which does not accept an OID.",
+                        a -> cast(a, new OidCasts(OidAlias.REGCLASS, names(a))::requireName))
+                .stable();
         for (OidAlias alias : OidAlias.values()) {
             String type = alias.type().shortName();
             d.scalar(
                             type + "(T) -> " + type + " for text, oid",
                             "Implements `::" + type + "`.",
-                            a -> cast(a, alias, names(a)))
+                            a -> cast(a, new OidCasts(alias, names(a))::require))
                     .stable();
             d.scalar(
                             "_" + type + "(T) -> " + type + "[] for text[], oid[]",
                             "Implements `::" + type + "[]`.",
-                            a -> cast(a, alias, names(a)))
+                            a -> cast(a, new OidCasts(alias, names(a))::require))
                     .stable();
             d.scalar(
                             "$" + type + "(text) -> " + type + "; $_" + type + "(text[]) -> " + type + "[]",
                             "Implements a literal in stored SQL.",
-                            a -> cast(a, alias, names(a).unchecked()))
+                            a -> cast(a, new OidCasts(alias, names(a).unchecked())::require))
                     .stable();
             lookup(
                     d,
@@ -202,14 +208,13 @@ final class ObjectFunctions implements FunctionLibrary {
         }
     }
 
-    private static Object cast(Arguments a, OidAlias alias, PgNames names) {
-        OidCasts casts = new OidCasts(alias, names);
+    private static Object cast(Arguments a, UnaryOperator<Object> conversion) {
         return a.value(0) instanceof List<?> array
                 ? ArrayShape.of(array)
                         .apply(array.stream()
-                                .map(element -> element == null ? null : casts.require(element))
+                                .map(element -> element == null ? null : conversion.apply(element))
                                 .toList())
-                : casts.require(a.value(0));
+                : conversion.apply(a.value(0));
     }
 
     private static void visibility(Declarations d) {

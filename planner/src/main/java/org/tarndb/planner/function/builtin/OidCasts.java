@@ -60,6 +60,15 @@ public record OidCasts(OidAlias alias, PgNames names) {
         });
     }
 
+    /** Converts the name of a relation, even if it looks like an OID. */
+    NamedOid requireName(Object name) {
+        PgRelation relation = names.findRelation((String) name);
+        if (relation == null) {
+            throw undefined(ErrorCode.UNDEFINED_TABLE, "relation", name);
+        }
+        return require(relation.oid());
+    }
+
     /** Returns the text that denotes the same object under another search path. Fails for an unknown name. */
     public String translate(String text, PgNames reader) {
         return new OidCasts(alias, reader).require(require(text).oid()).name();

@@ -1,4 +1,4 @@
-package org.tarndb.storage.codec;
+package org.tarndb.storage.format;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.Stored;
 
 /** Tests the rules of docs/internals/file-format.md with the records of two imaginary releases. */
 class RecordCodecTest {

@@ -1,10 +1,9 @@
-package org.tarndb.storage.codec;
+package org.tarndb.storage.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.FileErrors;
 
 /**
  * A reader for data written by {@link ByteWriter}. Methods throw FILE_CORRUPTED if the data is truncated or invalid.

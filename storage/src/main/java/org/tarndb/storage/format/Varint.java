@@ -1,4 +1,4 @@
-package org.tarndb.storage.codec;
+package org.tarndb.storage.format;
 
 /**
  * Unsigned variable-length integers (LEB128). Each byte holds seven bits, least significant first, and the high bit is
@@ -10,12 +10,12 @@ public final class Varint {
     /** The maximum encoded size of a non-negative int. */
     public static final int MAX_INT_BYTES = 5;
 
-    static final int MAX_LONG_BYTES = 10;
+    public static final int MAX_LONG_BYTES = 10;
 
     private Varint() {}
 
     /** Returns the encoded size of a value in bytes. */
-    static int size(long value) {
+    public static int size(long value) {
         return (Long.SIZE + 6 - Long.numberOfLeadingZeros(value | 1)) / 7;
     }
 
@@ -37,7 +37,7 @@ public final class Varint {
         return first >= 0 ? first : (int) getLong(bytes, offset);
     }
 
-    static long getLong(byte[] bytes, int offset) {
+    public static long getLong(byte[] bytes, int offset) {
         long value = 0;
         for (int position = offset, shift = 0; ; position++, shift += 7) {
             value |= (bytes[position] & 0x7FL) << shift;

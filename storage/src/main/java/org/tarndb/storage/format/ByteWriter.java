@@ -1,4 +1,4 @@
-package org.tarndb.storage.codec;
+package org.tarndb.storage.format;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

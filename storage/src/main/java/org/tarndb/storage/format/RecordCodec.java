@@ -1,4 +1,4 @@
-package org.tarndb.storage.codec;
+package org.tarndb.storage.format;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -24,9 +24,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.format.ImplementedBy;
-import org.tarndb.storage.format.Stored;
-import org.tarndb.storage.format.StoredAs;
 
 /**
  * The encoding of records as {@linkplain Stored numbered fields}, specified in docs/internals/file-format.md.

@@ -1,4 +1,4 @@
-package org.tarndb.storage.codec;
+package org.tarndb.storage.format;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
