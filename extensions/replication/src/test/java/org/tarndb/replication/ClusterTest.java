@@ -131,6 +131,28 @@ class ClusterTest {
 
     @Test
     @Tag("slow")
+    void keepsArrayTypeNamesAndDefinitionsAcrossFailover() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        cluster.run(leader, """
+                CREATE DOMAIN d AS int; CREATE TABLE _t (n int); CREATE TABLE t (id int, a d[]);
+                INSERT INTO t VALUES (1, '{0,0}'); ALTER DOMAIN d ADD CHECK (VALUE > 0) NOT VALID;
+                CREATE VIEW v AS SELECT max(id) FROM t FULL JOIN t u USING (id)""");
+        cluster.run(leader, "DROP TABLE _t");
+        cluster.run(leader, "CHECKPOINT");
+
+        cluster.stop(leader);
+        cluster.write("UPDATE t SET a[1] = 5");
+        cluster.start(leader, "abc", PATIENT);
+        for (String node : List.of("a", "b", "c")) {
+            cluster.assertReads("{5,0}", node, "SELECT a::text FROM t");
+            cluster.assertReads("_t_1", node, "SELECT typname FROM pg_type WHERE oid = 't[]'::regtype");
+            cluster.assertReads(
+                    "1", node, "SELECT max FROM v WHERE pg_get_viewdef('v') LIKE '%max(COALESCE(t.id, u.id))%'");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void convertedDatabaseSurvivesRollingRestart() throws Exception {
         once(
                 cluster.url("a"),
