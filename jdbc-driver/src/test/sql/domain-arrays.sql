@@ -87,3 +87,11 @@ SELECT v FROM calls ORDER BY v;
 --> 1
 --> 2
 --> 3
+
+-- A parameter or variable of the base array type cannot be compared either.
+CREATE DOMAIN d AS int;
+DO $$DECLARE a d[]; b int[]; BEGIN PERFORM a = b; END$$;
+--> ERROR 42883
+PREPARE with_base (int[]) AS SELECT '{1}'::d[] = $1;
+--> ERROR 42883
+DO $$DECLARE a d[] := '{1}'; BEGIN CASE a WHEN ARRAY[1::d] THEN NULL; END CASE; END$$;

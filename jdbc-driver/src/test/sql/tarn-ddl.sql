@@ -73,3 +73,8 @@ ALTER TABLE unprintable ADD CHECK ((a, (a, b)) <> (1, (1, true)));
 CREATE FUNCTION unprinted(a int) RETURNS bool RETURN ROW(a)::record = ROW(1);
 --> ERROR 0A000
 ALTER TABLE unprintable ALTER b TYPE bool USING ROW(a)::record = ROW(1);
+
+CREATE TABLE collated_keys (s varchar);
+CREATE INDEX ON collated_keys (((s COLLATE "C")::text));
+--> ERROR 0A000
+CREATE INDEX ON collated_keys ((s::text) COLLATE "C");

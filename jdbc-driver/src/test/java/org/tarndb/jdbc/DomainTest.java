@@ -79,6 +79,13 @@ class DomainTest {
     }
 
     @Test
+    void comparesArrayOfDomainWithArrayParameter() throws SQLException {
+        PreparedStatement query = connection.prepareStatement("SELECT 1 WHERE '{1}'::positive[] = ?");
+        query.setArray(1, connection.createArrayOf("int4", new Integer[] {1}));
+        assertTrue(query.executeQuery().next());
+    }
+
+    @Test
     void checksBatchedParameters() throws SQLException {
         PreparedStatement insert = connection.prepareStatement("INSERT INTO t (p) VALUES (?)");
         for (int value : new int[] {1, 2, 0}) {

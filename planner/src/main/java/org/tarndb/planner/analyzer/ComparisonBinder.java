@@ -88,7 +88,7 @@ final class ComparisonBinder {
     }
 
     private void unify(String operator, List<Expr> operands, List<DomainDef.@Nullable Use> domains) {
-        DomainBinder.requireSameArrays(operator, operands, domains);
+        DomainBinder.requireSameArrays(operator, operands, domains, context);
         DomainBinder.unify(operands, domains, context);
     }
 

@@ -84,10 +84,11 @@ public final class DomainBinder {
 
     /**
      * Rejects the operands of an array operator if they differ in the domain of their elements, or if only one is a vector.
-     * Overload resolution sees neither. A parameter without a domain is exempt, because the embedded driver cannot
-     * give it one.
+     * Overload resolution sees neither. A parameter of the embedded driver is exempt, because its value cannot
+     * have a domain.
      */
-    public static void requireSameArrays(String operator, List<Expr> values, List<DomainDef.@Nullable Use> domains) {
+    public static void requireSameArrays(
+            String operator, List<Expr> values, List<DomainDef.@Nullable Use> domains, BindContext context) {
         Map<Long, String> types = new LinkedHashMap<>();
         for (int i = 0; i < values.size() && types.size() < 2; i++) {
             SqlType type = values.get(i).type();
@@ -96,7 +97,9 @@ public final class DomainBinder {
                 types.put(domain.oid(), domain.definition().name() + "[]");
             } else if (type.kind() == TypeKind.ARRAY
                     && !Coercer.isRecord(type.element())
-                    && !(values.get(i) instanceof ParameterRef)) {
+                    && !(values.get(i) instanceof ParameterRef parameter
+                            && context.variables() == null
+                            && !context.parameters().usesPostgresRules(parameter.index()))) {
                 types.put(
                         (long) TypeOids.of(type),
                         ParameterTypes.withoutModifiers(type).toString());

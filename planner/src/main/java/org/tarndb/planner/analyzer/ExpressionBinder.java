@@ -131,7 +131,7 @@ public final class ExpressionBinder {
         List<DomainDef.@Nullable Use> domains = domainsOf(nodes);
         String name = call.definition().sqlName();
         if (ARRAY_COMPARISONS.contains(name)) {
-            DomainBinder.requireSameArrays(name.equals("nullif") ? "=" : name, bound, domains);
+            DomainBinder.requireSameArrays(name.equals("nullif") ? "=" : name, bound, domains, context);
         }
         if (domains.stream().allMatch(Objects::isNull)) {
             return;

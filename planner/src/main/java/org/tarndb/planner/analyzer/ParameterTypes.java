@@ -99,7 +99,7 @@ public final class ParameterTypes {
         return argument instanceof Parameter parameter && VOID.equals(declared(parameter.index()));
     }
 
-    private boolean usesPostgresRules(int index) {
+    boolean usesPostgresRules(int index) {
         return declared(index) != null;
     }
 

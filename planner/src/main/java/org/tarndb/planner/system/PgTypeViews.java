@@ -140,7 +140,7 @@ final class PgTypeViews {
 
     private static NamedOid support(PgType type, String action) {
         String kind = type.domain() != null && action.matches("in|recv") ? "domain" : supportKind(type);
-        return kind.matches("aclitem|gtsvector") && action.matches("recv|send")
+        return (kind.equals("aclitem") || kind.equals("gtsvector")) && action.matches("recv|send")
                 ? NamedOid.NONE
                 : PgFunctions.support(kind, action);
     }

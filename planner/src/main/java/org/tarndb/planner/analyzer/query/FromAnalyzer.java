@@ -407,7 +407,8 @@ record FromAnalyzer(Environment environment, Environment lateral) implements Tab
             OutputColumn left = usingColumn(leftColumns, name, "left");
             OutputColumn right = usingColumn(rightColumns, name, "right");
             List<Expr> pair = List.of(left.expr(), right.expr());
-            DomainBinder.requireSameArrays("=", pair, Arrays.asList(left.domain(), right.domain()));
+            DomainBinder.requireSameArrays(
+                    "=", pair, Arrays.asList(left.domain(), right.domain()), environment.context());
             Expr equality = context.call("=", pair);
             List<Expr> unified = context.coercer().unify("JOIN/USING", pair);
             DomainDef.Use domain = ExpressionDomains.common(Stream.of(left.domain(), right.domain()));

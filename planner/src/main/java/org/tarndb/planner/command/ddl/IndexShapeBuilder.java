@@ -13,6 +13,8 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.SortItem;
@@ -151,6 +153,10 @@ final class IndexShapeBuilder {
         return columns;
     }
 
+    private static boolean isCollateUnderCasts(Expression node) {
+        return node instanceof Cast cast ? isCollateUnderCasts(cast.operand()) : node instanceof Collate;
+    }
+
     /** Converts one key part. As in ORDER BY, nulls sort above all other values by default. */
     private IndexColumn column(CreateIndex.Key key, IndexMethod method) {
         SortItem item = key.item();
@@ -166,6 +172,11 @@ final class IndexShapeBuilder {
                     "index expression",
                     item.expression(),
                     binder -> type.add(binder.bind().expr().type()));
+            // PostgreSQL would move the collation to the key part, and drop a cast that changes nothing.
+            if (type.get(0).baseType().kind().isCharacter() && isCollateUnderCasts(item.expression())) {
+                throw StatementErrors.unsupported("a cast of a COLLATE expression as an index key", item)
+                        .withHint("Write COLLATE after the cast.");
+            }
             column = new IndexColumn(sql, item.descending(), nullsFirst);
         }
         if (key.collation() != null) {

@@ -333,6 +333,7 @@ final class Compiler {
             if (subject != null) {
                 Object value = subject.evaluate(frame);
                 frame.set(slot, value, frame.lastType);
+                frame.caseDomain = frame.lastDomain;
             }
             for (int i = 0; i < conditions.size(); i++) {
                 if (conditions.get(i).test(frame)) {

@@ -11,6 +11,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.plpgsql.PlStatement;
 import org.tarndb.parser.ast.plpgsql.Sql;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SelectItem;
@@ -95,19 +96,17 @@ final class Fragment {
         }
 
         /** Adapts to the current type of the variable, and returns whether the parameter has changed. */
-        boolean update(SqlType type) {
+        boolean update(SqlType type, Frame frame) {
             ColumnDef before = declaration;
             boolean wasField = fieldIndex >= 0;
             Converter declared = variable.type();
             variableType = type;
             fieldIndex = field == null ? -1 : Converter.fieldIndex(type, field);
-            declaration = fieldIndex >= 0
-                    ? ColumnDef.of(type.fields().get(fieldIndex))
-                    : new ColumnDef("", type, true, null)
-                            .withDomain(
-                                    declared == null
-                                            ? null
-                                            : declared.declaration().domain());
+            SqlType.Domain domain = declared != null
+                    ? declared.declaration().domain()
+                    : variable.name().equals(PlStatement.CASE_SUBJECT) ? frame.caseDomain : null;
+            declaration =
+                    ColumnDef.of(fieldIndex >= 0 ? type.fields().get(fieldIndex) : new SqlType.Field("", type, domain));
             return wasField != (fieldIndex >= 0) || !declaration.equals(before);
         }
 
@@ -273,7 +272,7 @@ final class Fragment {
     @SuppressWarnings("ReferenceEquality") // An equal type only causes a check.
     private void follow(Reference reference, Frame frame) {
         SqlType type = frame.types[reference.variable.slot()];
-        if (type != reference.variableType && reference.update(type)) {
+        if (type != reference.variableType && reference.update(type, frame)) {
             variables = null;
             prepared = null;
             binding = null;

@@ -52,6 +52,9 @@ final class Frame implements PooledContext, NestedStatements.Activation {
     /** The domain of that value, or null. */
     SqlType.@Nullable Domain lastDomain;
 
+    /** The domain of the subject of the CASE statement whose conditions are being tested, or null. */
+    SqlType.@Nullable Domain caseDomain;
+
     /** The pending conversion of the value of RETURN, or null. */
     @Nullable
     Supplier<@Nullable Object> returned;
