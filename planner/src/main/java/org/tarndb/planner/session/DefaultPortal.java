@@ -49,6 +49,7 @@ final class DefaultPortal implements Portal {
     private boolean started;
     private boolean failed;
     private boolean buffered;
+    private boolean active;
     private @Nullable Rows rows;
     private long updateCount;
 
@@ -118,13 +119,27 @@ final class DefaultPortal implements Portal {
         if (rows != null && !failed) {
             failed = true;
             current = null;
-            rows = materialize.apply(rows);
+            active = true;
+            try {
+                rows = materialize.apply(rows);
+            } finally {
+                active = false;
+            }
             failed = false;
         }
     }
 
     boolean isBuffered() {
         return buffered;
+    }
+
+    /** Returns whether the portal is computing rows, so that the caller is a routine in its query. */
+    boolean isActive() {
+        return active;
+    }
+
+    boolean hasFailed() {
+        return failed;
     }
 
     Footprint footprint() {
@@ -162,13 +177,18 @@ final class DefaultPortal implements Portal {
 
     private Result execute(boolean onDemand) {
         DefaultPreparedSql prepared = statement.prepared();
-        // Lazy locks and side effects need a transaction that lasts until the last row is fetched.
-        return statement.execute(
-                parameters,
-                cancellation,
-                onDemand
-                        && prepared != null
-                        && !prepared.session().transaction().commitsEachStatement());
+        active = query != null;
+        try {
+            // Lazy locks and side effects need a transaction that lasts until the last row is fetched.
+            return statement.execute(
+                    parameters,
+                    cancellation,
+                    onDemand
+                            && prepared != null
+                            && !prepared.session().transaction().commitsEachStatement());
+        } finally {
+            active = false;
+        }
     }
 
     /** Starts the portal with the result of a routine's query. It can move backward if it has a buffer. */
@@ -336,11 +356,14 @@ final class DefaultPortal implements Portal {
     }
 
     private boolean advance(Rows source) {
+        active = true;
         try {
             return source.next();
         } catch (TarnException e) {
             DefaultPreparedSql prepared = Objects.requireNonNull(statement.prepared());
             throw prepared.session().identity().redact(e, prepared);
+        } finally {
+            active = false;
         }
     }
 

@@ -71,7 +71,7 @@ record PortalCursor(SessionObjects objects, String name, DefaultPortal portal, C
     @Override
     public void close() {
         if (objects.isOpen(name, portal)) {
-            objects.closePortal(name);
+            objects.closeCursor(name);
         }
     }
 }

@@ -381,8 +381,7 @@ final class SessionCommands {
         if (node.name() == null) {
             objects.closePortals();
         } else {
-            objects.portal(node.name().text());
-            objects.closePortal(node.name().text());
+            objects.closeCursor(node.name().text());
         }
     }
 

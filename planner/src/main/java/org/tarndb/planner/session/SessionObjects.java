@@ -212,9 +212,24 @@ final class SessionObjects {
         portal.close();
     }
 
+    /** Executes CLOSE, which a cursor's own query must not do. */
+    void closeCursor(String name) {
+        if (portal(name).isActive()) {
+            throw new TarnException(ErrorCode.INVALID_CURSOR_STATE, "cannot drop active portal \"" + name + "\"");
+        }
+        closePortal(name);
+    }
+
+    /** Closes the portals that are not computing rows. */
     void closePortals() {
-        closePortal("");
-        List.copyOf(portals.keySet()).forEach(this::closePortal);
+        if (unnamedPortal != null && !unnamedPortal.isActive()) {
+            closePortal("");
+        }
+        Map.copyOf(portals).forEach((name, portal) -> {
+            if (!portal.isActive()) {
+                closePortal(name);
+            }
+        });
     }
 
     /** Returns the number of the newest named portal, for {@link #closePortalsAfter}. */
@@ -244,7 +259,7 @@ final class SessionObjects {
         return found;
     }
 
-    /** Closes all portals, except for cursors WITH HOLD that a committed transaction declared. */
+    /** Closes all portals, except for cursors WITH HOLD that a committed transaction declared and completed. */
     void endTransaction(boolean committed) {
         closePortal("");
         if (!loops.isEmpty()) {
@@ -252,7 +267,7 @@ final class SessionObjects {
         }
         if (!portals.isEmpty()) {
             Map.copyOf(portals).forEach((name, portal) -> {
-                if (committed && portal.lifetime() == Lifetime.UNTIL_ROLLBACK) {
+                if (committed && portal.lifetime() == Lifetime.UNTIL_ROLLBACK && !portal.hasFailed()) {
                     portal.setLifetime(Lifetime.UNTIL_CLOSED);
                 }
                 if (portal.lifetime() != Lifetime.UNTIL_CLOSED) {
@@ -265,7 +280,8 @@ final class SessionObjects {
     void close() {
         closeStatement("");
         closeNamedStatements();
-        closePortals();
+        closePortal("");
+        closePortalsAfter(0);
     }
 
     private void reserve(String name, Object object, Footprint content) {
