@@ -306,8 +306,8 @@ final class ComparisonBinder {
     }
 
     /**
-     * Infers the types in an IN list, whose operand comes first. As in PostgreSQL, two or more values without columns get
-     * their common type with the operand, and any other value is compared separately.
+     * Infers the types in an IN list, whose operand comes first. As in PostgreSQL, two or more values without columns
+     * get their common type with the operand, and any other value is compared separately.
      */
     private void resolveList(List<Expr> all) {
         Coercer coercer = context.coercer();

@@ -28,7 +28,8 @@ public interface RoutineLanguage {
 
         /**
          * Runs the routine, and returns a value of its {@linkplain Routine#result result type}. A trigger function
-         * returns a row or null. The result of a set-returning or {@code void} routine is ignored.
+         * returns a row or null. The result of a set-returning or {@code void} routine is ignored. The body must check
+         * the domains of the values and rows that it returns, because the caller does not.
          */
         @Nullable
         Object invoke(Invocation call);

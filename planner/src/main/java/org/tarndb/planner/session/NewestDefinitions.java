@@ -88,7 +88,7 @@ final class NewestDefinitions {
         return result;
     }
 
-    /** Throws SCHEMA_CHANGED if a name or label in the stored SQL of an object could denote another one in the snapshot. */
+    /** Throws SCHEMA_CHANGED if a name or label in an object's stored SQL has another meaning in the read snapshot. */
     private static void requireSameMeaning(SchemaObject object, Catalog snapshot, Catalog newest) {
         for (Dependency dependency : newest.dependenciesOf(object)) {
             SchemaObject used = newest.object(dependency.referenced().id());

@@ -10,7 +10,7 @@ import org.tarndb.storage.format.RecordCodec;
 
 /** An element of an {@code anyarray}, which carries its own type. */
 public record TypedElement(SqlType type, SqlType.@Nullable Domain domain, Object value) {
-    /** Returns the value of type {@link SystemType#ANYELEMENT}, which consists of the encoded type and the text form. */
+    /** Returns the value of type {@link SystemType#ANYELEMENT}, which holds the encoded type and the text form. */
     public String pack() {
         SqlType unmodified = Objects.requireNonNullElse(TypeOids.builtin(TypeOids.of(type)), type);
         ByteWriter header = new ByteWriter();

@@ -41,7 +41,7 @@ public final class RowAssembler {
         this(table, generated, Map.of());
     }
 
-    /** Creates an assembler. The column references in {@code generated}, and the keys of {@code domainChecks}, are ordinals. */
+    /** Creates an assembler. Column references in {@code generated} and keys of {@code domainChecks} are ordinals. */
     public RowAssembler(TableDef table, List<ColumnValue> generated, Map<Integer, RowExpr> domainChecks) {
         this.checks = new RowExpr[table.columns().size()];
         domainChecks.forEach((ordinal, check) -> checks[ordinal] = check);
