@@ -68,3 +68,6 @@ SET TimeZone = 'JST-9';
 SELECT to_char(now(), 'TZ');
 --> ERROR 0A000
 RESET TimeZone;
+
+SELECT percentile_disc(random()) WITHIN GROUP (ORDER BY n) FROM generate_series(1, 3) n;
+--> ERROR 0A000

@@ -14,9 +14,11 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -120,6 +122,10 @@ record QueryScope(
         if (outer != null && (kind == CallKind.AGGREGATE || kind == CallKind.GROUPING) && call.usesOnlyOuterColumns()) {
             forgetCaptures.run();
             return outer.capture(outer.scope().call(node, kind));
+        }
+        // PostgreSQL evaluates a direct argument once for each group, but an accumulator reads it from each row.
+        if (!node.withinGroup().isEmpty() && call.arguments().stream().anyMatch(Exprs::isVolatile)) {
+            throw StatementErrors.unsupported("a volatile direct argument of an ordered-set aggregate", node);
         }
         Expr result = requireAllowed(node, kind).add(node, call);
         if (!node.withinGroup().isEmpty()
