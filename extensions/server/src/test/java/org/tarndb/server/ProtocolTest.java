@@ -248,6 +248,17 @@ class ProtocolTest {
     }
 
     @Test
+    void parsesWithTypesThatChangedAfterReadSnapshot() throws IOException {
+        client.query("CREATE DOMAIN changed AS int; ALTER TABLE t ADD n changed");
+        client.query("BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+        other.query("ALTER DOMAIN changed ADD CHECK (VALUE > 0)");
+        assertEquals(
+                "1 Z(T)",
+                client.parse("", "INSERT INTO t (id, n) VALUES (1, $1)").sync());
+        client.query("ROLLBACK; DROP DOMAIN changed CASCADE");
+    }
+
+    @Test
     void chainsBlocks() throws IOException {
         assertEquals("C(INSERT 0 1) E(25P01) Z(I)", client.query("INSERT INTO t VALUES (1); COMMIT AND CHAIN"));
         assertEquals(

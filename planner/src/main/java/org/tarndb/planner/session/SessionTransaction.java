@@ -319,7 +319,7 @@ final class SessionTransaction {
         } finally {
             locks.releaseTransactionLocksAfter(before);
         }
-        TableDef current = view().catalog().table(table.id());
+        TableDef current = forPlanning(view()).catalog().table(table.id());
         return current == null || !current.hasSameDefinition(table);
     }
 
