@@ -59,6 +59,7 @@ import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
+import org.tarndb.storage.type.TimeZones;
 import org.tarndb.storage.type.TypeKind;
 
 /** The state that all binders of one statement or stored expression share. Not thread-safe. */
@@ -459,6 +460,20 @@ public final class BindContext {
 
     public void setLiterals(@Nullable SessionLiterals literals) {
         this.literals = literals;
+    }
+
+    /** Records that a literal has used the usual meaning of a time zone abbreviation. Stored SQL always does. */
+    void useAbbreviation(String abbreviation) {
+        if (isStoredSql()) {
+            return;
+        }
+        EvaluationContext reader = root.statement;
+        if (reader != null) {
+            TimeZones.requireUsualMeaning(abbreviation, reader.session().zone());
+        }
+        if (root.literals != null) {
+            root.literals.addAbbreviation(abbreviation);
+        }
     }
 
     /** See {@link SessionLiterals#resolve}. */

@@ -215,7 +215,14 @@ public final class Coercer {
             if (RegconfigType.UNACCENT.equals(value) && !text.equals(Long.toString(RegconfigType.UNACCENT.oid()))) {
                 context.useUnaccent((String) text);
             }
-            if (!type.dependsOnZone() || hasOffsets((String) text, type, value)) {
+            if (!type.dependsOnZone()) {
+                return new Literal(type, value);
+            }
+            List<String> abbreviations =
+                    TimeZones.redefinableAbbreviations((String) text).toList();
+            // A definition stores an offset instead. A query keeps a constant, which can match a partial index.
+            if (hasOffsets((String) text, type, value) && (definingStatement == null || abbreviations.isEmpty())) {
+                abbreviations.forEach(context::useAbbreviation);
                 return new Literal(type, value);
             }
             // Plans are shared between sessions, so the text is parsed again in each execution.

@@ -881,7 +881,8 @@ final class SessionSettings {
             return "UTC";
         }
         return zone.getId().contains(":") && zone.normalized() instanceof ZoneOffset offset
-                ? ZoneOffset.ofTotalSeconds(-offset.getTotalSeconds()).getId()
+                ? TimeZones.lettersOf(zone)
+                        + ZoneOffset.ofTotalSeconds(-offset.getTotalSeconds()).getId()
                 : zone.getId();
     }
 

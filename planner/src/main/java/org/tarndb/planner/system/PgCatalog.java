@@ -246,7 +246,9 @@ final class PgCatalog {
     }
 
     private static ViewBuilder<?> timeZoneAbbreviations() {
-        return view("pg_timezone_abbrevs", scan -> TimeZones.abbreviations().entrySet().stream())
+        return view(
+                        "pg_timezone_abbrevs",
+                        scan -> TimeZones.abbreviations(scan.context().session().zone()).entrySet().stream())
                 .column("abbrev", entry -> entry.getKey().toUpperCase(Locale.ROOT))
                 .column(
                         "utc_offset",

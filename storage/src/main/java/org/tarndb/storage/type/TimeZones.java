@@ -68,6 +68,7 @@ public final class TimeZones {
     private static final Pattern RENAMED_ZONES =
             Pattern.compile(".*(Gaza|Guam|Hebron|Hong_Kong|Hongkong|Juba|Karachi|Khartoum|Saipan|Yakutat)");
 
+    private static final Pattern REDEFINABLE = Pattern.compile("(?i)(?<![a-z/])(utc|gmt)(?![-+\\w])");
     private static final Pattern POSIX = Pattern.compile("[a-z]*([+-]?)(1[0-7]|0?\\d)(?::([0-5]\\d))?");
     private static final Pattern POSIX_WITH_SUMMER = Pattern.compile("(?i)[a-z]+[+-]?\\d[\\d:]*[a-z]+[-+\\d:]*(,.+)?");
 
@@ -78,9 +79,19 @@ public final class TimeZones {
 
     private TimeZones() {}
 
-    /** Returns the zone of each abbreviation, which is in lower case. */
-    public static Map<String, ZoneId> abbreviations() {
-        return new TreeMap<>(ABBREVIATIONS);
+    /** Returns the zone of each abbreviation, which is in lower case, in a session. */
+    public static Map<String, ZoneId> abbreviations(ZoneId sessionZone) {
+        Map<String, ZoneId> zones = new TreeMap<>(ABBREVIATIONS);
+        REGIONAL_ABBREVIATIONS.forEach((region, meanings) -> {
+            if (ZoneId.of(region).getRules().equals(sessionZone.getRules())) {
+                zones.putAll(meanings);
+            }
+        });
+        String letters = lettersOf(sessionZone);
+        if (!letters.equals(OTHER_LETTERS)) {
+            zones.replace(letters.toLowerCase(Locale.ROOT), sessionZone);
+        }
+        return zones;
     }
 
     /** Parses a list in which each entry is a zone followed by its abbreviations. */
@@ -128,9 +139,22 @@ public final class TimeZones {
     }
 
     /** Returns the letters of a zone such as {@code GMT+08:00}, or an empty string for a region or a plain offset. */
-    private static String lettersOf(ZoneId zone) {
+    public static String lettersOf(ZoneId zone) {
         String id = zone.getId();
         return id.contains(":") || id.equals(OTHER_LETTERS) ? id.replaceFirst("[+-].*", "") : "";
+    }
+
+    /** Throws FEATURE_NOT_SUPPORTED if a POSIX session zone, such as {@code UTC-2}, redefines an abbreviation. */
+    public static void requireUsualMeaning(String abbreviation, ZoneId sessionZone) {
+        String letters = lettersOf(sessionZone);
+        if (!letters.equals(OTHER_LETTERS) && letters.equalsIgnoreCase(abbreviation)) {
+            throw redefined(letters);
+        }
+    }
+
+    /** Returns the abbreviations in a literal that a POSIX session zone can redefine. */
+    public static Stream<String> redefinableAbbreviations(String text) {
+        return REDEFINABLE.matcher(text).results().map(word -> word.group().toUpperCase(Locale.ROOT));
     }
 
     private static TarnException redefined(String abbreviation) {
@@ -180,9 +204,7 @@ public final class TimeZones {
     }
 
     private static @Nullable ZoneId abbreviated(String abbreviation, ZoneId sessionZone, long epochMicros) {
-        if (!abbreviation.equalsIgnoreCase(OTHER_LETTERS) && abbreviation.equalsIgnoreCase(lettersOf(sessionZone))) {
-            throw redefined(lettersOf(sessionZone));
-        }
+        requireUsualMeaning(abbreviation, sessionZone);
         ZoneRules rules = sessionZone.getRules();
         Instant time = Instant.ofEpochSecond(epochMicros / DateTimes.MICROS_PER_SECOND);
         REDEFINED_ABBREVIATIONS.forEach((region, abbreviations) -> {
@@ -216,12 +238,10 @@ public final class TimeZones {
         return ABBREVIATIONS.get(abbreviation);
     }
 
-    /** Returns whether a literal contains an abbreviation whose meaning depends on the session's zone. */
+    /** Returns whether a literal contains an abbreviation whose meaning depends on the session's region. */
     public static boolean hasRegionalAbbreviation(String text) {
         return Stream.of(text.toLowerCase(Locale.ROOT).split("[^a-z]+", -1))
-                .anyMatch(word -> word.equals("utc")
-                        || word.equals("gmt")
-                        || REGIONAL_ABBREVIATIONS.values().stream().anyMatch(table -> table.containsKey(word))
+                .anyMatch(word -> REGIONAL_ABBREVIATIONS.values().stream().anyMatch(table -> table.containsKey(word))
                         || REDEFINED_ABBREVIATIONS.values().stream().anyMatch(names -> names.contains(word)));
     }
 
