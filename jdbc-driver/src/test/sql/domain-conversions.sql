@@ -262,3 +262,44 @@ SELECT b11();
 --> ERROR 23514
 SELECT * FROM b12() x(a d, b int);
 --> ERROR 23514
+
+-- A running routine sees a new constraint.
+CREATE DOMAIN late AS int;
+CREATE TYPE late_row AS (v late);
+CREATE DOMAIN late_whole AS late_row;
+CREATE TABLE late_values (v late);
+CREATE PROCEDURE constrain() LANGUAGE sql AS 'ALTER DOMAIN late ADD CHECK (VALUE > 0)';
+DO $$DECLARE x late := 1; BEGIN CALL constrain(); x := -1; END$$;
+--> ERROR 23514
+DO $$DECLARE x late; BEGIN CALL constrain(); SELECT -1 INTO x; END$$;
+--> ERROR 23514
+DO $$DECLARE x late_row; BEGIN FOR i IN 1..2 LOOP x.v := -1; CALL constrain(); END LOOP; END$$;
+--> ERROR 23514
+DO $$DECLARE x late_row; BEGIN CALL constrain(); x := ROW(-1); END$$;
+--> ERROR 23514
+DO $$DECLARE x late_row; BEGIN CALL constrain(); x := '(-1)'::text; END$$;
+--> ERROR 23514
+DO $$DECLARE x late[]; BEGIN FOR i IN 1..2 LOOP x[1] := -1; CALL constrain(); END LOOP; END$$;
+--> ERROR 23514
+DO $$DECLARE x late_whole[]; BEGIN ALTER DOMAIN late_whole ADD CHECK ((VALUE).v > 0); x[1].v := -1; END$$;
+--> ERROR 23514
+CREATE FUNCTION late_result() RETURNS late LANGUAGE plpgsql AS 'BEGIN CALL constrain(); RETURN -1; END';
+SELECT late_result();
+--> ERROR 23514
+
+-- A routine keeps working if a type gains or loses a field.
+CREATE TYPE growing AS (a d);
+DO $$DECLARE x growing; BEGIN x.a := 1; ALTER TYPE growing ADD ATTRIBUTE b d; x.a := 2; END$$;
+CREATE TABLE shrinking (z text, a d, l int[]);
+DO $$DECLARE x shrinking; BEGIN x.z := 'z'; ALTER TABLE shrinking DROP z; x.a := 2; x.l[1] := 3; ASSERT x.a = 2 AND x.l[1] = 3; END$$;
+DO $$DECLARE x shrinking; BEGIN x.a := 1; ALTER TABLE shrinking ADD m int[]; x.m[1] := 4; END$$;
+--> ERROR 42703
+DO $$DECLARE x growing; BEGIN ALTER TYPE growing DROP ATTRIBUTE a; x.b := -2; END$$;
+--> ERROR 23514
+DO $$DECLARE x growing[] := '{"(1,2)"}'; BEGIN ALTER TYPE growing DROP ATTRIBUTE a; x[2].b := 3; ASSERT x::text = '{(2),(3)}'; END$$;
+
+CREATE FUNCTION null_row() RETURNS SETOF c LANGUAGE plpgsql AS 'BEGIN RETURN NEXT NULL; END';
+SELECT null_row()::text;
+--> (,)
+SELECT v FROM unnest(ARRAY[ROW(1::d)]) x (v d);
+--> 1

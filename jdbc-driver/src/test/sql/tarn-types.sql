@@ -55,10 +55,12 @@ SET TIME ZONE 'CST7CDT,M4.1.0,M10.5.0';
 --> ERROR 0A000
 
 -- In PostgreSQL, the letters of a POSIX session zone become an abbreviation for its offset.
+SELECT '2020-01-01 UTC'::timestamptz < now();
+--> true
 SET TimeZone = 'UTC-2';
 SELECT to_char('2020-01-01 GMT'::timestamptz, 'HH24 TZ');
 --> 02 UTC
-SELECT '2020-01-01 UTC'::timestamptz;
+SELECT '2020-01-01 UTC'::timestamptz < now();
 --> ERROR 0A000
 SELECT now() AT TIME ZONE 'UTC';
 --> ERROR 0A000
@@ -71,3 +73,17 @@ RESET TimeZone;
 
 SELECT percentile_disc(random()) WITHIN GROUP (ORDER BY n) FROM generate_series(1, 3) n;
 --> ERROR 0A000
+
+-- PostgreSQL rejects the type of the field, and Tarn checks its value.
+CREATE DOMAIN above_zero AS int CHECK (VALUE > 0);
+SELECT v FROM unnest(ARRAY[ROW(-1)]) x (v above_zero);
+--> ERROR 23514
+
+-- In an index, UTC has one meaning.
+CREATE TABLE moments (z timestamptz);
+CREATE FUNCTION is_recent(z timestamptz) RETURNS bool IMMUTABLE LANGUAGE sql AS $$SELECT z > '2020-01-01 UTC'$$;
+CREATE INDEX ON moments (is_recent(z)) WHERE z > '2000-01-01 GMT';
+SET TimeZone = 'GMT-8';
+SELECT pg_get_expr(indpred, indrelid) FROM pg_index WHERE indrelid = 'moments'::regclass;
+--> (z > '2000-01-01 08:00:00+08'::timestamp with time zone)
+RESET TimeZone;

@@ -83,9 +83,9 @@ public final class DomainBinder {
     }
 
     /**
-     * Rejects the operands of an array operator if they differ in the domain of their elements, or if only one is a vector.
-     * Overload resolution sees neither. A parameter of the embedded driver is exempt, because its value cannot
-     * have a domain.
+     * Rejects the operands of an array operator if they differ in the domain of their elements, or if only one is a
+     * vector. Overload resolution sees neither difference. A parameter of the embedded driver is exempt, because its
+     * value cannot have a domain.
      */
     public static void requireSameArrays(
             String operator, List<Expr> values, List<DomainDef.@Nullable Use> domains, BindContext context) {
@@ -161,7 +161,7 @@ public final class DomainBinder {
     }
 
     /** Checks the fields of a row, or array of rows, that was converted from a type. Returns any other value unchanged. */
-    static Expr checkFields(Expr value, SqlType from, BindContext context) {
+    public static Expr checkFields(Expr value, SqlType from, BindContext context) {
         SqlType row = value.type().baseType();
         if (row.kind() != TypeKind.ROW) {
             return value;

@@ -11,7 +11,6 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
-import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainConversion;
 import org.tarndb.planner.analyzer.Routines;
 import org.tarndb.planner.analyzer.SessionLiterals;
@@ -28,11 +27,9 @@ import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.Variables;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -60,10 +57,7 @@ public final class SqlLanguage implements RoutineLanguage {
 
     @Override
     public Body compile(Routine routine, IntFunction<KeptLiterals> literals, EvaluationContext context) {
-        Catalog catalog = context.statements().catalog();
-        SearchPath path = context.session().searchPath();
-        return new SqlBody(
-                routine, literals, new DomainConversion(routine.result(), () -> BindContext.of(catalog, path)));
+        return new SqlBody(routine, literals);
     }
 
     /** Prepares each statement when it first runs, because it may depend on the earlier ones. */
@@ -77,8 +71,8 @@ public final class SqlLanguage implements RoutineLanguage {
         private final List<SessionLiterals> literals;
         private final DomainConversion resultDomains;
 
-        SqlBody(Routine routine, IntFunction<KeptLiterals> literals, DomainConversion resultDomains) {
-            this.resultDomains = resultDomains;
+        SqlBody(Routine routine, IntFunction<KeptLiterals> literals) {
+            this.resultDomains = new DomainConversion(routine.result());
             this.routine = routine;
             this.inputs = routine.inputs();
             this.variables = Variables.ofArguments(routine);

@@ -46,7 +46,7 @@ public final class ColumnConversion implements RowExpression {
             BindContext names,
             EvaluationContext context) {
         this.value = RowExpressionBinder.compact(value).compile();
-        this.domainCheck = new DomainConversion(column, () -> names).from(value.type(), domain);
+        this.domainCheck = new DomainConversion(column).from(value.type(), domain, () -> names);
         this.column = column;
         this.label = table.name() + "." + column.name();
         this.context = context;

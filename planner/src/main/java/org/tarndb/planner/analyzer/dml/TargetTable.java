@@ -75,7 +75,7 @@ public final class TargetTable {
         Map<Integer, RowExpr> checks = new HashMap<>();
         for (int i = 0; i < table.columns().size(); i++) {
             ColumnDef column = column(i);
-            RowExpr check = conversionTo(i).from(SqlType.UNKNOWN, null);
+            RowExpr check = conversionTo(i).from(SqlType.UNKNOWN, null, () -> context);
             if (check != null) {
                 checks.put(i, check);
             }
@@ -97,11 +97,11 @@ public final class TargetTable {
         return new ColumnValue(
                 ordinal,
                 new RowExpr(value.expr()),
-                conversionTo(ordinal).from(value.expr().type(), value.domain()));
+                conversionTo(ordinal).from(value.expr().type(), value.domain(), () -> context));
     }
 
     private DomainConversion conversionTo(int ordinal) {
-        return conversions.computeIfAbsent(ordinal, unused -> new DomainConversion(column(ordinal), () -> context));
+        return conversions.computeIfAbsent(ordinal, unused -> new DomainConversion(column(ordinal)));
     }
 
     private ColumnDef column(int ordinal) {
@@ -114,7 +114,7 @@ public final class TargetTable {
                 unused -> new ColumnValue(
                         ordinal,
                         new RowExpr(DefaultBinder.bind(column(ordinal), context)),
-                        conversionTo(ordinal).from(SqlType.UNKNOWN, null)));
+                        conversionTo(ordinal).from(SqlType.UNKNOWN, null, () -> context)));
     }
 
     /** Resolves the column list of COPY. An empty list stands for all columns. */

@@ -14,6 +14,7 @@ import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.SnapshotRelation;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
@@ -203,7 +204,14 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
     }
 
     private Expr checkResult(FunctionCall call, Expr row) {
-        return DomainBinder.checkResult(call.name().last().text(), call.arguments(), row, environment.context());
+        BindContext context = environment.context();
+        Expr checked = DomainBinder.checkResult(call.name().last().text(), call.arguments(), row, context);
+        // A column definition list can give domains to the records of any function. A routine checks its own result.
+        return checked.equals(row)
+                        && row.type().isPseudoType()
+                        && context.coercer().routineOf(call.name()) == null
+                ? DomainBinder.checkFields(row, SqlType.UNKNOWN, context)
+                : checked;
     }
 
     /** Replaces the rows that the functions return with their fields. */

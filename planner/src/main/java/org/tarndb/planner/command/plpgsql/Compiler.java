@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -624,7 +625,14 @@ final class Compiler {
         }
         Function<Frame, @Nullable Object> value =
                 outputs.isEmpty() ? result(node, scope).<@Nullable Object>andThen(Supplier::get) : this::outputs;
-        return Step.of(frame -> Objects.requireNonNull(frame.call.rows()).accept(value.apply(frame)));
+        // As in PostgreSQL, a null row becomes a row of NULLs.
+        SqlType type = Objects.requireNonNull(routine).result().type();
+        Object missing =
+                type.kind() == TypeKind.ROW ? Collections.nCopies(type.fields().size(), null) : null;
+        return Step.of(frame -> {
+            Object row = value.apply(frame);
+            Objects.requireNonNull(frame.call.rows()).accept(row == null ? missing : row);
+        });
     }
 
     private Step returnQuery(PlStatement.ReturnQuery node, BlockScope scope) {

@@ -39,7 +39,7 @@ final class Converter {
         this.declaration = declaration;
         this.type = declaration.type();
         this.names = names;
-        this.domains = new DomainConversion(declaration, this::binding);
+        this.domains = new DomainConversion(declaration);
     }
 
     private BindContext binding() {

@@ -24,10 +24,12 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -224,7 +226,11 @@ abstract class Target {
         private @Nullable Binding binding;
 
         private record Binding(
-                List<SqlType> types, Converter value, CompiledExpr result, SqlType.@Nullable Domain domain) {}
+                Catalog catalog,
+                List<SqlType> types,
+                Converter value,
+                CompiledExpr result,
+                SqlType.@Nullable Domain domain) {}
 
         Part(Variable variable, List<PlStatement.Selector> path, BlockScope scope) {
             this.variable = variable;
@@ -261,34 +267,45 @@ abstract class Target {
                 arguments.set(types.size(), frame.lastType, index);
                 types.add(frame.lastType);
             }
-            Binding bound = binding != null && binding.types.equals(types) ? binding : bind(types);
+            Catalog catalog = frame.statements().catalog();
+            Binding bound = binding != null && binding.catalog == catalog && binding.types.equals(types)
+                    ? binding
+                    : bind(types, catalog);
             binding = bound;
             arguments.set(1, bound.value.type(), convert(bound.value, value, from, domain, frame));
             frame.arguments = arguments;
             variable.assign(frame, bound.result.value(frame), type, bound.domain);
         }
 
-        private Binding bind(List<SqlType> types) {
-            NameResolver names = scope.unit().names();
+        private Binding bind(List<SqlType> types, Catalog catalog) {
+            NameResolver names = new NameResolver(catalog, scope.unit().names().path());
             BindContext context = new BindContext(
                     names,
                     new ParameterTypes(ParameterTypes.declarations(new ArrayList<>(types))),
                     Cancellation.never());
             Converter declared = variable.type();
-            ColumnPart part = new ColumnPart(
-                    declared == null
+            ColumnDef column = (declared == null
                             ? new ColumnDef(variable.name(), types.get(0), true, null)
-                            : declared.declaration().withName(variable.name()),
-                    steps,
-                    new ExpressionBinder(context, new RowScope(), "assignment"),
-                    context);
+                            : declared.declaration().withName(variable.name()))
+                    .refresh(catalog);
+            ExpressionBinder binder = new ExpressionBinder(context, new RowScope(), "assignment");
+            ColumnPart part = new ColumnPart(column, steps, binder, context);
             Expr result = part.assign(
-                    new ParameterRef(0, types.get(0)),
+                    new ParameterRef(0, column.type()),
                     new ParameterRef(1, part.target().type()),
                     part.target().domain(),
                     expr -> expr);
+            if (!column.type().equals(types.get(0))) {
+                // The variable keeps the fields that its type had, so the part must also exist in that version.
+                ColumnPart unused = new ColumnPart(column.withType(types.get(0)), steps, binder, context);
+                result = new CastExpr(result, types.get(0));
+            }
             return new Binding(
-                    types, new Converter(part.target(), names), ExprCompiler.compile(result), part.resultDomain());
+                    catalog,
+                    types,
+                    new Converter(part.target(), names),
+                    ExprCompiler.compile(result),
+                    part.resultDomain());
         }
     }
 }
