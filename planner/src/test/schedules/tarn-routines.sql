@@ -51,3 +51,24 @@ b: SELECT bump()
 --> b waits
 a: COMMIT
 --> b: [[2]]
+
+-- DDL does not wait for a stable function, whose rows keep their values.
+a: CREATE TABLE w (a int, b int); INSERT INTO w VALUES (1, 2), (3, 4)
+--> a: 2
+a: CREATE FUNCTION copies() RETURNS SETOF text STABLE LANGUAGE plpgsql AS 'DECLARE x w; BEGIN FOR x IN TABLE w LOOP PERFORM pg_advisory_xact_lock(1); RETURN NEXT x::text; END LOOP; END'
+a: SELECT pg_try_advisory_lock(1)
+--> a: [[true]]
+b: SELECT copies()
+--> b waits
+a: ALTER TABLE w DROP a, ADD z int DEFAULT 9
+a: SELECT pg_advisory_unlock(1)
+--> a: [[true]]
+--> b: [[(2,9)], [(4,9)]]
+a: SELECT pg_try_advisory_lock(1)
+--> a: [[true]]
+b: SELECT copies()
+--> b waits
+a: ALTER TABLE w ALTER b TYPE numeric USING b / 100.0
+a: SELECT pg_advisory_unlock(1)
+--> a: [[true]]
+--> b: error 40001

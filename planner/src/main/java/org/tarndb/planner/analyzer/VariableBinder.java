@@ -2,18 +2,24 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Parameter;
+import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.expr.RowField;
+import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -103,7 +109,45 @@ record VariableBinder(Variables variables, BindContext context) {
                 variables.declarations().get(index).refresh(context.names().catalog());
         Expr value = declared.type().kind() == TypeKind.UNKNOWN
                 ? Literal.ofNull(SqlType.UNKNOWN)
-                : new ParameterRef(index, declared.type());
+                : withAddedColumns(
+                        new ParameterRef(index, declared.type()),
+                        variables.declarations().get(index).type());
         return OutputColumn.of(name.get(name.size() - 1), value).withDomain(declared.domain());
+    }
+
+    /**
+     * Gives a row of an older version of a table the values that the table's rows got for the added columns. DDL does not
+     * wait for the routine that has read the row. Throws SCHEMA_CHANGED if these values are not known.
+     */
+    private Expr withAddedColumns(Expr row, SqlType assigned) {
+        CompositeDef old = assigned.baseType().compositeDef();
+        CompositeDef current = row.type().baseType().compositeDef();
+        TableDef table = old == null || old.equals(current)
+                ? null
+                : context.names().catalog().table(old.id());
+        if (old == null || current == null || table == null) {
+            return row;
+        }
+        boolean isArray = assigned.kind() == TypeKind.ARRAY;
+        List<Expr> fields = new ArrayList<>(isArray ? List.of() : RowField.all(row));
+        for (int i = 0; i < current.fields().size(); i++) {
+            ColumnDef column = table.columns().get(i);
+            Object missing = table.missingValue(i);
+            boolean added = current.numberOf(i)
+                    > old.fields().size() + old.droppedNumbers().size();
+            if (added && missing != null && !isArray) {
+                fields.set(i, new Literal(column.type(), missing));
+            } else if (added && (missing != null || column.effectiveDefault() != null)) {
+                throw new TarnException(
+                        ErrorCode.SCHEMA_CHANGED,
+                        "column \"" + column.name() + "\" was added while a value of type " + assigned + " was in use");
+            }
+        }
+        if (isArray) {
+            return row;
+        }
+        Expr exists =
+                context.call("=", List.of(context.call("num_nulls", List.of(row)), new Literal(SqlType.INTEGER, 0L)));
+        return new Case(List.of(new Case.When(exists, new RowValue(fields, row.type()))), row, row.type());
     }
 }

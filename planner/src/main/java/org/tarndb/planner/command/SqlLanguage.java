@@ -27,12 +27,15 @@ import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.Variables;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -70,6 +73,7 @@ public final class SqlLanguage implements RoutineLanguage {
         private final @Nullable PreparedSql[] prepared;
         private final List<SessionLiterals> literals;
         private final DomainConversion resultDomains;
+        private @Nullable Catalog checkedCatalog;
 
         SqlBody(Routine routine, IntFunction<KeptLiterals> literals) {
             this.resultDomains = new DomainConversion(routine.result());
@@ -137,6 +141,7 @@ public final class SqlLanguage implements RoutineLanguage {
                                 statements
                                         .execute(statement, values, routine.isReadOnly(), maxRows)
                                         .rows(),
+                                statement,
                                 call,
                                 results);
                     }
@@ -158,9 +163,11 @@ public final class SqlLanguage implements RoutineLanguage {
             return error.withContext(describe(routine.definition()) + " statement " + number);
         }
 
-        private PendingRows pending(@Nullable Rows result, Invocation call, Consumer<@Nullable Object> results) {
+        private PendingRows pending(
+                @Nullable Rows result, PreparedSql statement, Invocation call, Consumer<@Nullable Object> results) {
             Rows rows = result == null ? new ListRows(List.of(), List.of()) : result;
             try {
+                requireSamePositions(call.context().statements(), statement);
                 boolean fields = Routines.returnsFields(routine, rows.columns());
                 if (!fields) {
                     requireSameFields(rows.columns().get(0).type());
@@ -187,6 +194,22 @@ public final class SqlLanguage implements RoutineLanguage {
             } catch (TarnException e) {
                 rows.close();
                 throw e;
+            }
+        }
+
+        /** Throws SCHEMA_CHANGED if the statement and the caller disagree on the positions of the result's fields. */
+        private void requireSamePositions(NestedStatements statements, PreparedSql statement) {
+            SqlType type = routine.result().type();
+            CompositeDef expected = type.compositeDef();
+            Catalog catalog = expected == null ? null : statements.catalogOf(statement);
+            if (expected != null && catalog != null && catalog != checkedCatalog) {
+                CompositeDef actual =
+                        Objects.requireNonNull(TypeDef.refresh(type, catalog).compositeDef());
+                if (!actual.droppedNumbers().equals(expected.droppedNumbers())) {
+                    throw new TarnException(
+                            ErrorCode.SCHEMA_CHANGED, "type " + type + " changed after the statement was planned");
+                }
+                checkedCatalog = catalog;
             }
         }
 

@@ -85,6 +85,9 @@ public interface NestedStatements {
     /** Returns the catalog that the next statement would see. */
     Catalog catalog();
 
+    /** Returns the catalog that determined the result columns of a statement's last execution. */
+    Catalog catalogOf(PreparedSql statement);
+
     /** Returns the current settings, which nested statements may have changed since the caller started. */
     SessionInfo session();
 
@@ -119,6 +122,9 @@ public interface NestedStatements {
     /** An open cursor. Row 0 precedes the first row, and another such position follows the last. */
     interface Cursor {
         List<ResultColumn> columns();
+
+        /** Returns the catalog that determined the columns, given the current one. */
+        Catalog catalog(Catalog current);
 
         /** See {@link PreparedSql#isSelect}. */
         boolean isSelect();

@@ -146,6 +146,11 @@ public record PlannedStatement(
                         && privileges.builtIns().stream().allMatch(resolves -> resolves.test(other)));
     }
 
+    /** Returns the current catalog if the plan is bound to it, and otherwise the plan's own. */
+    public Catalog catalog(Catalog current) {
+        return isBoundTo(current) ? current : catalog;
+    }
+
     private boolean readsOnlySystemViews() {
         return plan instanceof RowsPlan
                 && !plan.hasEffects()

@@ -92,6 +92,11 @@ final class DefaultPortal implements Portal {
         return query != null && !failed && lifetime != Lifetime.UNTIL_CLOSED && query.usesTable(id);
     }
 
+    /** Returns the catalog that determined the columns of a query. Any other statement has locked its table. */
+    Catalog catalog(Catalog current) {
+        return query == null ? current : query.catalog(current);
+    }
+
     Cancellation cancellation() {
         return cancellation;
     }

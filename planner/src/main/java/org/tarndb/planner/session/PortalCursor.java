@@ -6,6 +6,7 @@ import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.function.NestedStatements;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -18,6 +19,11 @@ record PortalCursor(SessionObjects objects, String name, DefaultPortal portal, C
     @Override
     public List<ResultColumn> columns() {
         return portal.statement().columns();
+    }
+
+    @Override
+    public Catalog catalog(Catalog current) {
+        return portal.catalog(current);
     }
 
     @Override

@@ -950,6 +950,11 @@ final class StatementExecutor {
         }
 
         @Override
+        public Catalog catalogOf(PreparedSql statement) {
+            return ((DefaultPreparedSql) statement).planned().catalog(catalog());
+        }
+
+        @Override
         public List<Integer> outputArguments(PreparedSql call) {
             DefaultPreparedSql prepared = (DefaultPreparedSql) call;
             if (prepared.isStale()) {

@@ -132,16 +132,29 @@ final class RowType extends NestedType {
         List<@Nullable Object> values = new ArrayList<>();
         for (int i = 0; i < fields.size(); i++) {
             int old = source.positionOf(definition.numberOf(i));
-            values.add(
-                    old < 0
-                            ? null
-                            : Casts.cast(
-                                    elements(value).get(old),
-                                    from.fields().get(old).type(),
-                                    typeAt(i),
-                                    zone));
+            Object field = old < 0 ? null : elements(value).get(old);
+            if (field != null) {
+                requireSameValues(from.fields().get(old), fields.get(i));
+                field = Casts.cast(field, from.fields().get(old).type(), typeAt(i), zone);
+            }
+            values.add(field);
         }
         return values;
+    }
+
+    /** Throws SCHEMA_CHANGED if a change of a field's type may have converted or rejected its values. */
+    private void requireSameValues(Field old, Field current) {
+        Domain domain = current.domain();
+        boolean keepsDomain =
+                domain == null || (old.domain() != null && old.domain().oid() == domain.oid());
+        boolean keepsType = Casts.isIdentity(old.type(), current.type())
+                || old.type().isVersionOf(current.type())
+                || (old.type().kind().isInteger() && current.type().kind().isInteger());
+        if (!keepsDomain || !keepsType) {
+            throw new TarnException(
+                    ErrorCode.SCHEMA_CHANGED,
+                    "type of field \"" + current.name() + "\" changed while a value of type " + this + " was in use");
+        }
     }
 
     /** The modifiers of the fields are part of a named type, so each of its values already satisfies them. */

@@ -310,6 +310,13 @@ public abstract class SqlType {
         return this;
     }
 
+    /** Returns whether both types are the same named row type, or arrays of it, although their fields may differ. */
+    public final boolean isVersionOf(SqlType other) {
+        CompositeDef own = baseType().compositeDef();
+        CompositeDef others = other.baseType().compositeDef();
+        return kind == other.kind && own != null && others != null && own.id() == others.id();
+    }
+
     /** Returns the element type if this is an array type, and otherwise this type. */
     public final SqlType baseType() {
         return kind == TypeKind.ARRAY ? element() : this;

@@ -39,6 +39,7 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -527,7 +528,13 @@ final class Compiler {
     private @Nullable Object outputs(Frame frame) {
         @Nullable Object[] row = new @Nullable Object[outputs.size()];
         for (int i = 0; i < row.length; i++) {
-            row[i] = frame.values[outputs.get(i).slot()];
+            Variable output = outputs.get(i);
+            SqlType declared = Objects.requireNonNull(output.type()).type();
+            SqlType type = frame.types[output.slot()];
+            row[i] = frame.values[output.slot()];
+            if (type.isVersionOf(declared) && !type.equals(declared)) {
+                row[i] = Casts.cast(row[i], type, declared);
+            }
         }
         return row.length == 1 ? row[0] : Arrays.asList(row);
     }
@@ -584,8 +591,11 @@ final class Compiler {
                     throw new TarnException(ErrorCode.DATATYPE_MISMATCH, RECORD_MISMATCH)
                             .withHint("Cast each string constant and NULL in the row to the type of its field.");
                 }
-                if (isRow && !type.equals(converter.type())) {
-                    Converter.requireSameTypes(type.fields(), converter.type().fields(), RECORD_MISMATCH);
+                if (isRow && !type.isVersionOf(converter.type())) {
+                    Converter.requireSameTypes(
+                            type.fields(),
+                            converter.forSource(type, frame).type().fields(),
+                            RECORD_MISMATCH);
                 }
                 return converter.convert(value, type, domain, frame);
             };
@@ -646,7 +656,9 @@ final class Compiler {
                 SqlType type = ResultColumn.rowType(rows.columns());
                 Converter.requireSameTypes(
                         type.fields(),
-                        isRow ? result.fields() : List.of(new SqlType.Field("", result)),
+                        isRow
+                                ? converter.forSource(type, frame).type().fields()
+                                : List.of(new SqlType.Field("", result)),
                         "structure of query does not match function result type");
                 SqlType from = isRow ? type : type.fields().get(0).type();
                 SqlType.Domain domain = isRow ? null : type.fields().get(0).domain();

@@ -10,7 +10,9 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.function.Coercions;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
@@ -26,8 +28,13 @@ final class Converter {
     private final ColumnDef declaration;
     private final SqlType type;
     private final NameResolver names;
+    private final boolean isUserType;
     private final DomainConversion domains;
     private @Nullable List<Converter> fields;
+
+    // The most recent result of forSource, and the catalog that it was chosen for, if any.
+    private Converter version = this;
+    private @Nullable Catalog versionCatalog;
 
     // The method for the most recent source type.
     private @Nullable SqlType source;
@@ -39,6 +46,8 @@ final class Converter {
         this.declaration = declaration;
         this.type = declaration.type();
         this.names = names;
+        this.isUserType =
+                type.baseType().compositeDef() != null || type.baseType().kind() == TypeKind.ENUM;
         this.domains = new DomainConversion(declaration);
     }
 
@@ -64,9 +73,44 @@ final class Converter {
         return type;
     }
 
-    @SuppressWarnings("ReferenceEquality") // An equal type only repeats the choice of the method.
+    /**
+     * Returns the converter to the version of the type that suits a value. A type can change while a routine runs, so a
+     * row keeps its own version, and any other value gets that of {@link Frame#lastCatalog}.
+     */
+    @SuppressWarnings("ReferenceEquality") // Catalogs are compared by identity.
+    Converter forSource(SqlType from, Frame frame) {
+        Catalog catalog = frame.lastCatalog;
+        if (!isUserType || catalog == null) {
+            return this;
+        }
+        if (from.isVersionOf(type)) {
+            if (from.equals(type)) {
+                return this;
+            }
+            if (!from.equals(version.type)) {
+                version = new Converter(declaration.withType(from), names);
+                versionCatalog = null;
+            }
+        } else if (catalog != versionCatalog) {
+            SqlType current = TypeDef.refresh(type, catalog);
+            version = current == type ? this : new Converter(declaration.withType(current), names);
+            versionCatalog = catalog;
+        }
+        return version;
+    }
+
+    /** Converts a value to this version of the type, by way of the one that suits the value. */
     @Nullable
     Object convert(@Nullable Object value, SqlType from, SqlType.@Nullable Domain domain, Frame frame) {
+        Converter first = forSource(from, frame);
+        Object result = first.convertDirectly(value, from, domain, frame);
+        return first.equals(this) ? result : Casts.cast(result, first.type, type);
+    }
+
+    /** Converts a value for which {@link #forSource} has returned this converter. */
+    @SuppressWarnings("ReferenceEquality") // An equal type only repeats the choice of the method.
+    @Nullable
+    Object convertDirectly(@Nullable Object value, SqlType from, SqlType.@Nullable Domain domain, Frame frame) {
         if (from != source) {
             chooseMethod(from);
         }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.Literal;
@@ -195,8 +196,15 @@ final class Fragment {
             bound.privileges.check(frame.session().services().authorizer());
         }
         frame.arguments = arguments;
-        Object value = bound.simple.value(frame);
-        frame.lastType = bound.type;
+        // A copy of a variable keeps the version of its row type.
+        boolean isCopy = expression instanceof ColumnReference
+                && references.length == 1
+                && references[0].field == null
+                && !bound.type.equals(arguments.type(0))
+                && bound.type.isVersionOf(references[0].declaration.type());
+        Object value = isCopy ? arguments.value(0) : bound.simple.value(frame);
+        frame.lastType = isCopy ? references[0].declaration.type() : bound.type;
+        frame.lastCatalog = bound.catalog;
         frame.lastDomain = bound.domain;
         return value;
     }
@@ -208,8 +216,9 @@ final class Fragment {
     }
 
     private @Nullable Object query(Frame frame) {
+        PreparedSql statement = prepare(frame);
         try (Rows rows = frame.statements()
-                .execute(prepare(frame), arguments(frame), readOnly, 2)
+                .execute(statement, arguments(frame), readOnly, 2)
                 .rows()) {
             int columns = Objects.requireNonNull(rows).columns().size();
             if (columns != 1) {
@@ -220,6 +229,7 @@ final class Fragment {
             if (found && rows.next()) {
                 throw new TarnException(ErrorCode.MORE_THAN_ONE_ROW, "query returned more than one row");
             }
+            frame.lastCatalog = frame.statements().catalogOf(statement);
             frame.lastType = rows.columns().get(0).type();
             frame.lastDomain = rows.columns().get(0).domain();
             return value;
@@ -271,7 +281,7 @@ final class Fragment {
 
     @SuppressWarnings("ReferenceEquality") // An equal type only causes a check.
     private void follow(Reference reference, Frame frame) {
-        SqlType type = frame.types[reference.variable.slot()];
+        SqlType type = frame.typeOf(reference.variable.slot());
         if (type != reference.variableType && reference.update(type, frame)) {
             variables = null;
             prepared = null;

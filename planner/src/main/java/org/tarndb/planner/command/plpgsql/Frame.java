@@ -18,6 +18,8 @@ import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.SessionInfo;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -45,12 +47,20 @@ final class Frame implements PooledContext, NestedStatements.Activation {
     final SqlType[] types;
 
     final RoutineLanguage.Invocation call;
+    private final Catalog compiledFor;
 
     /** The type of the value that a {@link Fragment} has just returned. */
     SqlType lastType = SqlType.UNKNOWN;
 
     /** The domain of that value, or null. */
     SqlType.@Nullable Domain lastDomain;
+
+    /**
+     * The catalog with which that value, or the row that is being stored, was computed. The fields of a destination must
+     * come from the same catalog, because they are assigned by position.
+     */
+    @Nullable
+    Catalog lastCatalog;
 
     /** The domain of the subject of the CASE statement whose conditions are being tested, or null. */
     SqlType.@Nullable Domain caseDomain;
@@ -102,6 +112,7 @@ final class Frame implements PooledContext, NestedStatements.Activation {
 
         private final Rows source;
         private final boolean isSelect;
+        private final @Nullable Catalog catalog = lastCatalog;
 
         /** The number of rows to read ahead next, or 0. As in PostgreSQL, an EXIT does not undo their effects. */
         private int prefetch;
@@ -123,6 +134,7 @@ final class Frame implements PooledContext, NestedStatements.Activation {
         /** Returns a cursor that is positioned on the next row, or null at the end. */
         @Nullable
         Rows next() {
+            lastCatalog = catalog;
             if (buffer != null && buffer.next()) {
                 return buffer;
             } else if (exhausted || prefetch == 0) {
@@ -156,10 +168,11 @@ final class Frame implements PooledContext, NestedStatements.Activation {
     }
 
     /** Creates a frame in which all variables are NULL. {@code types} has their declared types. */
-    Frame(String routine, SqlType[] types, RoutineLanguage.Invocation call) {
+    Frame(String routine, SqlType[] types, Catalog compiledFor, RoutineLanguage.Invocation call) {
         this.routine = routine;
         this.values = new @Nullable Object[types.length];
         this.types = types.clone();
+        this.compiledFor = compiledFor;
         this.call = call;
         this.caller = (PooledContext) call.context();
         this.statements = caller.statements();
@@ -194,6 +207,17 @@ final class Frame implements PooledContext, NestedStatements.Activation {
         }
         values[slot] = value;
         types[slot] = type;
+    }
+
+    /** Returns the type of a variable. An unassigned row has the current fields, and any other keeps its own. */
+    SqlType typeOf(int slot) {
+        if (values[slot] == null && types[slot].baseType().compositeDef() != null) {
+            Catalog current = statements.catalog();
+            if (current != compiledFor) {
+                types[slot] = TypeDef.refresh(types[slot], current);
+            }
+        }
+        return types[slot];
     }
 
     private void resize(int slot, long bytes) {

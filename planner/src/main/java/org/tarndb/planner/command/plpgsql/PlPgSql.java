@@ -130,7 +130,7 @@ public final class PlPgSql implements RoutineLanguage {
         String signature =
                 routine == null ? "inline_code_block" : routine.definition().signature();
         return call -> {
-            Frame frame = new Frame(signature, types, call);
+            Frame frame = new Frame(signature, types, scope.unit().names().catalog(), call);
             for (int i = 0; i < inputs.size(); i++) {
                 frame.values[inputs.get(i).slot()] = call.arguments()[i];
             }

@@ -88,8 +88,12 @@ record SqlSteps(BlockScope scope) {
     }
 
     private Result execute(Bound bound, long maxRows, Frame frame) {
-        return frame.statements()
+        Result result = frame.statements()
                 .execute(bound.statement, bound.arguments, scope.unit().readOnly(), maxRows);
+        if (result.rows() != null) {
+            frame.lastCatalog = frame.statements().catalogOf(bound.statement);
+        }
+        return result;
     }
 
     /** Compiles the query of a FOR loop. */
@@ -380,6 +384,7 @@ record SqlSteps(BlockScope scope) {
                     ? Math.max(0, Math.abs(cursor.position() - start) - (row == null ? 1 : 0))
                     : row == null ? 0 : 1;
             if (target != null) {
+                frame.lastCatalog = cursor.catalog(frame.statements().catalog());
                 store(row, types.of(cursor.columns()), target, frame);
             }
             frame.setFound(frame.rowCount);

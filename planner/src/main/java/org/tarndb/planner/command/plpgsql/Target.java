@@ -24,7 +24,6 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.api.Parameters;
-import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
@@ -170,7 +169,7 @@ abstract class Target {
     }
 
     private static SqlType requireAssigned(Variable variable, Frame frame) {
-        SqlType type = frame.types[variable.slot()];
+        SqlType type = frame.typeOf(variable.slot());
         if (type.kind() == TypeKind.UNKNOWN) {
             throw new TarnException(
                     ErrorCode.OBJECT_NOT_IN_STATE, "record \"" + variable.name() + "\" is not assigned yet");
@@ -284,10 +283,11 @@ abstract class Target {
                     new ParameterTypes(ParameterTypes.declarations(new ArrayList<>(types))),
                     Cancellation.never());
             Converter declared = variable.type();
-            ColumnDef column = (declared == null
-                            ? new ColumnDef(variable.name(), types.get(0), true, null)
-                            : declared.declaration().withName(variable.name()))
-                    .refresh(catalog);
+            ColumnDef assigned = declared == null
+                    ? new ColumnDef(variable.name(), types.get(0), true, null)
+                    : declared.declaration().withName(variable.name()).withType(types.get(0));
+            // The value keeps the version of its row type, but gets the current constraints.
+            ColumnDef column = assigned.refresh(catalog).withType(assigned.type());
             ExpressionBinder binder = new ExpressionBinder(context, new RowScope(), "assignment");
             ColumnPart part = new ColumnPart(column, steps, binder, context);
             Expr result = part.assign(
@@ -295,11 +295,6 @@ abstract class Target {
                     new ParameterRef(1, part.target().type()),
                     part.target().domain(),
                     expr -> expr);
-            if (!column.type().equals(types.get(0))) {
-                // The variable keeps the fields that its type had, so the part must also exist in that version.
-                ColumnPart unused = new ColumnPart(column.withType(types.get(0)), steps, binder, context);
-                result = new CastExpr(result, types.get(0));
-            }
             return new Binding(
                     catalog,
                     types,

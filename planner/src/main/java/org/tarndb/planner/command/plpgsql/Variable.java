@@ -38,12 +38,13 @@ record Variable(
             frame.set(slot, value, from.kind() == TypeKind.ROW ? from : SqlType.UNKNOWN);
             return;
         }
-        Object converted = type.convert(value, from, domain, frame);
+        Converter version = type.forSource(from, frame);
+        Object converted = version.convertDirectly(value, from, domain, frame);
         if (converted == null && !type.declaration().nullable()) {
             throw new TarnException(
                     ErrorCode.NULL_VALUE_NOT_ALLOWED,
                     "null value cannot be assigned to variable \"" + name + "\" declared NOT NULL");
         }
-        frame.set(slot, converted, type.type());
+        frame.set(slot, converted, version.type());
     }
 }

@@ -1,0 +1,22 @@
+-- Variables follow the changes that are made to their types while the routine runs.
+CREATE DOMAIN positive AS int CHECK (VALUE > 0);
+CREATE TABLE u (n int, s text);
+DO $$DECLARE x u; BEGIN ALTER TABLE u ALTER n TYPE positive; x.n := -1; INSERT INTO u SELECT x.*; END$$;
+--> ERROR 23514
+DO $$DECLARE x u; BEGIN ALTER TABLE u ALTER s TYPE varchar(2); x.s := 'long'; INSERT INTO u SELECT x.*; END$$;
+--> ERROR 22001
+
+CREATE TABLE t (a int, b int, c int);
+INSERT INTO t VALUES (1, 2, 3);
+--> COUNT 1
+DO $$DECLARE x t := ROW(1, 2, 3); BEGIN
+  BEGIN ALTER TABLE t DROP a; x := x; RAISE 'undo'; EXCEPTION WHEN raise_exception THEN END; ASSERT x.b = 2; END$$;
+DO $$DECLARE x t; BEGIN ALTER TABLE t DROP a; SELECT * INTO x FROM t; INSERT INTO t VALUES (x.b, x.c); END$$;
+DO $$DECLARE x t; BEGIN ALTER TABLE t ADD z int DEFAULT 9; FOR x IN TABLE t LOOP INSERT INTO t SELECT x.*; END LOOP; END$$;
+SELECT b, c, z, count(*) FROM t GROUP BY b, c, z;
+--> 2|3|9|4
+
+CREATE TYPE e AS ENUM ('a', 'b');
+DO $$DECLARE x e; BEGIN
+  ALTER TYPE e RENAME VALUE 'a' TO 'z'; ALTER TYPE e RENAME VALUE 'b' TO 'a'; x := 'a'; ASSERT x::text = 'a'; END$$;
+DO $$DECLARE x e; BEGIN ALTER TYPE e ADD VALUE 'q'; COMMIT; x := 'q'; END$$;
