@@ -259,6 +259,17 @@ class ProtocolTest {
     }
 
     @Test
+    void checksDomainsOfCursorParameters() throws IOException {
+        client.query("BEGIN; CREATE DOMAIN positive AS int CHECK (VALUE > 0)");
+        String replies = client.parse("", "DECLARE c CURSOR FOR SELECT $1::positive")
+                .bind("", "", "-5")
+                .execute("", 0)
+                .sync();
+        assertTrue(replies.endsWith("E(23514) Z(E)"), replies);
+        client.query("ROLLBACK");
+    }
+
+    @Test
     void chainsBlocks() throws IOException {
         assertEquals("C(INSERT 0 1) E(25P01) Z(I)", client.query("INSERT INTO t VALUES (1); COMMIT AND CHAIN"));
         assertEquals(

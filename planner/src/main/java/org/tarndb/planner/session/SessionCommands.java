@@ -241,9 +241,12 @@ final class SessionCommands {
         Cancellation cancellation = planner.context().cancellation();
         DefaultNamedStatement query =
                 prepare(planner.session(), node.query(), planner.parsed().parameterTypes(), cancellation);
-        planner.context()
-                .parameterTargets()
-                .putAll(Objects.requireNonNull(query.prepared()).planned().parameterTargets());
+        DefaultPreparedSql prepared = Objects.requireNonNull(query.prepared());
+        List<ColumnDef> parameters =
+                Objects.requireNonNull(prepared.fixedParameters()).declarations();
+        for (int i = 0; i < parameters.size(); i++) {
+            planner.context().parameterTargets().put(i, parameters.get(i));
+        }
         String sql = planner.parsed().sql();
         return Command.of(query.parameterTypes(), control -> new SessionCommands(control).declare(node, query, sql));
     }
