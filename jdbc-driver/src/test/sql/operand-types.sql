@@ -153,3 +153,18 @@ SELECT percentile_disc(ARRAY[2]) WITHIN GROUP (ORDER BY i), percentile_cont(NULL
 --> NULL|NULL
 SELECT percentile_disc((SELECT 0.5)) WITHIN GROUP (ORDER BY i), (SELECT percentile_disc(0.5) WITHIN GROUP (ORDER BY b)) FROM t;
 --> 1|2
+
+-- An untyped parameter keeps the domain that its first comparison gives it.
+PREPARE twice AS SELECT $1 BETWEEN ds AND ds, ds BETWEEN $2 AND $2, ($3, $3) = (ds, ds), ($4, 1) IN ((ds, 2), (ds, 1)), $5 = coalesce($5, ds) FROM t;
+EXECUTE twice('{1}', '{1}', '{1}', '{1}', '{1}');
+--> true|true|true|true|true
+PREPARE mixed AS SELECT $1 BETWEEN ds AND a FROM t;
+--> ERROR 42883
+
+-- Printed definitions keep vectors and the domains of array elements.
+CREATE VIEW elements AS SELECT ARRAY[e, 5]::dlist c1, ds IN (SELECT l) c2, (ds, 1) = (SELECT ds, 1) c3 FROM t;
+SELECT regexp_replace(pg_get_viewdef('elements'), '\s+', ' ', 'g');
+-->  SELECT (ARRAY[e, (5)::d])::dlist AS c1, (ds IN ( SELECT t.l)) AS c2, ((ds, 1) = ( SELECT t.ds, 1)) AS c3 FROM t;
+CREATE VIEW vectors AS SELECT max(indkey) OVER () c1, lag(indkey) OVER () c2, nullif(indkey, '2') c3, indkey @> '1' c4, indkey IN (SELECT indkey UNION SELECT '2') c5, array_position(indkey, 1::int2) c6 FROM pg_index;
+SELECT regexp_replace(pg_get_viewdef('vectors'), '\s+', ' ', 'g');
+-->  SELECT max(indkey) OVER () AS c1, lag(indkey) OVER () AS c2, NULLIF(indkey, '2'::int2vector) AS c3, (indkey @> '1'::int2vector) AS c4, (indkey IN ( SELECT pg_index.indkey UNION SELECT '2'::int2vector)) AS c5, array_position((indkey)::smallint[], (1)::smallint) AS c6 FROM pg_index;

@@ -143,7 +143,7 @@ final class ComparisonBinder {
             Collections.replaceAll(
                     operands, Literal.ofNull(ResolvedCall.UNDEFINED_RECORD), Literal.ofNull(SqlType.UNKNOWN));
         }
-        unify(operator, operands, Arrays.asList(left.domain(), right.domain()));
+        unify(operator, operands, Arrays.asList(domainOf(left), domainOf(right)));
         Call result = context.call(operator, operands);
         requireSimilar(left.expr().type(), right.expr().type());
         if (result.type().kind() != TypeKind.BOOLEAN) {
@@ -152,6 +152,13 @@ final class ComparisonBinder {
                     "operator " + operator + " must return type boolean, not type " + result.type());
         }
         return result;
+    }
+
+    /** Returns the domain of an operand. An untyped parameter may have received one since it was bound. */
+    private DomainDef.@Nullable Use domainOf(OutputColumn operand) {
+        return operand.expr() instanceof ParameterRef parameter && Coercer.isUnknown(parameter)
+                ? context.parameters().declarationOf(parameter).domain()
+                : operand.domain();
     }
 
     /** Rejects row values whose fields differ in type. Only the fields of two row constructors are converted. */

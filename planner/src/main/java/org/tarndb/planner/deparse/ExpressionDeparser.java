@@ -62,6 +62,7 @@ import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.ExpressionDomains;
+import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.expr.ColumnRef;
@@ -409,7 +410,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         if (type.isPseudoType() && !(type instanceof SystemType)) {
             return SqlPrinter.quoteLiteral(text);
         }
-        Object value = type.parse(text, deparser.zone());
+        // Normalizing drops the letters of a POSIX zone, because UTC and GMT have their usual meaning in stored SQL.
+        Object value = type.parse(text, deparser.zone().normalized());
         String printed =
                 value instanceof Boolean ? value.toString() : type.format(value, deparser.zone(), deparser.style());
         if (RegconfigType.UNACCENT.equals(value)) {
@@ -603,7 +605,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             } else {
                 boolean accepted =
                         declared.equals("ANY") || (declared.matches("ANY(ELEMENT|NONARRAY|ENUM)") && !term.isUnknown());
-                converted.add(accepted ? term : convert(term, type.unconstrained()));
+                converted.add(
+                        accepted
+                                ? term
+                                : convert(term, declared.equals("ANYCOMPATIBLEARRAY") ? type.unconstrained() : type));
             }
         }
         return converted;
@@ -1014,11 +1019,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     private Term withSubquery(Expression left, String operator, String words, Query query) {
         List<Term> operands = new ArrayList<>();
         for (Expression value : left instanceof RowConstructor row ? row.values() : List.of(left)) {
-            SqlType column = Objects.requireNonNull(bindings.columns().get(query))
-                    .get(operands.size())
-                    .expr()
-                    .type();
-            operands.add(operands(operator, term(value), new Term(Form.SIMPLE, of(column), null, () -> {}))
+            OutputColumn column =
+                    Objects.requireNonNull(bindings.columns().get(query)).get(operands.size());
+            ColumnDef type = of(column.expr().type()).withDomain(column.domain());
+            operands.add(operands(operator, term(value), new Term(Form.SIMPLE, type, null, () -> {}))
                     .get(0));
         }
         // PostgreSQL prints a single field without ROW, and then cannot read it if the field is itself a row.
@@ -1073,10 +1077,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             }
         }
         if (node.operand() instanceof ArrayConstructor array && type.type().kind() == TypeKind.ARRAY) {
-            DomainDef.Use domain = type.domain();
-            return domain == null || domain.array()
-                    ? castArray(array, type)
-                    : cast(castArray(array, of(type.type())), type);
+            ColumnDef base = Objects.requireNonNullElse(ExpressionDomains.commonArray(List.of(type)), of(type.type()));
+            return type.scalarDomain() == null ? castArray(array, type) : cast(castArray(array, base), type);
         }
         if (type.type().compositeDef() != null && queries.asConstructor(node.operand()) instanceof RowConstructor row) {
             return castRow(row, type);

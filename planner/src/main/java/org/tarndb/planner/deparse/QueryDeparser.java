@@ -67,6 +67,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.catalog.ColumnLabels;
@@ -816,7 +817,8 @@ final class QueryDeparser {
     private static @Nullable ColumnDef typeOf(List<OutputColumn> columns, int position) {
         return position < columns.size()
                         && !Coercer.isUnknown(columns.get(position).expr())
-                ? ExpressionDeparser.of(columns.get(position).expr().type().unconstrained())
+                ? ExpressionDeparser.of(ParameterTypes.withoutModifiers(
+                                columns.get(position).expr().type()))
                         .withDomain(columns.get(position).domain())
                 : null;
     }
