@@ -37,8 +37,8 @@ final class DateTimeParser {
     private static final Pattern DATED_TIME = Pattern.compile(
             "(?s).*j\\d.*|" + DATE + "(?:" + SEPARATOR + "\\d+:.*|.*(?:[a-z]/[\\w/+-]+|[a-z]{3}[+-]?\\d[\\w:]*))");
 
-    private static final Pattern TIME = Pattern.compile("t?(\\d+):(\\d+)(?::(\\d+(?:\\.\\d*)?))?");
-    private static final Pattern MINUTES_SECONDS = Pattern.compile("(\\d+):(\\d+\\.\\d*)");
+    private static final Pattern TIME = Pattern.compile("t?(\\d+):(\\d*)(?::(\\d*(?:\\.\\d*)?))?");
+    private static final Pattern MINUTES_SECONDS = Pattern.compile("(\\d+):(\\d*\\.\\d*)");
     private static final Pattern COMPACT_DATE = Pattern.compile("(\\d{2,})(\\d\\d)(\\d\\d)");
     private static final Pattern COMPACT_TIME = Pattern.compile("t?(\\d\\d)(\\d\\d)(\\d\\d(?:\\.\\d*)?)?(?!\\d)");
     private static final Pattern DAY_OF_YEAR = Pattern.compile("(\\d{4})[-. ](\\d{3})(?!\\d)");
@@ -58,6 +58,7 @@ final class DateTimeParser {
     private final List<String> numbers = new ArrayList<>();
 
     private @Nullable Month month;
+    private boolean hasWeekday;
     private boolean yearFirst;
     private boolean beforeChrist;
     private long time = NO_TIME;
@@ -158,11 +159,12 @@ final class DateTimeParser {
 
     private void readField() {
         if (accept(DATE)) {
+            require(!hasWeekday);
             List.of(token.group(1), token.group(3), token.group(4)).forEach(this::addDateField);
         } else if (accept(MINUTES_SECONDS)) {
-            setTime(0, number(1), Double.parseDouble(token.group(2)));
+            setTime(0, number(1), seconds(2));
         } else if (accept(TIME) || ((hasDate() || type.kind().isTimeOfDay()) && accept(COMPACT_TIME))) {
-            setTime(number(1), number(2), token.group(3) == null ? 0 : Double.parseDouble(token.group(3)));
+            setTime(number(1), number(2), seconds(3));
         } else if (accept(OFFSET)) {
             readOffset();
         } else if (accept(DAY_OF_YEAR)) {
@@ -182,7 +184,8 @@ final class DateTimeParser {
 
     private void readWord(String word) {
         switch (word) {
-            case "ad", "at", "on", "t", "tues", "weds", "thur", "thurs" -> {}
+            case "ad", "at", "on", "t" -> {}
+            case "tues", "weds", "thur", "thurs" -> readWord(word.substring(0, 3));
             case "bc" -> beforeChrist = true;
             case "allballs" -> {
                 setTime(0, 0, 0);
@@ -203,7 +206,10 @@ final class DateTimeParser {
             default -> {
                 if (findName(Month.values(), word) != null) {
                     addDateField(word);
-                } else if (findName(DayOfWeek.values(), word) == null) {
+                } else if (findName(DayOfWeek.values(), word) != null) {
+                    require(!hasWeekday && !type.kind().isTimeOfDay());
+                    hasWeekday = true;
+                } else {
                     require(!word.matches("[dhmsy]\\d.*")); // A unit, not the name of a POSIX zone.
                     setZone(word.contains("/") ? TimeZones.forSession(word) : TimeZones.find(word, ZoneOffset.UTC, 0));
                     zoneName = word;
@@ -298,8 +304,13 @@ final class DateTimeParser {
         return found;
     }
 
+    /** Returns the value of a field, which is zero if it is absent or empty. */
     private int number(int group) {
-        return token.group(group) == null ? 0 : Integer.parseInt(token.group(group));
+        return token.group(group) == null ? 0 : Integer.parseInt("0" + token.group(group));
+    }
+
+    private double seconds(int group) {
+        return token.group(group) == null ? 0 : Double.parseDouble("0" + token.group(group));
     }
 
     private void require(boolean condition) {
