@@ -87,3 +87,21 @@ SET TimeZone = 'GMT-8';
 SELECT pg_get_expr(indpred, indrelid) FROM pg_index WHERE indrelid = 'moments'::regclass;
 --> (z > '2000-01-01 08:00:00+08'::timestamp with time zone)
 RESET TimeZone;
+INSERT INTO moments VALUES ('2019-12-31 20:00+00');
+--> COUNT 1
+CREATE INDEX ON moments ((z AT TIME ZONE 'GMT'));
+SET enable_seqscan = off;
+SELECT count(*) FROM moments WHERE z AT TIME ZONE 'GMT' = '2020-01-01 04:00';
+--> 0
+SET TimeZone = 'GMT-8';
+SELECT count(*) FROM moments WHERE z AT TIME ZONE 'GMT' = '2020-01-01 04:00';
+--> ERROR 0A000
+RESET TimeZone;
+RESET enable_seqscan;
+
+-- A column definition list cannot restrict the values in existing records.
+CREATE DOMAIN two_letters AS varchar(2);
+SELECT v FROM unnest(ARRAY[ROW('abc'::varchar)]) x (v two_letters);
+--> ERROR 0A000
+SELECT v FROM ROWS FROM (unnest(ARRAY[ROW(1.25)]) AS (v numeric(3, 1)));
+--> ERROR 0A000

@@ -55,3 +55,28 @@ SELECT at = CURRENT_TIME, at = CURRENT_TIME::time, at BETWEEN CURRENT_TIME AND L
 --> true|true|true
 --> true|true|true
 COMMIT;
+
+-- Minutes and seconds can be empty. Only a date can have a day of the week.
+SELECT '10:'::time::text, '10::5'::time::text, '10:.5'::time::text, '10:5:+02'::timetz::text, 'Weds Jan 1 2020 10:'::timestamp::text;
+--> 10:00:00|10:00:05|00:10:00.5|10:05:00+02|2020-01-01 10:00:00
+SELECT 'Wed 2020-01-01'::date;
+--> ERROR 22007
+SELECT 'Mon 10:00'::time;
+--> ERROR 22007
+SELECT '2020-01-01 10:00 weds'::timetz;
+--> ERROR 22007
+
+-- An index does not change the meaning that the session's zone gives an abbreviation.
+SET TimeZone = 'Asia/Shanghai';
+CREATE TABLE indexed (z timestamptz, name text);
+INSERT INTO indexed VALUES ('2019-12-31 20:00+00', 'CST');
+--> COUNT 1
+CREATE INDEX ON indexed ((z AT TIME ZONE name));
+SET enable_seqscan = off;
+SELECT count(*) FROM indexed WHERE z AT TIME ZONE name = '2020-01-01 04:00';
+--> 1
+ALTER TABLE indexed DROP name;
+CREATE INDEX ON indexed (z) WHERE z AT TIME ZONE 'CST' > '2020-01-01';
+SELECT count(*) FROM indexed WHERE z AT TIME ZONE 'CST' > '2020-01-01';
+--> 1
+RESET enable_seqscan;

@@ -151,6 +151,14 @@ public final class FunctionDefinition implements Function {
         return signature().typeOf(position).toString();
     }
 
+    /** Returns the position of a parameter, or -1 if none has the name. */
+    public int positionOf(String parameter) {
+        return signature().parameters().stream()
+                .map(Signature.Parameter::name)
+                .toList()
+                .indexOf(parameter);
+    }
+
     public Kind kind() {
         return declaration.kind;
     }

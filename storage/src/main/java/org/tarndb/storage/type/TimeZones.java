@@ -8,10 +8,13 @@ import java.time.format.DateTimeFormatter;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -76,6 +79,7 @@ public final class TimeZones {
     private static final String OTHER_LETTERS = "UT";
 
     private static final Map<String, String> REGIONS = regions();
+    private static final Map<ZoneId, Set<String>> REDEFINED_BY_ZONE = new ConcurrentHashMap<>();
 
     private TimeZones() {}
 
@@ -150,6 +154,21 @@ public final class TimeZones {
         if (!letters.equals(OTHER_LETTERS) && letters.equalsIgnoreCase(abbreviation)) {
             throw redefined(letters);
         }
+    }
+
+    /** Returns the abbreviations, in lower case, that can have another meaning in a session than they have in UTC. */
+    public static Set<String> redefinedBy(ZoneId sessionZone) {
+        return REDEFINED_BY_ZONE.computeIfAbsent(sessionZone, zone -> {
+            Map<String, ZoneId> meanings = abbreviations(zone);
+            meanings.entrySet().removeAll(ABBREVIATIONS.entrySet());
+            Set<String> names = new HashSet<>(meanings.keySet());
+            REDEFINED_ABBREVIATIONS.forEach((region, historical) -> {
+                if (ZoneId.of(region).getRules().equals(zone.getRules())) {
+                    names.addAll(historical);
+                }
+            });
+            return Set.copyOf(names);
+        });
     }
 
     /** Returns the abbreviations in a literal that a POSIX session zone can redefine. */

@@ -40,6 +40,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
 import org.tarndb.txn.snapshot.SnapshotTable;
 
 /** The analyzer for a function call in FROM: {@code snapshot(...)}, a set-returning function or a scalar function. */
@@ -265,12 +266,18 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
             fields.add(new SqlType.Field(name.text(), declared.type(), declared.domain()));
         }
         SqlType row = SqlType.row(fields);
-        if (!bound.type().equals(ResolvedCall.UNDEFINED_RECORD)
-                && !fieldTypes(bound.type()).equals(fieldTypes(row))) {
+        if (bound.type().equals(ResolvedCall.UNDEFINED_RECORD)) {
+            return row;
+        }
+        if (!fieldTypes(bound.type()).equals(fieldTypes(row))) {
             throw StatementErrors.errorAt(
                     node,
                     ErrorCode.DATATYPE_MISMATCH,
                     "function return row and query-specified return row do not match");
+        }
+        if (fields.stream().anyMatch(field -> TypeOids.modifier(field.type()) >= 0)) {
+            // The function returns the records in its arguments unchanged, so the values may not fit.
+            throw StatementErrors.unsupported("a length or precision in this column definition list", item);
         }
         return row;
     }

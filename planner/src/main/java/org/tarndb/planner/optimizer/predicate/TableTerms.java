@@ -9,18 +9,22 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
+import org.tarndb.planner.function.FunctionDefinition;
+import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TimeZones;
 
 /**
  * A numbering of the <em>terms</em> of a table: its columns and its indexed expressions.
@@ -43,6 +47,7 @@ public final class TableTerms {
     private final Map<Long, List<Expr>> predicates = new HashMap<>();
 
     private final Set<SqlType> convertedTypes = new HashSet<>();
+    private final Set<Expr> zones = new HashSet<>();
 
     private TableTerms(List<SqlType> columns) {
         this.columns = List.copyOf(columns);
@@ -75,14 +80,33 @@ public final class TableTerms {
             if (part instanceof CastExpr cast
                     && Casts.dependsOnStyle(cast.operand().type(), cast.type())) {
                 convertedTypes.addAll(List.of(cast.operand().type(), cast.type()));
+            } else if (part instanceof Call call
+                    && call.function() instanceof FunctionDefinition function
+                    && function.positionOf("zone") >= 0) {
+                zones.add(call.arguments().get(function.positionOf("zone")));
             }
         });
         return expr;
     }
 
-    /** Returns the types that an index converts to or from text, always in the default style. */
-    public Set<SqlType> convertedTypes() {
-        return Set.copyOf(convertedTypes);
+    /** Returns whether {@link #matches} can be false. */
+    public boolean dependsOnSession() {
+        return !convertedTypes.isEmpty() || !zones.isEmpty();
+    }
+
+    /**
+     * Returns whether a session computes the values that the indexes store. An index always converts text in the default
+     * style, and gives a time zone abbreviation its usual meaning.
+     */
+    public boolean matches(SessionInfo session) {
+        return convertedTypes.stream().noneMatch(session.style()::affects)
+                && TimeZones.redefinedBy(session.zone()).stream().noneMatch(this::mayUseZone);
+    }
+
+    private boolean mayUseZone(String name) {
+        return zones.stream()
+                .anyMatch(zone ->
+                        !(zone instanceof Literal literal) || name.equalsIgnoreCase(String.valueOf(literal.value())));
     }
 
     private void add(TableDef table, IndexDef index, Function<String, Expr> binder) {

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
@@ -109,12 +108,8 @@ public final class TableStatistics {
     /** Returns the columns and indexed expressions of a table. */
     public TableTerms terms(TableDef table) {
         TableTerms all = terms.apply(table);
-        Set<SqlType> types = all.convertedTypes();
-        // In another DateStyle, for example, a query computes other values than an index stores.
-        boolean usable = types.isEmpty()
-                || Boolean.TRUE.equals(guards.decide(
-                        types,
-                        values -> types.stream().noneMatch(values.session().style()::affects)));
+        boolean usable = !all.dependsOnSession()
+                || Boolean.TRUE.equals(guards.decide(all, values -> all.matches(values.session())));
         return usable ? all : TableTerms.ofColumns(table);
     }
 
