@@ -105,3 +105,5 @@ SELECT v FROM unnest(ARRAY[ROW('abc'::varchar)]) x (v two_letters);
 --> ERROR 0A000
 SELECT v FROM ROWS FROM (unnest(ARRAY[ROW(1.25)]) AS (v numeric(3, 1)));
 --> ERROR 0A000
+SELECT v FROM json_populate_record(ROW(1), '{"f1": 2}') x (v int);
+--> ERROR 0A000

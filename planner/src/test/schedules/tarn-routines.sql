@@ -55,7 +55,7 @@ a: COMMIT
 -- DDL does not wait for a stable function, whose rows keep their values.
 a: CREATE TABLE w (a int, b int); INSERT INTO w VALUES (1, 2), (3, 4)
 --> a: 2
-a: CREATE FUNCTION copies() RETURNS SETOF text STABLE LANGUAGE plpgsql AS 'DECLARE x w; BEGIN FOR x IN TABLE w LOOP PERFORM pg_advisory_xact_lock(1); RETURN NEXT x::text; END LOOP; END'
+a: CREATE FUNCTION copies() RETURNS SETOF text STABLE LANGUAGE plpgsql AS 'DECLARE x w;BEGIN FOR x IN TABLE w LOOP PERFORM pg_advisory_xact_lock(1);RETURN NEXT x::text;END LOOP;END'
 a: SELECT pg_try_advisory_lock(1)
 --> a: [[true]]
 b: SELECT copies()

@@ -275,11 +275,20 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
                     ErrorCode.DATATYPE_MISMATCH,
                     "function return row and query-specified return row do not match");
         }
+        // These functions match keys with field names, which PostgreSQL takes from the record unless it is null.
+        if (bound.overload().definition().sqlName().contains("populate_record")
+                && !fieldNames(bound.type()).equals(fieldNames(row))) {
+            throw StatementErrors.unsupported("renaming the fields of the base record", item);
+        }
         if (fields.stream().anyMatch(field -> TypeOids.modifier(field.type()) >= 0)) {
             // The function returns the records in its arguments unchanged, so the values may not fit.
             throw StatementErrors.unsupported("a length or precision in this column definition list", item);
         }
         return row;
+    }
+
+    private static List<String> fieldNames(SqlType row) {
+        return row.fields().stream().map(SqlType.Field::name).toList();
     }
 
     private static List<SqlType> fieldTypes(SqlType row) {
