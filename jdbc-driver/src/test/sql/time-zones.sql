@@ -59,6 +59,8 @@ COMMIT;
 -- Minutes and seconds can be empty. Only a date can have a day of the week.
 SELECT '10:'::time::text, '10::5'::time::text, '10:.5'::time::text, '10:5:+02'::timetz::text, 'Weds Jan 1 2020 10:'::timestamp::text;
 --> 10:00:00|10:00:05|00:10:00.5|10:05:00+02|2020-01-01 10:00:00
+SELECT '06/Nov/1994:08:49:37 +0000'::time::text;
+--> 08:49:37
 SELECT 'Wed 2020-01-01'::date;
 --> ERROR 22007
 SELECT 'Mon 10:00'::time;

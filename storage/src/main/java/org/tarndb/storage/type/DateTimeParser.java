@@ -34,8 +34,8 @@ final class DateTimeParser {
 
     private static final Pattern DATE = Pattern.compile("(\\d+|[a-z]+)([-/.])(\\d+|[a-z]+)\\2(\\d+):?");
     /** The input of a time with a date: a Julian day, or a date that the time follows or a full zone name ends. */
-    private static final Pattern DATED_TIME = Pattern.compile(
-            "(?s).*j\\d.*|" + DATE + "(?:" + SEPARATOR + "\\d+:.*|.*(?:[a-z]/[\\w/+-]+|[a-z]{3}[+-]?\\d[\\w:]*))");
+    private static final Pattern DATED_TIME = Pattern.compile("(?s).*j\\d.*|" + DATE + "(?:(?:(?<=:)|" + SEPARATOR
+            + ")\\d+:.*|.*(?:[a-z]/[\\w/+-]+|[a-z]{3}[+-]?\\d[\\w:]*))");
 
     private static final Pattern TIME = Pattern.compile("t?(\\d+):(\\d*)(?::(\\d*(?:\\.\\d*)?))?");
     private static final Pattern MINUTES_SECONDS = Pattern.compile("(\\d+):(\\d*\\.\\d*)");
