@@ -107,3 +107,14 @@ SELECT v FROM ROWS FROM (unnest(ARRAY[ROW(1.25)]) AS (v numeric(3, 1)));
 --> ERROR 0A000
 SELECT v FROM json_populate_record(ROW(1), '{"f1": 2}') x (v int);
 --> ERROR 0A000
+
+-- An index that the session cannot use does not disable the table's other indexes.
+CREATE TABLE events (z timestamptz, name text);
+CREATE INDEX ON events ((z AT TIME ZONE name));
+CREATE INDEX events_lower ON events (lower(name));
+SET TimeZone = 'Asia/Kolkata';
+SET enable_seqscan = off;
+DO $$DECLARE line text; BEGIN FOR line IN EXPLAIN SELECT * FROM events WHERE lower(name) = 'utc' LOOP
+  IF line LIKE '%events_lower%' THEN RETURN; END IF; END LOOP; RAISE 'index is not used'; END$$;
+RESET TimeZone;
+RESET enable_seqscan;

@@ -3,11 +3,12 @@ package org.tarndb.planner.optimizer.predicate;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
@@ -46,8 +47,8 @@ public final class TableTerms {
     private final Map<Long, int[]> termsByIndex = new HashMap<>();
     private final Map<Long, List<Expr>> predicates = new HashMap<>();
 
-    private final Set<SqlType> convertedTypes = new HashSet<>();
-    private final Set<Expr> zones = new HashSet<>();
+    /** For each index that has any, the conditions under which a session computes the values that the index stores. */
+    private final Map<Long, Predicate<SessionInfo>> requirements = new HashMap<>();
 
     private TableTerms(List<SqlType> columns) {
         this.columns = List.copyOf(columns);
@@ -66,47 +67,56 @@ public final class TableTerms {
     /** Returns the terms of a table. {@code binder} binds the SQL text of index expressions and predicates. */
     public static TableTerms of(TableDef table, Function<String, Expr> binder) {
         TableTerms result = ofColumns(table);
-        Function<String, Expr> noting = binder.andThen(result::noteConversions);
         for (IndexDef index : table.indexes()) {
             if (index.isActive() && index.shape().isComputed()) {
-                result.add(table, index, noting);
+                result.add(table, index, binder.andThen(expr -> result.addRequirements(index, expr)));
             }
         }
         return result;
     }
 
-    private Expr noteConversions(Expr expr) {
+    /** Records that an index converts text in the default style, and gives zone abbreviations their usual meaning. */
+    private Expr addRequirements(IndexDef index, Expr expr) {
         Exprs.forEach(expr, part -> {
             if (part instanceof CastExpr cast
                     && Casts.dependsOnStyle(cast.operand().type(), cast.type())) {
-                convertedTypes.addAll(List.of(cast.operand().type(), cast.type()));
+                for (SqlType type : List.of(cast.operand().type(), cast.type())) {
+                    requirements.merge(index.id(), session -> !session.style().affects(type), Predicate::and);
+                }
             } else if (part instanceof Call call
                     && call.function() instanceof FunctionDefinition function
                     && function.positionOf("zone") >= 0) {
-                zones.add(call.arguments().get(function.positionOf("zone")));
+                Expr zone = call.arguments().get(function.positionOf("zone"));
+                requirements.merge(index.id(), session -> hasUsualMeaning(zone, session), Predicate::and);
             }
         });
         return expr;
     }
 
-    /** Returns whether {@link #matches} can be false. */
-    public boolean dependsOnSession() {
-        return !convertedTypes.isEmpty() || !zones.isEmpty();
+    private static boolean hasUsualMeaning(Expr zone, SessionInfo session) {
+        Set<String> redefined = TimeZones.redefinedBy(session.zone());
+        return zone instanceof Literal literal
+                ? !redefined.contains(String.valueOf(literal.value()).toLowerCase(Locale.ROOT))
+                : redefined.isEmpty();
     }
 
-    /**
-     * Returns whether a session computes the values that the indexes store. An index always converts text in the default
-     * style, and gives a time zone abbreviation its usual meaning.
-     */
-    public boolean matches(SessionInfo session) {
-        return convertedTypes.stream().noneMatch(session.style()::affects)
-                && TimeZones.redefinedBy(session.zone()).stream().noneMatch(this::mayUseZone);
-    }
-
-    private boolean mayUseZone(String name) {
-        return zones.stream()
-                .anyMatch(zone ->
-                        !(zone instanceof Literal literal) || name.equalsIgnoreCase(String.valueOf(literal.value())));
+    /** Returns these terms without the indexes whose requirement on the session is not met. */
+    public TableTerms usable(Predicate<Predicate<SessionInfo>> isMet) {
+        if (requirements.values().stream().allMatch(isMet)) {
+            return this;
+        }
+        TableTerms result = new TableTerms(columns);
+        result.termsByExpression.putAll(termsByExpression);
+        result.types.putAll(types);
+        result.termsByIndex.putAll(termsByIndex);
+        result.predicates.putAll(predicates);
+        requirements.forEach((index, requirement) -> {
+            if (!isMet.test(requirement)) {
+                result.termsByIndex.remove(index);
+                result.predicates.remove(index);
+            }
+        });
+        return result;
     }
 
     private void add(TableDef table, IndexDef index, Function<String, Expr> binder) {

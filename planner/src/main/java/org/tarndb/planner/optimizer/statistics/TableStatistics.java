@@ -107,10 +107,9 @@ public final class TableStatistics {
 
     /** Returns the columns and indexed expressions of a table. */
     public TableTerms terms(TableDef table) {
-        TableTerms all = terms.apply(table);
-        boolean usable = !all.dependsOnSession()
-                || Boolean.TRUE.equals(guards.decide(all, values -> all.matches(values.session())));
-        return usable ? all : TableTerms.ofColumns(table);
+        return terms.apply(table)
+                .usable(requirement ->
+                        Boolean.TRUE.equals(guards.decide(requirement, values -> requirement.test(values.session()))));
     }
 
     public PlanGuards guards() {
