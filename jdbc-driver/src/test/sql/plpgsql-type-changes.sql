@@ -20,3 +20,18 @@ CREATE TYPE e AS ENUM ('a', 'b');
 DO $$DECLARE x e; BEGIN
   ALTER TYPE e RENAME VALUE 'a' TO 'z'; ALTER TYPE e RENAME VALUE 'b' TO 'a'; x := 'a'; ASSERT x::text = 'a'; END$$;
 DO $$DECLARE x e; BEGIN ALTER TYPE e ADD VALUE 'q'; COMMIT; x := 'q'; END$$;
+
+-- A destination of another type receives the current fields.
+CREATE TABLE m (a int, s varchar(5));
+INSERT INTO m VALUES (1, 'x');
+--> COUNT 1
+DO $$DECLARE x m; s text; BEGIN SELECT * INTO x FROM m; ALTER TABLE m ADD b int; s := x; ASSERT s = '(1,x,)'; END$$;
+
+DO $$DECLARE saved m[] := ARRAY(SELECT m FROM m); copies m[] := '{}'; x m; BEGIN
+  ALTER TABLE m ADD c int DEFAULT 3; FOREACH x IN ARRAY saved LOOP UPDATE m SET b = x.a; END LOOP; SELECT * INTO x
+  FROM m; copies := copies || x; ASSERT copies::text = '{"(1,x,1,3)"}'; END$$;
+
+CREATE FUNCTION widen() RETURNS m LANGUAGE plpgsql AS $$DECLARE x m; BEGIN
+  ALTER TABLE m ALTER s TYPE text; SELECT * INTO x FROM m; RETURN x; END$$;
+SELECT widen()::text;
+--> (1,x,1,3)

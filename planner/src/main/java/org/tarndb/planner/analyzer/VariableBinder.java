@@ -116,8 +116,8 @@ record VariableBinder(Variables variables, BindContext context) {
     }
 
     /**
-     * Gives a row of an older version of a table the values that the table's rows got for the added columns. DDL does not
-     * wait for the routine that has read the row. Throws SCHEMA_CHANGED if these values are not known.
+     * Fills in the columns that were added to a table after a variable was assigned one of its rows. DDL does not wait
+     * for a routine that has only read the table. Throws SCHEMA_CHANGED if the values are unknown or the row is in an array.
      */
     private Expr withAddedColumns(Expr row, SqlType assigned) {
         CompositeDef old = assigned.baseType().compositeDef();

@@ -134,7 +134,7 @@ final class RowType extends NestedType {
             int old = source.positionOf(definition.numberOf(i));
             Object field = old < 0 ? null : elements(value).get(old);
             if (field != null) {
-                requireSameValues(from.fields().get(old), fields.get(i));
+                requireSameValue(field, from.fields().get(old), fields.get(i));
                 field = Casts.cast(field, from.fields().get(old).type(), typeAt(i), zone);
             }
             values.add(field);
@@ -142,14 +142,17 @@ final class RowType extends NestedType {
         return values;
     }
 
-    /** Throws SCHEMA_CHANGED if a change of a field's type may have converted or rejected its values. */
-    private void requireSameValues(Field old, Field current) {
+    /** Throws SCHEMA_CHANGED if a change of a field's type may have converted or rejected its value. */
+    private void requireSameValue(Object value, Field old, Field current) {
         Domain domain = current.domain();
         boolean keepsDomain =
                 domain == null || (old.domain() != null && old.domain().oid() == domain.oid());
         boolean keepsType = Casts.isIdentity(old.type(), current.type())
                 || old.type().isVersionOf(current.type())
-                || (old.type().kind().isInteger() && current.type().kind().isInteger());
+                || (old.type().kind().isInteger() && current.type().kind().isInteger())
+                || (old.type().kind().isCharacter()
+                        && current.type().kind() == TypeKind.VARCHAR
+                        && value.equals(Casts.cast(value, old.type(), current.type())));
         if (!keepsDomain || !keepsType) {
             throw new TarnException(
                     ErrorCode.SCHEMA_CHANGED,

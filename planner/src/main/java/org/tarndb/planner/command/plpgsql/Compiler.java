@@ -490,8 +490,11 @@ final class Compiler {
         Target target = node.targets().size() == 1
                 ? Target.of(node.targets().get(0), scope)
                 : Target.ofRow(node.targets(), scope);
-        Fragment array = scope.fragment(node.array());
         Converter declared = target.type();
+        Fragment array = scope.fragment(node.array());
+        if (!array.isString()) {
+            array.assignedTo(declared);
+        }
         boolean isArray = declared != null && declared.type().kind() == TypeKind.ARRAY;
         return frame -> {
             Object value = BlockScope.notNull(array.evaluate(frame), "FOREACH expression");

@@ -64,6 +64,7 @@ final class Fragment {
     /** Whether the conversion to {@link #literalType} is part of the analysis, so that its result is kept. */
     private boolean isCast;
 
+    private SqlType destination = SqlType.UNKNOWN;
     private @Nullable Variables variables;
     private @Nullable PreparedSql prepared;
     private @Nullable Binding binding;
@@ -158,8 +159,9 @@ final class Fragment {
 
     /** Declares the type to which the value of the expression is converted, and returns this fragment. */
     Fragment assignedTo(@Nullable Converter target) {
-        TypeKind kind = target == null ? TypeKind.UNKNOWN : target.type().kind();
-        literalType = target != null && (kind.isDateTime() || kind.isTimeOfDay()) ? target.type() : null;
+        destination = target == null ? SqlType.UNKNOWN : target.type();
+        TypeKind kind = destination.kind();
+        literalType = kind.isDateTime() || kind.isTimeOfDay() ? destination : null;
         return this;
     }
 
@@ -188,6 +190,15 @@ final class Fragment {
     @Nullable
     Object evaluate(Frame frame) {
         Parameters arguments = arguments(frame, 0);
+        if (isRowCopy()) {
+            ColumnDef source = references[0].declaration;
+            Catalog catalog = frame.statements().catalog();
+            frame.lastType = source.type();
+            frame.lastCatalog = catalog;
+            frame.lastDomain =
+                    source.domain() == null ? null : source.refresh(catalog).domain();
+            return arguments.value(0);
+        }
         Binding bound = bind(frame);
         if (bound.simple == null) {
             return query(frame);
@@ -196,14 +207,8 @@ final class Fragment {
             bound.privileges.check(frame.session().services().authorizer());
         }
         frame.arguments = arguments;
-        // A copy of a variable keeps the version of its row type.
-        boolean isCopy = expression instanceof ColumnReference
-                && references.length == 1
-                && references[0].field == null
-                && !bound.type.equals(arguments.type(0))
-                && bound.type.isVersionOf(references[0].declaration.type());
-        Object value = isCopy ? arguments.value(0) : bound.simple.value(frame);
-        frame.lastType = isCopy ? references[0].declaration.type() : bound.type;
+        Object value = bound.simple.value(frame);
+        frame.lastType = bound.type;
         frame.lastCatalog = bound.catalog;
         frame.lastDomain = bound.domain;
         return value;
@@ -213,6 +218,14 @@ final class Fragment {
     Object evaluate(Frame frame, Converter target) {
         Object value = evaluate(frame);
         return target.convert(value, frame.lastType, frame.lastDomain, frame);
+    }
+
+    /** Returns whether the expression is a variable with the destination's row type. Its rows keep their version. */
+    private boolean isRowCopy() {
+        return expression instanceof ColumnReference column
+                && references.length == 1
+                && references[0].name.size() == column.name().parts().size()
+                && references[0].declaration.type().baseType().isVersionOf(destination.baseType());
     }
 
     private @Nullable Object query(Frame frame) {

@@ -26,6 +26,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.memory.Reservation;
 import org.tarndb.txn.statement.StackDepth;
@@ -209,9 +210,13 @@ final class Frame implements PooledContext, NestedStatements.Activation {
         types[slot] = type;
     }
 
-    /** Returns the type of a variable. An unassigned row has the current fields, and any other keeps its own. */
+    /** Returns the type of a variable. A row keeps its fields, whereas NULL and an empty array get the current ones. */
     SqlType typeOf(int slot) {
-        if (values[slot] == null && types[slot].baseType().compositeDef() != null) {
+        Object value = values[slot];
+        if (types[slot].baseType().compositeDef() != null
+                && (value == null
+                        || (types[slot].kind() == TypeKind.ARRAY
+                                && SqlType.elements(value).isEmpty()))) {
             Catalog current = statements.catalog();
             if (current != compiledFor) {
                 types[slot] = TypeDef.refresh(types[slot], current);
