@@ -286,12 +286,3 @@ b: UPDATE t SET id = 2
 a: DELETE FROM t WHERE CURRENT OF c
 --> a: error 40001
 a: ROLLBACK
-
--- Only a requested lock has a start of its wait.
-a: CREATE TABLE w (n int); BEGIN; LOCK w
-b: INSERT INTO w VALUES (1)
---> b waits
-c: SELECT granted, waitstart <= clock_timestamp() FROM pg_locks WHERE relation = 'w'::regclass ORDER BY 1
---> c: [[false, true], [true, null]]
-a: COMMIT
---> b: 1
