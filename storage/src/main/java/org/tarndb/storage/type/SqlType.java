@@ -310,7 +310,7 @@ public abstract class SqlType {
         return this;
     }
 
-    /** Returns whether both types are the same named row type, or arrays of it, although their fields may differ. */
+    /** Returns whether both types, or both element types, are versions of the same named row type. */
     public final boolean isVersionOf(SqlType other) {
         CompositeDef own = baseType().compositeDef();
         CompositeDef others = other.baseType().compositeDef();
