@@ -39,7 +39,7 @@ import org.tarndb.txn.memory.SessionMemory;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.recovery.RecoveredDatabase;
 import org.tarndb.txn.replica.ReplicatedLog;
-import org.tarndb.txn.schema.TemporarySchemas;
+import org.tarndb.txn.schema.TransientObjects;
 import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.statement.RowEvaluator;
@@ -371,7 +371,7 @@ public final class Database implements AutoCloseable {
     /** Drops the temporary schema of a session that has ended. If writes are rejected, the next open drops it. */
     public void dropTemporarySchema(String name) {
         try {
-            TemporarySchemas.drop(runtime.pipeline, name::equals);
+            TransientObjects.dropSchemas(runtime.pipeline, name::equals);
         } catch (TarnException e) {
             if (writeError() == null) {
                 throw e;

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Waits;
@@ -48,7 +47,7 @@ import org.tarndb.txn.replica.LeaderPublications;
 import org.tarndb.txn.replica.Replica;
 import org.tarndb.txn.replica.ReplicatedJournal;
 import org.tarndb.txn.replica.ReplicatedLog;
-import org.tarndb.txn.schema.TemporarySchemas;
+import org.tarndb.txn.schema.TransientObjects;
 import org.tarndb.txn.snapshot.PublicationService;
 import org.tarndb.txn.snapshot.Snapshots;
 import org.tarndb.txn.statement.TransactionContext;
@@ -187,7 +186,7 @@ final class DatabaseRuntime {
         if (publications instanceof LeaderPublications onLeader) {
             pipeline.addRoleListener(() -> onLeader.onRoleChange(pipeline));
         } else {
-            TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
+            TransientObjects.dropAll(pipeline);
         }
         jobs.resumeAll();
         startPublications();

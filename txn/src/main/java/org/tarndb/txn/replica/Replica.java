@@ -9,7 +9,6 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -29,7 +28,7 @@ import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.Replay;
 import org.tarndb.txn.recovery.StateTransfer;
-import org.tarndb.txn.schema.TemporarySchemas;
+import org.tarndb.txn.schema.TransientObjects;
 import org.tarndb.txn.statement.TransactionContext;
 
 /**
@@ -302,7 +301,7 @@ public final class Replica {
                     journal.setQueue(new SendQueue(term, csn()));
                     pipeline.setLimit(new MemoryTableLimit(context.memory.limitBytes()));
                     pipeline.promote(position.epoch());
-                    TemporarySchemas.drop(pipeline, SearchPath::isTemporary);
+                    TransientObjects.dropAll(pipeline);
                 }
             });
         } finally {

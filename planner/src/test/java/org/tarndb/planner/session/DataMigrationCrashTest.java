@@ -1,0 +1,154 @@
+package org.tarndb.planner.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.tarndb.planner.session.MigrationWorkload.Attempt;
+import org.tarndb.planner.session.MigrationWorkload.Program;
+import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.testkit.Actor;
+import org.tarndb.storage.testkit.Call;
+import org.tarndb.storage.testkit.DeterministicScheduler;
+import org.tarndb.storage.testkit.Sweep;
+import org.tarndb.txn.Database;
+import org.tarndb.txn.TestStorage;
+
+/**
+ * Tests of power failures during random migrations that move data beside writers. The recovered tables must equal a
+ * serial replay of the acknowledged commits, and of at most one commit that the failure interrupted.
+ */
+@Tag("both-tiers")
+class DataMigrationCrashTest {
+    private static final Path DIRECTORY = Path.of("/db").toAbsolutePath();
+    private static final int CUTS_PER_SCHEDULE = 8;
+
+    @Test
+    void recoversEveryAcknowledgedCommit() {
+        Random random = new Random(Sweep.seed());
+        for (int i = 0; i < Sweep.count(1, 10); i++) {
+            long seed = random.nextLong();
+            Run complete = new Run(seed, Integer.MAX_VALUE);
+            complete.verify();
+            random.longs(CUTS_PER_SCHEDULE, 0, complete.changes).forEach(cut -> new Run(seed, cut).verify());
+        }
+    }
+
+    /** One schedule, which loses power at a file change after its setup. */
+    private static final class Run {
+        private final SimulatedFileSystem files = new SimulatedFileSystem();
+        private final List<Attempt> acknowledged = new ArrayList<>();
+        private final List<Attempt> interrupted = new ArrayList<>();
+        private final List<String> log = new ArrayList<>();
+        private final DataMigrationWorkload workload;
+        private final SimulatedFileSystem image;
+        private final long changes;
+
+        Run(long seed, long cut) {
+            log.add("seed " + seed + ", cut " + cut);
+            Random random = new Random(seed);
+            workload = new DataMigrationWorkload(random, true);
+            try (DeterministicScheduler scheduler = new DeterministicScheduler(seed)) {
+                List<Client> clients = new ArrayList<>();
+                Call<?> setup = scheduler.actor("setup").submit(() -> {
+                    Env env = InMemoryDatabase.env(scheduler).withFiles(files);
+                    SqlEngine engine = new SqlEngine(
+                            Database.open(
+                                    DIRECTORY, env, TestStorage.forSeed(seed).optionsWithLargeValues()),
+                            () -> {});
+                    workload.programs().forEach(program -> clients.add(new Client(engine)));
+                    workload.setup().forEach(clients.get(0)::run);
+                    clients.get(0).run("SET online_ddl = prefer");
+                });
+                scheduler.runUntilIdle();
+                setup.result();
+                long before = files.changes();
+                files.cutPowerAt(before + cut);
+                interleave(scheduler, random, clients, before + cut);
+                changes = files.changes() - before;
+                image = files.crash(seed + cut);
+            }
+        }
+
+        private void interleave(DeterministicScheduler scheduler, Random random, List<Client> clients, long cut) {
+            List<Program> programs = workload.programs();
+            List<Actor> actors = clients.stream()
+                    .map(client -> scheduler.actor("c" + clients.indexOf(client)))
+                    .toList();
+            for (int events = 0; files.changes() < cut && !programs.stream().allMatch(Program::isDone); events++) {
+                assertTrue(events < 5000, this::toString);
+                int next = random.nextInt(actors.size());
+                if (actors.get(next).isIdle() && !programs.get(next).isDone()) {
+                    actors.get(next).call(() -> step(programs.get(next), clients.get(next)));
+                }
+                scheduler.advance(1_000_000); // A cut-over that backs off needs time to pass.
+                scheduler.runUntilIdle();
+            }
+        }
+
+        /** A committer syncs its own record within its turn, so the acknowledgments are in commit order. */
+        private void step(Program program, Client client) {
+            Attempt attempt = program.next();
+            program.step(sql -> {
+                String outcome = client.outcome(sql);
+                log.add(Thread.currentThread().getName() + ": " + sql + " -> " + outcome);
+                if ((sql.equals("COMMIT") || !program.currentUnit().inBlock())
+                        && outcome.equals(Client.ERROR + ErrorCode.OUTCOME_UNKNOWN.sqlState())) {
+                    interrupted.add(attempt);
+                }
+                return outcome;
+            });
+            if (attempt.ended && attempt.failure.isEmpty()) {
+                acknowledged.add(attempt);
+            }
+        }
+
+        void verify() {
+            List<List<String>> expected = new ArrayList<>();
+            try (InMemoryDatabase db = new InMemoryDatabase();
+                    Client serial = db.connect()) {
+                workload.setup().forEach(serial::run);
+                for (Attempt commit : acknowledged) {
+                    replay(serial, commit);
+                    serial.run("COMMIT");
+                }
+                expected.add(workload.contents(serial::outcome));
+                for (Attempt commit : interrupted) {
+                    replay(serial, commit);
+                    expected.add(workload.contents(serial::outcome));
+                    serial.run("ROLLBACK");
+                }
+            }
+            SequenceCrashTest.withDatabase(image, client -> {
+                List<String> recovered = workload.contents(client::outcome);
+                assertTrue(expected.contains(recovered), () -> this + "\n" + recovered + "\nis not in\n" + expected);
+                // A sequence that is behind would repeat a key, and a remaining job would reject the DDL.
+                client.run("INSERT INTO orders (id) SELECT -n FROM generate_series(1, 20) n");
+                for (String table : List.of("users", "orders", "notes", "drafts")) {
+                    assertEquals("0", client.outcome("ALTER TABLE " + table + " ADD later int"), this::toString);
+                    client.rows("CHECK TABLE " + table).forEach(row -> assertEquals("OK", row.get(0), this::toString));
+                }
+            });
+        }
+
+        private void replay(Client serial, Attempt commit) {
+            serial.run("BEGIN");
+            for (String sql : commit.statements) {
+                assertFalse(serial.outcome(sql).startsWith(Client.ERROR), () -> this + "\ncannot replay " + sql);
+            }
+        }
+
+        @Override
+        public String toString() {
+            return String.join("\n", log);
+        }
+    }
+}

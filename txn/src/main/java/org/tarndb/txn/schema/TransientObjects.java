@@ -1,0 +1,58 @@
+package org.tarndb.txn.schema;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.journal.Durability;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.view.WriteSet;
+
+/** The removal of temporary schemas and provisional jobs whose session or transaction no longer exists. */
+public final class TransientObjects {
+    private TransientObjects() {}
+
+    /**
+     * Drops what a crash or an earlier leader has left, without waiting for the commit. Call this before the first
+     * write, so that a migration that is repeated at once does not conflict with its own earlier jobs.
+     */
+    public static void dropAll(CommitPipeline pipeline) {
+        List<CatalogChange> changes = new ArrayList<>();
+        for (TableDef table : pipeline.tip().catalog().tablesWithJobs()) {
+            for (JobDef job : table.jobs()) {
+                if (job.isProvisional()) {
+                    changes.add(0, new CatalogChange.DropJob(table.id(), job.id())); // A job may use an earlier one.
+                }
+            }
+        }
+        prepare(pipeline, changes);
+        dropSchemas(pipeline, SearchPath::isTemporary);
+    }
+
+    /**
+     * Drops the matching schemas and their objects without waiting for the commit. No locks are needed, because other
+     * sessions cannot use these objects and permanent objects cannot depend on them.
+     */
+    public static void dropSchemas(CommitPipeline pipeline, Predicate<String> schemas) {
+        Catalog catalog = pipeline.tip().catalog();
+        List<CatalogChange> changes = new ArrayList<>();
+        for (String schema : catalog.schemas().stream().filter(schemas).toList()) {
+            catalog.usersOf(ObjectAddress.schema(schema)).forEach(object -> changes.add(CatalogChange.drop(object)));
+            changes.add(new CatalogChange.DropSchema(schema));
+        }
+        prepare(pipeline, changes);
+    }
+
+    private static void prepare(CommitPipeline pipeline, List<CatalogChange> changes) {
+        if (!changes.isEmpty()) {
+            pipeline.prepare(new Changes(changes, WriteSet.EMPTY, Map.of()), Durability.DEFAULT, null);
+        }
+    }
+}
