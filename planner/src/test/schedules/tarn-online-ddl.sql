@@ -319,3 +319,56 @@ w: INSERT INTO t VALUES (1)
 --> w: 1
 m: INSERT INTO t VALUES ('2'); ALTER TABLE u ADD b int; TABLE t
 --> m: [[1], [2]]
+
+-- A migration keeps the views and routines that it has used: in a query, in PL/pgSQL, in a trigger and in a stored query.
+m: CREATE VIEW v AS SELECT 1 a; CREATE FUNCTION f() RETURNS int RETURN 1; CREATE FUNCTION g() RETURNS int RETURN 1
+m: CREATE FUNCTION h() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN new;END'; CREATE FUNCTION i() RETURNS int RETURN 1
+m: CREATE TABLE t (a int); CREATE TRIGGER h BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION h()
+m: SET online_ddl = require; BEGIN; CREATE TABLE u AS SELECT i(); DO 'DECLARE a int := g();BEGIN END'; SELECT f() FROM v
+--> m: [[1]]
+m: INSERT INTO t VALUES (1)
+--> m: 1
+a: CREATE OR REPLACE VIEW v AS SELECT 2 a
+--> a waits
+b: CREATE OR REPLACE FUNCTION f() RETURNS int RETURN 2
+--> b waits
+c: DROP FUNCTION g
+--> c waits
+d: CREATE OR REPLACE FUNCTION h() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL;END'
+--> d waits
+e: DROP FUNCTION i
+--> e waits
+w: INSERT INTO t VALUES (f())
+--> w: 1
+m: COMMIT
+--> a: 0
+--> b: 0
+--> c: 0
+--> d: 0
+--> e: 0
+
+-- A migration waits for an uncommitted definition, and then uses it.
+m: CREATE FUNCTION f() RETURNS int RETURN 1; CREATE FUNCTION h() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL;END'
+m: CREATE TABLE t (a int); CREATE TRIGGER h BEFORE INSERT ON t FOR EACH ROW EXECUTE FUNCTION h()
+a: BEGIN; CREATE OR REPLACE FUNCTION f() RETURNS int RETURN 2
+b: BEGIN; CREATE OR REPLACE FUNCTION h() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN new;END'
+m: SET online_ddl = prefer; BEGIN; CREATE TABLE u (a int); INSERT INTO t VALUES (f()) RETURNING a
+--> m waits
+a: COMMIT
+b: COMMIT
+--> m: [[2]]
+
+-- A function that was called before the first DDL must still be current. The transaction's own change does not count.
+m: CREATE FUNCTION f() RETURNS int RETURN 1; SET online_ddl = prefer; BEGIN; SELECT f()
+--> m: [[1]]
+w: CREATE OR REPLACE FUNCTION f() RETURNS int RETURN 2
+m: CREATE TABLE t (a int)
+--> m: error 40001
+m: ROLLBACK; BEGIN; SELECT f(); CREATE OR REPLACE FUNCTION f() RETURNS int RETURN 3; SELECT f()
+--> m: [[3]]
+
+-- A copy of a definition must not lack a new comment.
+m: CREATE TABLE t (a int); SET online_ddl = prefer; BEGIN; CREATE TABLE copy (LIKE t INCLUDING ALL)
+w: COMMENT ON COLUMN t.a IS 'new'
+m: DROP TABLE t
+--> m: error 40001

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
@@ -304,6 +305,15 @@ public final class Transaction {
     public void open(SequenceDef sequence, boolean changes, Cancellation cancellation) {
         try {
             state.migration().open(sequence, changes, cancellation);
+        } catch (TarnException e) {
+            throw rollBackIfFatal(e);
+        }
+    }
+
+    /** See {@link MigrationGuard#openDefinition}. Fails like {@link #execute}. */
+    public void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
+        try {
+            state.migration().openDefinition(object, isUsed, cancellation);
         } catch (TarnException e) {
             throw rollBackIfFatal(e);
         }

@@ -7,7 +7,6 @@ import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.SchemaEditor;
 
 /** Drops objects as the planner does, for tests that have no planner. */
@@ -28,7 +27,7 @@ public final class Drops {
     }
 
     public static void index(SchemaEditor schema, ObjectName name) {
-        schema.drop(List.of(ObjectAddress.index(schema.indexes().lockIndex(name, LockMode.ROW_EXCLUSIVE))), false);
+        schema.drop(List.of(ObjectAddress.index(schema.indexes().lockToDrop(name, true))), false);
     }
 
     public static void constraint(SchemaEditor schema, TableDef table, String name, boolean cascade) {

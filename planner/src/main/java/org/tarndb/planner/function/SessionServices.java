@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Notice;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
@@ -218,6 +219,9 @@ public interface SessionServices {
 
     /** Records that the transaction reads a system view. */
     default void onCatalogRead() {}
+
+    /** Records that the transaction uses a view or routine, which a migration locks. */
+    default void openDefinition(SchemaObject object, Cancellation cancellation) {}
 
     /** Reports a warning to the client. */
     default void warn(String message) {

@@ -12,8 +12,10 @@ import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
@@ -48,6 +50,11 @@ final class FunctionServices implements SessionServices {
     @Override
     public void onCatalogRead() {
         session.transaction().onCatalogRead();
+    }
+
+    @Override
+    public void openDefinition(SchemaObject object, Cancellation cancellation) {
+        session.transaction().openDefinition(object, true, cancellation);
     }
 
     @Override

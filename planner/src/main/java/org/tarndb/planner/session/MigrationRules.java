@@ -77,7 +77,8 @@ final class MigrationRules {
         Transaction transaction = session.transactionWithDdl();
         return transaction != null
                 && (required || transaction.migration().isActive())
-                && prepared.planned().executable().operators() != null
+                && (prepared.planned().executable().operators() != null
+                        || !prepared.planned().privileges().requirements().isEmpty())
                 && !(prepared.parsed().statement() instanceof Explain explain && !explain.analyze());
     }
 
@@ -89,6 +90,7 @@ final class MigrationRules {
             blocked.addAll(transaction.deferredObjectIds());
             rejectScans(planned.plan().operators(), blocked, false);
         }
+        session.openDefinitions(planned, false, cancellation);
         planned.sizes().forEach(size -> transaction.open(size.table(), cancellation));
     }
 

@@ -111,14 +111,14 @@ final class RoutineCalls {
             @Nullable Object[] arguments,
             @Nullable Consumer<@Nullable Object> rows,
             @Nullable TriggerData trigger) {
-        return call(caller, current(routine), arguments, rows, trigger, false);
+        return call(caller, current(routine, caller), arguments, rows, trigger, false);
     }
 
     /** See {@link NestedStatements#open}. */
     @Nullable
     PendingRows open(
             StatementContext caller, Routine planned, @Nullable Object[] arguments, Consumer<@Nullable Object> rows) {
-        Routine routine = current(planned);
+        Routine routine = current(planned, caller);
         PendingRows pending = (PendingRows) call(caller, routine, arguments, rows, null, true);
         RoutineDef.Attributes attributes = routine.definition().attributes();
         if (pending == null || !attributes.changesSession()) {
@@ -128,16 +128,19 @@ final class RoutineCalls {
         return new PendingRows(() -> runAs(owner, attributes.settings(), pending::advance), pending.close());
     }
 
-    /** Returns the newest definition of a routine that a trigger or a constraint has found in an old read snapshot. */
-    private Routine current(Routine routine) {
-        return session.transaction().usesSnapshot()
-                        && session.transaction()
-                                        .latestCatalog()
-                                        .object(routine.definition().id())
-                                instanceof RoutineDef newest
-                        && !newest.equals(routine.definition())
-                ? new Routine(newest, routine.parameters(), routine.result(), routine.table())
-                : routine;
+    /** Opens a routine, and returns its newest definition if a read snapshot or a lock wait has outdated the plan's. */
+    private Routine current(Routine routine, StatementContext caller) {
+        SessionTransaction transaction = session.transaction();
+        Routine current = routine;
+        if (transaction.usesSnapshot() || transaction.isMigration()) {
+            transaction.openDefinition(routine.definition(), false, caller.cancellation());
+            if (transaction.latestCatalog().object(routine.definition().id()) instanceof RoutineDef newest
+                    && !newest.equals(routine.definition())) {
+                current = new Routine(newest, routine.parameters(), routine.result(), routine.table());
+            }
+        }
+        transaction.openDefinition(current.definition(), true, caller.cancellation());
+        return current;
     }
 
     /** Returns the result of the routine or, if {@code onDemand}, its pending rows. */

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
@@ -377,6 +378,29 @@ final class SessionTransaction {
         if (transaction != null) {
             transaction.open(sequence, changes, cancellation);
         }
+    }
+
+    /** See {@link Transaction#openDefinition}. */
+    void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
+        Transaction transaction = readingTransaction();
+        if (transaction != null && transaction.isActive()) {
+            transaction.openDefinition(object, isUsed, cancellation);
+        }
+    }
+
+    /** Opens the views and routines of a plan, except those that AS OF has found in another catalog. */
+    void openDefinitions(PlannedStatement planned, boolean isUsed, Cancellation cancellation) {
+        List<RequiredPrivileges.Requirement> used = planned.privileges().requirements();
+        for (int i = 0; i < used.size(); i++) {
+            SchemaObject object = used.get(i).object();
+            if (planned.asOfNodes().isEmpty() || object.equals(planned.catalog().object(object.id()))) {
+                openDefinition(object, isUsed, cancellation);
+            }
+        }
+    }
+
+    boolean isMigration() {
+        return open != null && open.migration().isActive();
     }
 
     void onCatalogRead() {

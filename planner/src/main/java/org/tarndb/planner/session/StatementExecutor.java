@@ -423,7 +423,7 @@ final class StatementExecutor {
         }
         if (rules.appliesTo(prepared)) {
             try (Pin pin = engine.database().stores().pin()) {
-                preparer.currentPlan(prepared, transaction.view(), context);
+                preparer.revalidate(prepared, transaction.view(), context);
                 rules.openTables(prepared.planned(), context.cancellation());
             }
         }
@@ -459,7 +459,7 @@ final class StatementExecutor {
         // The result of a query with side effects, or of a query in a DO block or volatile function, can be stored.
         if (view == null && (calls > 0 || prepared.planned().executable() instanceof EagerQueryPlan)) {
             while (transaction.lockSources(prepared.planned().sources(), context.cancellation())) {
-                preparer.currentPlan(prepared, transaction.view(), context);
+                preparer.revalidate(prepared, transaction.view(), context);
             }
         }
         if (view == null

@@ -18,6 +18,7 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.dml.DmlPlanner;
@@ -157,6 +158,10 @@ record StatementPlanner(
             Collection<SchemaObject> sources =
                     needed.result().relationsIn(scope.view().catalog());
             sources.forEach(relation -> scope.lockSource(relation, path));
+            needed.result().requirements().stream()
+                    .map(RequiredPrivileges.Requirement::object)
+                    .filter(used -> used.equals(scope.view().catalog().object(used.id())))
+                    .forEach(used -> running.session().services().openDefinition(used, running.cancellation()));
             running.setTables(id -> sources.stream().anyMatch(used -> used instanceof TableDef && used.id() == id));
             return (QueryPlan) requirePlain(plan, query); // A view may have been replaced.
         };

@@ -169,6 +169,13 @@ final class StatementPreparer {
 
     /** Returns a plan that is valid for the view and that the user may run, replanning if necessary. */
     StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView read, StatementContext context) {
+        PlannedStatement planned = revalidate(prepared, read, context);
+        transaction.openDefinitions(planned, true, context.cancellation());
+        return planned.executable();
+    }
+
+    /** Acts like {@link #currentPlan} for a caller that only locks the plan's objects and does not run it. */
+    PlannedStatement revalidate(DefaultPreparedSql prepared, ReadView read, StatementContext context) {
         Statement statement = prepared.parsed().statement();
         ReadView view =
                 statement instanceof Commit || statement instanceof Rollback ? read : transaction.forPlanning(read);
@@ -184,6 +191,6 @@ final class StatementPreparer {
         session.identity().authorize(planned.privileges());
         session.transaction().requireNoRewrite(planned);
         context.setTables(planned::usesTable);
-        return planned.executable();
+        return planned;
     }
 }

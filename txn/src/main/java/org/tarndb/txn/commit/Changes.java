@@ -91,11 +91,7 @@ public record Changes(
         return new Changes(ChangeList.append(catalogChanges, change), writeSet, builtIndexes, deferredKeys);
     }
 
-    /** Returns a copy with a catalog change appended, together with the index entries built for it. */
-    public Changes withEntries(CatalogChange change, long indexId, SortedStore entries) {
-        return with(change).withEntries(indexId, entries);
-    }
-
+    /** Returns a copy with the entries that have been built for an index. */
     public Changes withEntries(long indexId, SortedStore entries) {
         Map<Long, SortedStore> built = new HashMap<>(builtIndexes);
         built.put(indexId, entries);

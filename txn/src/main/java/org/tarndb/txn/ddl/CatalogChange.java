@@ -79,6 +79,11 @@ public sealed interface CatalogChange {
         return NO_TABLE;
     }
 
+    /** Returns the ID of the affected table or other schema object. If there is none, no object has the result. */
+    default long objectId() {
+        return tableId();
+    }
+
     /** Returns the ID of the index that is created or rebuilt, or {@link IndexDef#NO_INDEX}. */
     default long builtIndexId() {
         if (this instanceof CreateIndex create) {
@@ -141,6 +146,11 @@ public sealed interface CatalogChange {
             }
             return catalog.withObject(object);
         }
+
+        @Override
+        public long objectId() {
+            return object.id();
+        }
     }
 
     /** Drops a view, sequence or type. */
@@ -149,6 +159,11 @@ public sealed interface CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withoutObject(id);
+        }
+
+        @Override
+        public long objectId() {
+            return id;
         }
     }
 
@@ -160,6 +175,11 @@ public sealed interface CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withComment(address, text);
+        }
+
+        @Override
+        public long objectId() {
+            return address.id();
         }
     }
 
@@ -369,12 +389,8 @@ public sealed interface CatalogChange {
             object = create.table();
         } else if (this instanceof PutObject put) {
             object = put.object();
-        } else if (this instanceof DropObject drop) {
-            object = before.object(drop.id());
-        } else if (this instanceof SetAcl set) {
-            object = before.object(set.address().id());
         } else {
-            object = before.object(tableId());
+            object = before.object(objectId());
         }
         return object != null && object.name().isTemporary();
     }
@@ -444,6 +460,11 @@ public sealed interface CatalogChange {
                     ? catalog.withAccess(catalog.access().withAcl(address, acl))
                     : catalog;
         }
+
+        @Override
+        public long objectId() {
+            return address.id();
+        }
     }
 
     @Stored(25)
@@ -490,6 +511,11 @@ public sealed interface CatalogChange {
                             : requireTable(catalog, relationId).toBuilder()
                                     .triggers(triggers, disabledKeyIds)
                                     .build());
+        }
+
+        @Override
+        public long objectId() {
+            return relationId;
         }
     }
 

@@ -43,11 +43,11 @@ final class BlockingIndexBuild {
     }
 
     /**
-     * Builds the entries and returns the transaction's changes with {@code change} appended.
+     * Builds the entries and adds them to the transaction's changes, together with {@code change}.
      *
      * @throws TarnException OUT_OF_MEMORY, the duplicate error, or SQLSTATE class 22 if an index expression fails
      */
-    Changes build(CatalogChange change, IndexEntries index, DuplicateError duplicate) {
+    void build(CatalogChange change, IndexEntries index, DuplicateError duplicate) {
         IndexDef def = index.index();
         SortedStore rows =
                 transaction.changes().writeSet().baseIn(tip, table.id()).rows(index);
@@ -57,25 +57,25 @@ final class BlockingIndexBuild {
         SortedStore own = transaction.changes().writeSet().changesOf(table.id());
         SortedStore loaded = IndexLoader.entries(
                 index, rows, own, true, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
-        Changes changed =
-                rows.isEmpty() && !transaction.changes().builtIndexes().containsKey(def.id())
-                        ? transaction.changes().with(change)
-                        : transaction.changes().withEntries(change, def.id(), loaded);
+        statement.changeCatalog(change);
+        if (!rows.isEmpty() || transaction.changes().builtIndexes().containsKey(def.id())) {
+            transaction.setChanges(transaction.changes().withEntries(def.id(), loaded));
+        }
         if (def.unique() || def.shape().isComputed()) {
-            SortedStore entries = withOwnRows(change, changed, def, loaded);
+            SortedStore entries = withOwnRows(def, loaded);
             if (def.unique()) {
                 requireUnique(index, entries, duplicate);
             }
         }
-        return changed;
     }
 
     /** Returns the entries with the write set applied, which can both introduce and resolve violations. */
-    private SortedStore withOwnRows(CatalogChange change, Changes changed, IndexDef index, SortedStore loaded) {
+    private SortedStore withOwnRows(IndexDef index, SortedStore loaded) {
+        Changes changed = transaction.changes();
         if (changed.writeSet().changesOf(index.tableId()).isEmpty()) {
             return loaded;
         }
-        DatabaseVersion defined = tip.withCatalog(change.applyTo(transaction.withOwnChanges(tip.catalog())));
+        DatabaseVersion defined = tip.withCatalog(transaction.withOwnChanges(tip.catalog()));
         TableVersion after = ChangeApplier.preview(
                 defined, changed, index.tableId(), transaction.sorts(), statement::throwIfCancelled);
         IndexVersion version = after.index(index.id());

@@ -58,6 +58,7 @@ public final class ConstraintEditor {
      * @throws TarnException CHECK_VIOLATION, NOT_NULL_VIOLATION or DUPLICATE_OBJECT
      */
     public void addCheck(TableDef planned, CheckDef check) {
+        schema.lockAltered(planned);
         schema.lockToScan(planned);
         TableDef table = statement.currentTable(planned);
         reserveConstraintName(table, check.name());

@@ -45,7 +45,6 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
         do {
             for (ObjectAddress address : pending) {
                 lock(address, targets.contains(address));
-                lockReferencedTables(address);
             }
             locked.addAll(pending);
             set = new DropSet(statement.catalog(), targets);
@@ -57,16 +56,6 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
                     .toList();
         } while (!pending.isEmpty());
         return set;
-    }
-
-    /** Excludes the writers of the tables that the dropped foreign keys refer to, as PostgreSQL does (M1). */
-    private void lockReferencedTables(ObjectAddress address) {
-        TableDef table = statement.catalog().table(address.id());
-        for (ForeignKeyDef key : table == null ? List.<ForeignKeyDef>of() : table.foreignKeys()) {
-            if (!address.kind().isPart() || (address.kind() == ObjectKind.CONSTRAINT && address.part() == key.id())) {
-                statement.despiteOuterUse(() -> schema.lockAltered(key.referencedTableId()));
-            }
-        }
     }
 
     /** @param isTarget whether the caller has named the object, and so has chosen the lock on an index's table */

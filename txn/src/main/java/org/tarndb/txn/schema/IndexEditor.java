@@ -54,8 +54,8 @@ public final class IndexEditor {
             return index;
         }
         IndexEntries entries = tableAfter(create, index.tableId()).entries(index);
-        transaction.setChanges(new BlockingIndexBuild(statement, tip, table, sortBytes(spec))
-                .build(create, entries, IndexLoader::duplicateError));
+        new BlockingIndexBuild(statement, tip, table, sortBytes(spec))
+                .build(create, entries, IndexLoader::duplicateError);
         return index;
     }
 
@@ -100,8 +100,8 @@ public final class IndexEditor {
             return;
         }
         CatalogChange reindex = new CatalogChange.Reindex(table.id(), index.id());
-        transaction.setChanges(new BlockingIndexBuild(statement, tip, table, SortSpace.defaultBytes())
-                .build(reindex, table.entries(index), IndexLoader::corruptionError));
+        new BlockingIndexBuild(statement, tip, table, SortSpace.defaultBytes())
+                .build(reindex, table.entries(index), IndexLoader::corruptionError);
     }
 
     /**
@@ -162,6 +162,18 @@ public final class IndexEditor {
         } while (index.tableId() != lockedTableId);
         transaction.advanceReadVersion(statement.tip());
         return index;
+    }
+
+    /**
+     * Locks an index in order to drop it.
+     *
+     * @param concurrently whether writers continue, which is safe only in the last statement of a transaction
+     */
+    public IndexDef lockToDrop(ObjectName name, boolean concurrently) {
+        if (concurrently) {
+            statement.dropIndexesConcurrently();
+        }
+        return lockIndex(name, concurrently ? LockMode.ROW_EXCLUSIVE : LockMode.ACCESS_EXCLUSIVE);
     }
 
     private IndexDef requireIndex(ObjectName name) {

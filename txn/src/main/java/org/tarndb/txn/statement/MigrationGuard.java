@@ -23,9 +23,9 @@ import org.tarndb.txn.view.VersionReadView;
  * The guard that makes a migration behave as if it ran alone at its commit (invariant M2). A <em>migration</em> is a
  * transaction that has run DDL on a shared object under {@code online_ddl}.
  *
- * <p>Every transaction reports each table and sequence that it opens, because it may become a migration later. A
- * migration excludes the writers of these objects until it ends. An object that it has read before its first DDL must
- * not have changed in between. Nothing that a migration has read can therefore differ at its commit.
+ * <p>Every transaction reports each table, sequence, view and routine that it opens, because it may become a migration
+ * later. A migration prevents changes to these objects until it ends. An object that it has read before its first DDL
+ * must not have changed in between. Nothing that a migration has read can therefore differ at its commit.
  *
  * <p>The locks have an owner of their own and outlast a rollback to a savepoint, as the results of the reads do. Not
  * thread-safe.
@@ -34,7 +34,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
     /** It also excludes other migrations, because two that read and then write a history table would deadlock. */
     private static final LockMode READ_MODE = LockMode.SHARE_ROW_EXCLUSIVE;
 
-    /** An opened table or sequence. A linked list keeps the cost for short transactions low. */
+    /** An opened object. A linked list keeps the cost for short transactions low. */
     private static final class Read {
         final SchemaObject object;
         final @Nullable Read older;
@@ -87,7 +87,6 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Makes the transaction a migration. Throws SERIALIZATION_FAILURE if one of its earlier reads is stale. */
     private void begin(Cancellation cancellation) {
-        TransactionContext context = transaction.context();
         RunningStatement statement = newStatement(cancellation);
         TransactionOwner holder = new TransactionOwner(transaction.id(), transaction.startNanos());
         holder.join(transaction.owner());
@@ -97,9 +96,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         try {
             for (Read read = reads; read != null; read = read.older) {
                 lock(statement, read.object);
-                if (read.object instanceof SequenceDef sequence
-                        ? context.sequences.changeCount(sequence) != read.position
-                        : statement.tip().rowsCsn(read.object.id()) > read.position) {
+                if (isStale(read, statement)) {
                     throw staleError(read.object, "before the first schema change")
                             .withHint("Retry the transaction, and start it with LOCK TABLE or with the schema change.");
                 }
@@ -113,6 +110,24 @@ public final class MigrationGuard implements VersionReadView.Guard {
         startCsn = statement.tip().csn();
         hadSnapshot = transaction.isolation() != IsolationLevel.READ_COMMITTED;
         transaction.readNewestVersions();
+    }
+
+    /** Returns whether another transaction has changed a locked object since it was opened. */
+    private boolean isStale(Read read, RunningStatement statement) {
+        long id = read.object.id();
+        if (read.object instanceof SequenceDef sequence) {
+            return transaction.context().sequences.changeCount(sequence) != read.position;
+        }
+        if (read.object instanceof TableDef) {
+            return statement.tip().rowsCsn(id) > read.position;
+        }
+        return !read.object.equals(statement.tip().catalog().object(id))
+                && !read.object.equals(statement.catalog().object(id));
+    }
+
+    /** Returns whether an object has data, and not only a definition. */
+    private static boolean hasWriters(@Nullable SchemaObject object) {
+        return object instanceof TableDef || object instanceof SequenceDef;
     }
 
     private static TarnException staleError(SchemaObject object, String when) {
@@ -158,7 +173,9 @@ public final class MigrationGuard implements VersionReadView.Guard {
     private static boolean isUnchanged(Catalog before, Catalog after, SchemaObject object) {
         SchemaObject read = before.object(object.id());
         ObjectAddress address = ObjectAddress.of(object);
-        if (read == null || !before.access().acl(address).equals(after.access().acl(address))) {
+        if (read == null
+                || !before.access().acl(address).equals(after.access().acl(address))
+                || !before.commentsOf(object.id()).equals(after.commentsOf(object.id()))) {
             return false;
         }
         if (!(object instanceof TableDef table)) {
@@ -257,6 +274,32 @@ public final class MigrationGuard implements VersionReadView.Guard {
         read.position += changes ? 1 : 0;
     }
 
+    /**
+     * Opens the definition of a view or routine, and ignores other objects.
+     *
+     * @param isUsed false if the caller will look the object up again, and so only needs the lock
+     * @throws TarnException SERIALIZATION_FAILURE if a migration uses an outdated definition, or a lock error
+     */
+    public void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
+        if (hasWriters(object)
+                || find(object.id()) != null
+                || object.name().isTemporary()
+                || transaction.newestToRead().catalog().object(object.id()) == null) {
+            return;
+        }
+        Read read = new Read(object, 0, reads);
+        if (owner != null) {
+            RunningStatement statement = newStatement(cancellation);
+            lock(statement, object);
+            if (isUsed && isStale(read, statement)) {
+                throw staleError(object, "in the running statement").withHint("Retry the transaction.");
+            }
+        }
+        if (isUsed) {
+            reads = read;
+        }
+    }
+
     private @Nullable Read find(long objectId) {
         Read read = reads;
         while (read != null && read.object.id() != objectId) {
@@ -291,10 +334,13 @@ public final class MigrationGuard implements VersionReadView.Guard {
         lock(statement, object);
     }
 
-    /** Excludes the writers of an object, and waits for the outcome of those that have prepared. */
+    /** Prevents changes to an object, and waits for the outcome of those that have prepared. */
     private void lock(RunningStatement statement, SchemaObject object) {
-        statement.lock(Objects.requireNonNull(owner), LockKey.table(object.id()), READ_MODE);
-        transaction.addExclusiveTable(object.id());
+        LockMode mode = hasWriters(object) ? READ_MODE : LockMode.ACCESS_SHARE;
+        statement.lock(Objects.requireNonNull(owner), LockKey.table(object.id()), mode);
+        if (mode.excludesWriters()) {
+            transaction.addExclusiveTable(object.id());
+        }
         statement.awaitConfirmed(transaction.context().pipeline.tip());
         requireDefinitionAsRead(object.id());
     }
@@ -323,13 +369,17 @@ public final class MigrationGuard implements VersionReadView.Guard {
         return lockedReads;
     }
 
-    /** Returns whether another transaction is waiting for an object that the migration has read. */
+    /** Returns whether another transaction is waiting for a table or sequence that the migration has read. */
     public boolean delaysWriters() {
         return owner != null
                 && reads != null
                 && transaction.context().locks.snapshot().stream()
                         .anyMatch(lock -> lock.key().kind() == LockKey.Kind.TABLE
-                                && lock.waitsFor().contains(owner));
+                                && lock.waitsFor().contains(owner)
+                                && hasWriters(transaction
+                                        .newestToRead()
+                                        .catalog()
+                                        .object(lock.key().objectId())));
     }
 
     /** Ends a migration whose DDL has all been rolled back, unless it would have to return to a read snapshot. */

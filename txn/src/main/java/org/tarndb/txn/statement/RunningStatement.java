@@ -31,7 +31,7 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
-import org.tarndb.txn.ddl.TableChange;
+import org.tarndb.txn.ddl.DdlLocks;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.lock.LockInfo;
@@ -63,6 +63,7 @@ public final class RunningStatement {
     private LongPredicate tablesInUse = id -> false;
     private @Nullable DdlRecorder recorder;
     private boolean allowsOuterUse;
+    private boolean dropsConcurrently;
     /** The definitions that {@link #lockForWriting} has accepted. */
     private TableDef[] lockedTables = NO_TABLES;
     /** A locked table, and a catalog in which its definition is still the plan's. This saves lookups for each row. */
@@ -723,33 +724,24 @@ public final class RunningStatement {
         return StatementRestart.INSTANCE;
     }
 
+    /**
+     * Adds a catalog change, after taking or deferring the {@linkplain DdlLocks locks that it needs} (invariant M1).
+     * A caller that reads a definition or rows must lock them before that.
+     */
     public void changeCatalog(CatalogChange change) {
-        assert excludesWritersFor(change) : "I9: " + change;
         transaction.migration().beforeChange(change, this);
+        DdlLocks.of(change, catalog(), dropsConcurrently).forEach((id, mode) -> {
+            if (tip().catalog().object(id) != null) {
+                despiteOuterUse(() -> lock(LockKey.table(id), mode));
+                transaction.advanceReadVersion(tip());
+            }
+        });
         transaction.setChanges(transaction.changes().with(change));
     }
 
-    /** Returns false if a change to a table's name, columns or constraints lacks the lock that rule S1 requires. */
-    private boolean excludesWritersFor(CatalogChange change) {
-        TableDef table = catalog().table(change.tableId());
-        boolean redefines = change instanceof CatalogChange.DropTable
-                || change instanceof CatalogChange.DropCheck
-                || change instanceof CatalogChange.DropForeignKey
-                || (change instanceof CatalogChange.AlterTable alter
-                        && !(alter.change() instanceof TableChange.RenameIndex)
-                        && !(alter.change() instanceof TableChange.TuneColumn)
-                        && !(alter.change() instanceof TableChange.TuneIndex)
-                        && !(alter.change() instanceof TableChange.SetIndexParameters))
-                || (change instanceof CatalogChange.AddCheck check
-                        && (table == null || !table.hasConstraint(check.check().name())))
-                || (change instanceof CatalogChange.AddForeignKey key
-                        && (table == null || table.foreignKey(key.key().id()) == null));
-        return !redefines
-                || defers(change.tableId())
-                || transaction
-                        .context()
-                        .locks
-                        .holds(transaction.owner(), LockKey.table(change.tableId()), LockMode.SHARE_ROW_EXCLUSIVE);
+    /** Lets the statement drop indexes without excluding writers. No later statement may rely on that lock. */
+    public void dropIndexesConcurrently() {
+        dropsConcurrently = true;
     }
 
     /** Returns a row of a version, or null if it is absent or the transaction has truncated the table. */

@@ -125,12 +125,13 @@ public final class ObjectCommands {
                             DdlContext.missing(node.type(), name.last().text()))
                     : e;
         }
-        // An auto-commit statement need not wait for writers, because no later statement relies on its lock.
-        LockMode mode = ddl.session().runsAlone() ? LockMode.ROW_EXCLUSIVE : LockMode.ACCESS_EXCLUSIVE;
         return ObjectAddress.index(
                 index.id() == ForeignKeyDef.PRIMARY_KEY
                         ? index
-                        : ddl.schema().indexes().lockIndex(names.resolveIndex(name), mode));
+                        : ddl.schema()
+                                .indexes()
+                                .lockToDrop(
+                                        names.resolveIndex(name), ddl.session().runsAlone()));
     }
 
     /** Looks up an index, which may be that of a primary key. */

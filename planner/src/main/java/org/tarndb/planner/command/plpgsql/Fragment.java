@@ -205,6 +205,9 @@ final class Fragment {
         }
         if (!bound.privileges.requirements().isEmpty()) {
             bound.privileges.check(frame.session().services().authorizer());
+            for (RequiredPrivileges.Requirement used : bound.privileges.requirements()) {
+                frame.session().services().openDefinition(used.object(), frame.cancellation());
+            }
         }
         frame.arguments = arguments;
         Object value = bound.simple.value(frame);
