@@ -35,3 +35,18 @@ a: ALTER TABLE c ALTER id TYPE text
 --> a: error 55006
 a: COMMIT
 --> a: error 23503
+
+-- PostgreSQL rechecks only some branches of a lateral UNION ALL, and does not read ahead for row_number.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); CREATE TABLE u (id int PRIMARY KEY, n int); CREATE TABLE v (id int PRIMARY KEY, n int)
+a: INSERT INTO t VALUES (1, 10), (2, 20), (3, 30), (4, 40); INSERT INTO u TABLE t; INSERT INTO v TABLE t
+--> a: 4
+b: SELECT t.n, s.* FROM t, LATERAL (SELECT t.n UNION ALL SELECT u.id FROM u WHERE u.n = t.n) s WHERE t.id = 1 FOR UPDATE OF t
+--> b: [[10, 10], [10, 1]]
+a: BEGIN; UPDATE t SET n = 20 WHERE id = 1
+--> a: 1
+b: SELECT t.n, s.* FROM t, LATERAL (SELECT t.n UNION ALL SELECT u.id FROM u WHERE u.n = t.n) s WHERE t.id = 1 FOR UPDATE OF t
+--> b waits
+a: COMMIT
+--> b: error 0A000
+b: SELECT id, row_number() OVER () FROM (SELECT * FROM t FOR UPDATE) s LIMIT 1
+--> b: error 0A000

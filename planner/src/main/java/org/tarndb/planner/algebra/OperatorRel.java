@@ -129,6 +129,18 @@ public final class OperatorRel extends AbstractRelNode {
         return copy;
     }
 
+    /** Returns a copy that also evaluates a condition, which {@code extend} adds to the plan. */
+    public OperatorRel withCondition(Expr condition, UnaryOperator<Plan> extend) {
+        List<Expr> all = new ArrayList<>(expressions);
+        all.add(condition);
+        return copy(inputs, all, implementation.andThen(extend));
+    }
+
+    /** Returns whether this is a row lock below which conditions can move. Its expressions are those conditions. */
+    public boolean isFilterableLock() {
+        return !repeatable && !partition.isEmpty();
+    }
+
     public ImmutableBitSet partition() {
         return partition;
     }
@@ -171,8 +183,11 @@ public final class OperatorRel extends AbstractRelNode {
 
     @Override
     public OperatorRel copy(RelTraitSet traits, List<RelNode> newInputs) {
-        OperatorRel copy =
-                new OperatorRel(getCluster(), newInputs, getRowType(), expressions, streaming, implementation);
+        return copy(newInputs, expressions, implementation);
+    }
+
+    private OperatorRel copy(List<RelNode> newInputs, List<Expr> evaluated, Function<List<Plan>, Plan> operator) {
+        OperatorRel copy = new OperatorRel(getCluster(), newInputs, getRowType(), evaluated, streaming, operator);
         copy.partition = partition;
         copy.readColumns = readColumns;
         copy.numbering = numbering;

@@ -31,7 +31,7 @@ public final class JoinTree {
             return new Side(start + offset, end + offset);
         }
 
-        private boolean contains(int column) {
+        public boolean contains(int column) {
             return column >= start && column < end;
         }
     }
@@ -50,8 +50,12 @@ public final class JoinTree {
         }
     }
 
-    /** A condition that rejects the row if it fails, unless it can set some sides to NULL instead. */
-    private record Condition(Expr test, List<Side> nullable) {}
+    /**
+     * A condition that rejects the row if it fails, unless it can set some sides to NULL instead.
+     *
+     * @param confined whether the condition is in or below an outer, semi or anti join, and so cannot be applied later
+     */
+    private record Condition(Expr test, List<Side> nullable, boolean confined) {}
 
     /** The value of an output of a merged subquery. {@code marker} is NULL if an outer join has found no row. */
     private record Definition(Expr value, Expr marker) {}
@@ -64,7 +68,20 @@ public final class JoinTree {
 
     /** Records a condition of WHERE or a join. An outer join lists the sides that it can extend with NULLs. */
     public void addCondition(Expr test, List<Side> nullable) {
-        conditions.add(new Condition(test, nullable));
+        conditions.add(new Condition(test, nullable, false));
+    }
+
+    /** Records that an outer, semi or anti join encloses the conditions that have been added so far. */
+    public void confineConditions() {
+        conditions.replaceAll(condition -> new Condition(condition.test, condition.nullable, true));
+    }
+
+    /** Returns the conjuncts of the conditions, in {@linkplain #expand expanded} form. */
+    public List<Expr> conjuncts(boolean onlyConfined) {
+        return conditions.stream()
+                .filter(condition -> condition.confined || !onlyConfined)
+                .flatMap(condition -> Exprs.conjuncts(expand(condition.test)).stream())
+                .toList();
     }
 
     void addLock(Lock lock) {
@@ -94,13 +111,14 @@ public final class JoinTree {
 
     private void append(JoinTree tree, int offset, List<Side> enclosing, boolean merged, UnaryOperator<Expr> shift) {
         for (Condition condition : tree.conditions) {
-            addCondition(
+            conditions.add(new Condition(
                     shift.apply(condition.test),
                     condition.nullable.isEmpty()
                             ? enclosing
                             : condition.nullable.stream()
                                     .map(side -> side.shift(offset))
-                                    .toList());
+                                    .toList(),
+                    condition.confined));
         }
         tree.definitions.forEach((column, definition) -> definitions.put(
                 column + offset, new Definition(shift.apply(definition.value), shift.apply(definition.marker))));
@@ -112,7 +130,8 @@ public final class JoinTree {
 
     /** Rewrites all expressions, to replace the lateral references of merged subqueries with columns. */
     public void rewrite(UnaryOperator<Expr> rewrite) {
-        conditions.replaceAll(condition -> new Condition(rewrite.apply(condition.test), condition.nullable));
+        conditions.replaceAll(
+                condition -> new Condition(rewrite.apply(condition.test), condition.nullable, condition.confined));
         definitions.replaceAll(
                 (column, definition) -> new Definition(rewrite.apply(definition.value), definition.marker));
     }
@@ -150,7 +169,7 @@ public final class JoinTree {
             }
             // Rechecking a one-sided join as written has the same result, even if isRejected has guessed.
             if (condition.nullable.size() > 1) {
-                conditions.set(i, new Condition(condition.test, remaining));
+                conditions.set(i, new Condition(condition.test, remaining, condition.confined));
             }
         }
     }
@@ -200,7 +219,7 @@ public final class JoinTree {
     }
 
     /** Replaces the outputs of merged subqueries with their definitions. */
-    private Expr expand(Expr expr) {
+    public Expr expand(Expr expr) {
         if (definitions.isEmpty()) {
             return expr;
         }

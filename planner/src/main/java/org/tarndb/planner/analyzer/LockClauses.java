@@ -9,6 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
@@ -19,7 +20,9 @@ import org.tarndb.planner.analyzer.JoinTree.Lock;
 import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.modify.Recheck;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
@@ -49,6 +52,7 @@ public final class LockClauses {
     private final boolean mergeable;
     private final boolean inView;
     private boolean hasLockedItem;
+    private BiPredicate<JoinTree, List<Expr>> mergeTest = (tree, outputs) -> true;
 
     private LockClauses(List<Request> requests, Set<Request> matched, boolean mergeable, boolean inView) {
         this.requests = requests;
@@ -91,8 +95,13 @@ public final class LockClauses {
     }
 
     /** Returns whether the enclosing query wants to merge this one, if it is simple enough. */
-    public boolean isMergeable() {
-        return mergeable;
+    public boolean isMergeable(JoinTree tree, List<Expr> outputs) {
+        return mergeable && outputs.stream().noneMatch(Exprs::isVolatile) && mergeTest.test(tree, outputs);
+    }
+
+    /** Allows merging only if the query's join tree and outputs pass a test. */
+    public void mergeOnlyIf(BiPredicate<JoinTree, List<Expr>> test) {
+        mergeTest = test;
     }
 
     /** Returns the requests for the next FROM item. A name denotes only the first item that has it. */

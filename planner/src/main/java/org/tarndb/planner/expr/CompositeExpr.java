@@ -18,7 +18,8 @@ public sealed interface CompositeExpr extends Expr
                 RowAddress.Bound,
                 RowField,
                 RowValue,
-                Subquery {
+                Subquery,
+                Unsupported {
     List<Expr> children();
 
     /** Returns a copy with other children of the same types. */

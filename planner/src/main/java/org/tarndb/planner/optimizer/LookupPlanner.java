@@ -146,7 +146,11 @@ final class LookupPlanner {
                 }
             }
         }
-        return inherited.isEmpty() || !Rels.isRepeatable(target) ? target : search(target, List.copyOf(inherited));
+        if (!inherited.isEmpty() && !Rels.isRepeatable(target)) {
+            // PostgreSQL derives only equalities, and the locked rows would reveal any others.
+            inherited.removeIf(test -> !(test instanceof Call call && call.function() == Intrinsic.EQUAL));
+        }
+        return inherited.isEmpty() ? target : search(target, List.copyOf(inherited));
     }
 
     /**

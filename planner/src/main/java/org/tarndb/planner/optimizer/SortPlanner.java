@@ -11,6 +11,7 @@ import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Sort;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
@@ -25,6 +26,9 @@ import org.tarndb.planner.exec.window.Window;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * The planner for ORDER BY, OFFSET and FETCH. It omits the sort for ordered input. For a limit, it uses top-N and also
@@ -179,6 +183,18 @@ final class SortPlanner {
             }
         }
         keys.addAll(window.order());
+        if (keys.isEmpty()
+                && window.isIncremental()
+                && !required.hasOrder()
+                && required.rows() < RequiredProperties.NONE.rows()
+                && Rels.withoutCalculations(input) instanceof OperatorRel lock
+                && lock.isFilterableLock()) {
+            // The window reads ahead, and would lock rows that PostgreSQL does not.
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "LIMIT with an unordered window over a locking subquery is not supported")
+                    .withHint("Move LIMIT into the subquery.");
+        }
         double all = window.estimatedRows();
         double rows = required.rows()
                 + (window.isIncremental() ? 1 : all / planner.estimator().groups(input, window.partition()));

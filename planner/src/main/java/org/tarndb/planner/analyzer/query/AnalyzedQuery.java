@@ -21,8 +21,8 @@ record AnalyzedQuery(
         List<OutputColumn> columns,
         @Nullable Source source,
         @Nullable JoinTree merged) {
-    /** A FROM clause, its rows that satisfy WHERE, and that condition. */
-    record Source(RelNode from, RelNode rows, Expr where) {}
+    /** A FROM clause, its rows that satisfy WHERE, that condition, and the derivation of the rows. */
+    record Source(RelNode from, RelNode rows, Expr where, JoinTree tree) {}
 
     AnalyzedQuery(RelNode input, List<OutputColumn> columns) {
         this(input, columns, null, null);

@@ -25,6 +25,7 @@ import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SetOperation;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
@@ -55,11 +56,13 @@ import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.scan.UnpopulatedScan;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.RowField;
+import org.tarndb.planner.expr.Unsupported;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.system.InformationSchema;
@@ -79,10 +82,15 @@ import org.tarndb.storage.type.SqlType;
  * The analyzer for the items of a FROM clause.
  *
  * @param lateral the environment of a LATERAL item, in which the items to its left are outer rows
+ * @param outerJoin the lateral environment of the nearest enclosing outer join, or else {@code environment}
  * @param locks the locking clauses of the query, which see each item in FROM order
  */
-record FromAnalyzer(Environment environment, Environment lateral, LockClauses locks)
+record FromAnalyzer(Environment environment, Environment lateral, Environment outerJoin, LockClauses locks)
         implements TableReferenceVisitor<FromItem> {
+    FromAnalyzer(Environment environment, LockClauses locks) {
+        this(environment, environment, environment, locks);
+    }
+
     /** Analyzes a FROM list. An empty list has one row without columns. */
     FromItem analyze(List<TableReference> items) {
         return items.stream()
@@ -316,6 +324,9 @@ record FromAnalyzer(Environment environment, Environment lateral, LockClauses lo
         }
         String label = node.alias() == null ? null : node.alias().name().text();
         LockClauses inner = node.join() == null ? locks.forSubquery(label) : locks.forAliasedJoin();
+        if (node.lateral()) {
+            inner.mergeOnlyIf(this::canMergeLateral);
+        }
         AnalyzedQuery query =
                 new QueryAnalyzer(node.lateral() ? lateral : environment, inner).analyzeTyped(node.query());
         if (node.join() != null) {
@@ -324,7 +335,50 @@ record FromAnalyzer(Environment environment, Environment lateral, LockClauses lo
                     .filter(i -> !(query.columns().get(i).expr() instanceof ColumnRef))
                     .forEach(environment.context().references().computedColumns(node)::add);
         }
-        return withLocks(FromItem.of(query, node.alias(), null, node, environment), query, inner);
+        FromItem item = FromItem.of(query, node.alias(), null, node, environment);
+        if (node.lateral()
+                && node.query() instanceof SetOperation union
+                && union.operator() == SetOperation.Operator.UNION
+                && union.all()) {
+            // PostgreSQL runs some of the branches again, and may then return the row of another branch.
+            List<Expr> references = new ArrayList<>();
+            collectLateralReferences(item.rel(), references);
+            item.row()
+                    .where(new Unsupported(
+                            "rechecking a concurrently updated row for a LATERAL UNION ALL", references));
+        }
+        return withLocks(item, query, inner);
+    }
+
+    private void collectLateralReferences(RelNode rel, List<Expr> references) {
+        for (Expr expr : Rels.expressions(rel)) {
+            Exprs.forEach(expr, part -> {
+                if (isLateralReference(part, lateral)) {
+                    references.add(part);
+                }
+            });
+        }
+        rel.getInputs().forEach(input -> collectLateralReferences(input, references));
+    }
+
+    /** Applies PostgreSQL's rule that no lateral reference of a merged subquery may leave a join that is not inner. */
+    private boolean canMergeLateral(JoinTree tree, List<Expr> outputs) {
+        Predicate<Expr> leavesOuterJoin = expr -> isLateralReference(expr, outerJoin);
+        return !environment
+                        .subqueries()
+                        .conditionsContain(tree.conjuncts(true), expr -> isLateralReference(expr, lateral))
+                && !environment.subqueries().conditionsContain(tree.conjuncts(false), leavesOuterJoin)
+                && outputs.stream().noneMatch(output -> Exprs.contains(tree.expand(output), leavesOuterJoin));
+    }
+
+    /** Returns whether an expression is a reference to an item of this FROM clause that an environment can see. */
+    private boolean isLateralReference(Expr expr, Environment visible) {
+        for (OuterRow row = visible.outer(); row != null && row != environment.outer(); row = row.parent()) {
+            if (expr instanceof CorrelationRef reference && reference.correlationId() == row.id()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     @Override
@@ -374,11 +428,11 @@ record FromAnalyzer(Environment environment, Environment lateral, LockClauses lo
         JoinRelType type = node.type() == Join.Type.CROSS
                 ? JoinRelType.INNER
                 : JoinRelType.valueOf(node.type().name());
-        FromItem left = side(lateral, type.generatesNullsOnLeft()).analyze(node.left());
+        FromItem left = side(lateral, type, type.generatesNullsOnLeft()).analyze(node.left());
         OuterRow leftRow =
                 new OuterRow(new QueryScope(lateral, left.row(), "the FROM clause of their own query level"), true);
-        FromItem right =
-                side(lateral.withOuter(leftRow), type.generatesNullsOnRight()).analyze(node.right());
+        FromItem right = side(lateral.withOuter(leftRow), type, type.generatesNullsOnRight())
+                .analyze(node.right());
         environment.compilation().countRelation();
 
         RowScope row = new RowScope();
@@ -405,20 +459,22 @@ record FromAnalyzer(Environment environment, Environment lateral, LockClauses lo
         if (!leftRow.values().isEmpty()) {
             row.joinTree().rewrite(leftRow::resolve);
         }
-        row.joinTree().addCondition(condition, nullable);
+        environment.subqueries().addCondition(row.joinTree(), condition, nullable);
         return new FromItem(
                 join(left.rel(), right.rel(), leftRow, condition, type),
                 row,
                 left.readsWorkTable() || right.readsWorkTable());
     }
 
-    private FromAnalyzer side(Environment sideLateral, boolean nullExtended) {
+    private FromAnalyzer side(Environment sideLateral, JoinRelType type, boolean nullExtended) {
+        Environment nearest = type.isOuterJoin() ? lateral : outerJoin;
         return nullExtended
                 ? new FromAnalyzer(
                         environment.withRecursionBarrier("an outer join"),
                         sideLateral.withRecursionBarrier("an outer join"),
+                        nearest,
                         locks)
-                : new FromAnalyzer(environment, sideLateral, locks);
+                : new FromAnalyzer(environment, sideLateral, nearest, locks);
     }
 
     private RelNode join(RelNode left, RelNode right, OuterRow leftRow, Expr condition, JoinRelType type) {

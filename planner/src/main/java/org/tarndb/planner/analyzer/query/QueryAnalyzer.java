@@ -35,7 +35,6 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.Exprs;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -100,7 +99,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
 
     private AnalyzedQuery select(Select node, QueryExpression clauses, Environment inner) {
         LockClauses locks = inherited.with(clauses.locks());
-        FromItem from = new FromAnalyzer(inner, inner, locks).analyze(node.from());
+        FromItem from = new FromAnalyzer(inner, locks).analyze(node.from());
         return new SelectAnalyzer(inner, node, from, targets, locks).analyze(clauses);
     }
 
@@ -153,8 +152,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
                 i -> expanded.stream()
                         .map(row ->
                                 environment.context().domains().of(row.values().get(i))));
-        if (!inherited.isMergeable()
-                || (rows.size() == 1 && rows.get(0).stream().anyMatch(Exprs::isVolatile))) {
+        if (!inherited.isMergeable(new JoinTree(), rows.size() == 1 ? rows.get(0) : List.of())) {
             return AnalyzedQuery.of(environment.compilation().values(rows), columns);
         }
         List<OutputColumn> outputs = new ArrayList<>(OutputColumn.references(columns, 0));

@@ -102,7 +102,7 @@ public final class QueryCompilation implements QueryPlanner {
 
     @Override
     public Plan planSource(Select select, SourceColumns columns) {
-        FromItem from = new FromAnalyzer(environment, environment, LockClauses.none()).analyze(select.from());
+        FromItem from = new FromAnalyzer(environment, LockClauses.none()).analyze(select.from());
         RelNode rows = select.where() == null
                 ? from.rel()
                 : subqueries.filter(

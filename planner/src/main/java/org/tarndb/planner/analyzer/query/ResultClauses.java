@@ -138,7 +138,7 @@ final class ResultClauses {
         } else if (locks != null) {
             environment.compilation().planRecheck(locks.recheck());
             rel = OperatorRel.streaming(Rels.sort(rel, keys, null, null), plan -> new LockRows(plan, locks))
-                    .withPartition(ImmutableBitSet.range(input.size()))
+                    .withPartition(ImmutableBitSet.range(clauses.limit() == null ? input.size() : 0))
                     .asNonRepeatable();
         }
         return sortAndLimit(new AnalyzedQuery(rel, columns), keys, !distinctOn.isEmpty() || locks != null);

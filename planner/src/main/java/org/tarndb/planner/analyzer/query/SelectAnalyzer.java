@@ -69,9 +69,10 @@ final class SelectAnalyzer {
     }
 
     AnalyzedQuery analyze(QueryExpression clauses) {
-        Expr where = from.row().where(condition(select.where(), calls.scope("WHERE")));
+        Expr where = condition(select.where(), calls.scope("WHERE"));
+        environment.subqueries().addCondition(from.row().joinTree(), where, List.of());
         pipeline.filter(where);
-        Source source = new Source(from.rel(), pipeline.rel(), where);
+        Source source = new Source(from.rel(), pipeline.rel(), where, from.row().joinTree());
         Expr having = condition(select.having(), calls.scope("HAVING", CallKind.AGGREGATE, CallKind.GROUPING));
         Expr qualify = condition(
                 select.qualify(),
@@ -88,7 +89,7 @@ final class SelectAnalyzer {
                 && !select.distinct()
                 && select.distinctOn().isEmpty()
                 && calls.ofKind(CallKind.values()).isEmpty()) {
-            if (locks.isMergeable() && isMergeable(clauses)) {
+            if (isMergeable(clauses)) {
                 return new AnalyzedQuery(
                         pipeline.rel(), outputs.columns(), null, from.row().joinTree());
             }
@@ -124,7 +125,7 @@ final class SelectAnalyzer {
                 && clauses.orderBy().isEmpty()
                 && clauses.limit() == null
                 && select.qualify() == null
-                && OutputColumn.exprs(outputs.columns()).stream().noneMatch(Exprs::isVolatile);
+                && locks.isMergeable(from.row().joinTree(), OutputColumn.exprs(outputs.columns()));
     }
 
     /** Returns whether EXISTS can ignore everything but FROM and WHERE, by the criteria of PostgreSQL's planner. */

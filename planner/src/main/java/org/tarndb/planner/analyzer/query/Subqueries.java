@@ -28,12 +28,14 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.analyzer.JoinTree;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope.BoundSubquery;
 import org.tarndb.planner.analyzer.query.AnalyzedQuery.Source;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.exec.OneTimeFilter;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.SubqueryRunner;
 import org.tarndb.planner.exec.subquery.SubqueryRunner.Kind;
@@ -44,6 +46,7 @@ import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
@@ -82,6 +85,10 @@ final class Subqueries {
      * @param test the comparison of ANY, otherwise TRUE
      */
     private record Definition(SubqueryRunner runner, RelNode rel, Expr test, AnalyzedQuery query) {
+        boolean isOuterValue(Expr expr) {
+            return expr instanceof CorrelationRef reference && reference.correlationId() == runner.correlationId();
+        }
+
         boolean nullable() {
             return query.columns().stream().anyMatch(column -> column.column().nullable());
         }
@@ -141,7 +148,7 @@ final class Subqueries {
         RelNode rel = Rels.filter(input, Logical.and(conjunctsByCost.getOrDefault(false, List.of())));
         for (Expr conjunct : conjunctsByCost.getOrDefault(true, List.of())) {
             compilation.countRelation();
-            RelNode join = semiJoin(rel, conjunct);
+            RelNode join = decidesLocks(input, conjunct) ? gate(rel, conjunct) : semiJoin(rel, conjunct);
             if (join == null && !Exprs.contains(simplified, CorrelationRef.class::isInstance)) {
                 join = union(rel, conjunct);
             }
@@ -153,6 +160,23 @@ final class Subqueries {
             rel = join;
         }
         return rel;
+    }
+
+    /** Returns whether a conjunct is the same for all rows, and the time of its evaluation may affect row locks. */
+    private boolean decidesLocks(RelNode input, Expr conjunct) {
+        Predicate<RelNode> hasEffects = rel -> !Rels.isRepeatable(rel);
+        return compilation.context().locksRows()
+                && !Exprs.usesColumns(conjunct)
+                && !Exprs.isVolatile(conjunct)
+                && (compilation.anyQuery(input, hasEffects) || anySubquery(List.of(conjunct), hasEffects));
+    }
+
+    /** Builds a node that tests a condition before it reads its input, like PostgreSQL's one-time filter. */
+    private static RelNode gate(RelNode input, Expr condition) {
+        return OperatorRel.streaming(input, plan -> plan)
+                .withCondition(condition, plan -> new OneTimeFilter(plan, ExprCompiler.compile(condition)))
+                .withPartition(ImmutableBitSet.range(Rels.width(input)))
+                .withReadColumns(ImmutableBitSet.of());
     }
 
     RelNode project(RelNode input, List<Expr> exprs) {
@@ -233,7 +257,7 @@ final class Subqueries {
         Definition definition = definition(subquery);
         List<Expr> values = subquery.children();
         int outerValues = definition.runner.outerValues();
-        List<Expr> operands = values.subList(outerValues, values.size());
+        List<Expr> operands = operands(subquery);
         // NOT IN and ALL also reject a row if the comparison is NULL.
         boolean nullAware = negated
                 && !operands.isEmpty()
@@ -262,6 +286,68 @@ final class Subqueries {
         return Rels.correlate(left, Rels.filter(definition.rel, substitute(test, outerOperands, 0)), id, values, type);
     }
 
+    /** Adds a condition of WHERE or ON to a join tree, and records which subqueries PostgreSQL plans as joins. */
+    void addCondition(JoinTree tree, Expr condition, List<JoinTree.Side> nullable) {
+        boolean confines = !nullable.isEmpty();
+        List<Expr> tests = new ArrayList<>();
+        for (Expr conjunct : Exprs.conjuncts(condition)) {
+            boolean negated = conjunct instanceof Call call && call.function() == Intrinsic.NOT;
+            if ((negated ? Exprs.children(conjunct).get(0) : conjunct) instanceof Subquery subquery) {
+                boolean joins = isJoinable(subquery)
+                        && nullable.stream().allMatch(side -> readsOnly(subquery, side))
+                        && (isSimpleExists(definition(subquery))
+                                || (!negated && operands(subquery).stream().anyMatch(Exprs::usesColumns)));
+                confines |= joins;
+                // IS TRUE keeps forRecheck from seeing a join once lateral references have become columns.
+                tests.add(joins ? conjunct : Call.of(Intrinsic.IS_TRUE, SqlType.BOOLEAN, conjunct));
+            } else {
+                tests.add(conjunct);
+            }
+        }
+        tree.addCondition(Logical.and(tests), nullable);
+        if (confines) {
+            tree.confineConditions();
+        }
+    }
+
+    /** Searches the conjuncts of a join tree. The query of an IN belongs to the tree only if it is merged. */
+    boolean conditionsContain(List<Expr> conjuncts, Predicate<Expr> test) {
+        return conjuncts.stream()
+                .flatMap(conjunct ->
+                        conjunct instanceof Subquery in && !operands(in).isEmpty() && !isMergedIn(definition(in))
+                                ? operands(in).stream()
+                                : Stream.of(conjunct))
+                .anyMatch(expr -> Exprs.contains(expr, test));
+    }
+
+    /** Returns whether an expression reads only the given side of a join. */
+    private static boolean readsOnly(Expr expr, JoinTree.Side side) {
+        return !Exprs.contains(expr, part -> part instanceof ColumnRef column && !side.contains(column.index()));
+    }
+
+    /** Returns the left operands of IN or ANY. Other subqueries have none. */
+    private List<Expr> operands(Subquery subquery) {
+        List<Expr> values = subquery.children();
+        return values.subList(definition(subquery).runner.outerValues(), values.size());
+    }
+
+    /** Returns whether PostgreSQL merges the query of an IN, which it treats as a LATERAL subquery. */
+    private boolean isMergedIn(Definition definition) {
+        Source source = definition.query.source();
+        return source != null
+                && source.rows() == definition.query.input()
+                && !conditionsContain(source.tree().conjuncts(true), definition::isOuterValue);
+    }
+
+    /** Returns whether a subquery is an EXISTS that depends on the outer row only through WHERE. */
+    private static boolean isSimpleExists(Definition definition) {
+        Source source = definition.query.source();
+        return definition.runner.kind() == Kind.EXISTS
+                && source != null
+                && !definition.runner.hasHiddenInputs()
+                && !Rels.contains(source.from(), definition::isOuterValue);
+    }
+
     /**
      * Returns the test that a changed row must pass for a conjunct that its original version passed. PostgreSQL plans
      * most EXISTS and IN conjuncts as joins, and rechecks a row only against the row that it was joined with. One row of
@@ -279,15 +365,9 @@ final class Subqueries {
         Definition definition = definition(subquery);
         SubqueryRunner runner = definition.runner;
         Source source = definition.query.source();
-        boolean exists = runner.kind() == Kind.EXISTS
-                && source != null
-                && !runner.hasHiddenInputs()
-                && !Rels.contains(
-                        source.from(),
-                        part -> part instanceof CorrelationRef reference
-                                && reference.correlationId() == runner.correlationId());
+        boolean exists = isSimpleExists(definition);
         int count = subquery.children().size();
-        boolean compares = subquery.children().subList(runner.outerValues(), count).stream()
+        boolean compares = operands(subquery).stream()
                 .anyMatch(operand ->
                         Exprs.contains(operand, part -> part instanceof ColumnRef || part instanceof CorrelationRef));
         if (negated || !(exists || compares)) {
@@ -302,7 +382,7 @@ final class Subqueries {
         RelNode rows = definition.rel;
         List<Expr> columns = Rels.columns(rows);
         List<Expr> tests = new ArrayList<>();
-        if (source != null && (exists || source.rows() == definition.query.input())) {
+        if (source != null && (exists || isMergedIn(definition))) {
             rows = filterTwice(source.rows(), expr -> shift(expr, id, count));
             columns = OutputColumn.exprs(definition.query.columns());
             for (Expr condition : Exprs.conjuncts(source.where())) {
@@ -337,7 +417,9 @@ final class Subqueries {
     private static RelNode filterTwice(RelNode rel, UnaryOperator<Expr> shift) {
         boolean filters =
                 rel instanceof Filter || (rel instanceof Join join && join.getJoinType() == JoinRelType.INNER);
-        if (filters || rel instanceof Project) {
+        if (filters
+                || rel instanceof Project
+                || (rel instanceof Correlate lateral && lateral.getJoinType() == JoinRelType.INNER)) {
             RelNode result = Rels.mapInputs(rel, input -> filterTwice(input, shift));
             return filters ? Rels.filter(result, shift.apply(Logical.and(Rels.expressions(rel)))) : result;
         }
@@ -473,7 +555,8 @@ final class Subqueries {
 
         @Override
         public Expr exists() {
-            RelNode rows = hasSideEffects ? query.input() : withoutResultClauses(query.input());
+            RelNode rows =
+                    hasSideEffects && query.source() == null ? query.input() : withoutResultClauses(query.input());
             return define(Kind.EXISTS, Rels.project(rows, List.of()), SqlType.BOOLEAN, List.of(), Literal.TRUE);
         }
 

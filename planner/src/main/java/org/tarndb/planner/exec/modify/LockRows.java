@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.LockClause.WaitPolicy;
 import org.tarndb.planner.exec.BatchBuilder;
@@ -12,6 +13,7 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -22,8 +24,10 @@ import org.tarndb.txn.lock.LockWait;
 /**
  * A node that locks the table rows behind each input row, for a locking clause. It produces one row at a time,
  * so a LIMIT above it locks only the rows that it reads, and concurrent queries with SKIP LOCKED get different rows.
+ *
+ * @param conditions the conditions of enclosing queries that the input has applied, and that a changed row must pass
  */
-public record LockRows(Plan input, Locks locks) implements Plan.Unary {
+public record LockRows(Plan input, Locks locks, List<RowExpr> conditions) implements Plan.Unary {
     private static final double MAX_WAIT_SECONDS = TimeUnit.DAYS.toSeconds(365);
     private static final double NANOS_PER_SECOND = 1e9;
 
@@ -63,6 +67,18 @@ public record LockRows(Plan input, Locks locks) implements Plan.Unary {
         }
     }
 
+    public LockRows(Plan input, Locks locks) {
+        this(input, locks, List.of());
+    }
+
+    public LockRows withCondition(Expr condition) {
+        return new LockRows(
+                input,
+                locks,
+                Stream.concat(conditions.stream(), Stream.of(new RowExpr(condition)))
+                        .toList());
+    }
+
     private static long nanos(@Nullable Object seconds) {
         if (!(seconds instanceof Double number) || !(number >= 0)) {
             throw new TarnException(
@@ -80,12 +96,14 @@ public record LockRows(Plan input, Locks locks) implements Plan.Unary {
 
     @Override
     public Operator createOperator(ExecutionContext context) {
+        context.setOrderSensitive(); // A join that reads ahead would lock rows that are never fetched.
         return new LockOperator(this, context);
     }
 
     private static final class LockOperator implements Operator {
         private final List<Target> targets;
         private final Recheck recheck;
+        private final List<RowExpr> conditions;
         private final List<LockWait> waits;
         private final ExecutionContext context;
         private final BatchBuilder output;
@@ -96,6 +114,7 @@ public record LockRows(Plan input, Locks locks) implements Plan.Unary {
         LockOperator(LockRows plan, ExecutionContext context) {
             this.targets = plan.locks.targets;
             this.recheck = plan.locks.recheck;
+            this.conditions = plan.conditions;
             this.waits =
                     targets.stream().map(target -> target.lockWait(context)).toList();
             this.context = context;
@@ -141,9 +160,14 @@ public record LockRows(Plan input, Locks locks) implements Plan.Unary {
                     }
                 }
             }
-            return newer == values
-                    ? values
-                    : recheck.apply(values, newer, context.scope().rows(), context);
+            if (newer == values) {
+                return values;
+            }
+            @Nullable
+            Object[] result = recheck.apply(values, newer, context.scope().rows(), context);
+            return result != null && conditions.stream().allMatch(condition -> condition.test(i -> result[i], context))
+                    ? result
+                    : null;
         }
 
         @Override

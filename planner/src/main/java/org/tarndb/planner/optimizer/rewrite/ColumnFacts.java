@@ -217,15 +217,10 @@ public final class ColumnFacts {
             return;
         }
         if (rel instanceof Filter filter) {
-            for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
-                if (Rexes.inputFields(List.of(conjunct)).equals(ImmutableBitSet.of(column))) {
-                    Expr test = Rexes.toExpr(conjunct);
-                    if (isComparison(test) && !Exprs.canFail(test)) {
-                        found.accept(test);
-                    }
-                }
-            }
+            collectFromConjuncts(RelOptUtil.conjunctions(filter.getCondition()), column, found);
             collect(filter.getInput(), column, found);
+        } else if (rel instanceof OperatorRel lock && lock.isFilterableLock()) {
+            collectFromConjuncts(Rexes.toRex(lock.expressions()), column, found);
         } else if (rel instanceof Project project && project.getProjects().get(column) instanceof RexInputRef input) {
             collect(project.getInput(), input.getIndex(), found);
         } else if (rel instanceof Aggregate aggregate && column < aggregate.getGroupCount()) {
@@ -234,10 +229,19 @@ public final class ColumnFacts {
             collectFromJoin(join, column, found);
         } else if (rel instanceof Sort
                 || (rel instanceof Correlate && column < Rels.width(rel.getInput(0)))
-                || (rel instanceof OperatorRel operator
-                        && operator.isRepeatable()
-                        && operator.partition().get(column))) {
+                || (rel instanceof OperatorRel operator && operator.partition().get(column))) {
             collect(rel.getInput(0), column, found);
+        }
+    }
+
+    private static void collectFromConjuncts(List<RexNode> conjuncts, int column, Consumer<Expr> found) {
+        for (RexNode conjunct : conjuncts) {
+            if (Rexes.inputFields(List.of(conjunct)).equals(ImmutableBitSet.of(column))) {
+                Expr test = Rexes.toExpr(conjunct);
+                if (isComparison(test) && !Exprs.canFail(test)) {
+                    found.accept(test);
+                }
+            }
         }
     }
 

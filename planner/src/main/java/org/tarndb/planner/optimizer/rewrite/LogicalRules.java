@@ -30,10 +30,10 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
-import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
@@ -111,13 +111,21 @@ public final class LogicalRules {
 
     /** Returns the result of the first rule that changes a node, or null if there is none. */
     private static @Nullable RelNode applyFirstRule(RelNode rel) {
+        if (rel instanceof LogicalFilter filter && Rels.isVolatile(filter) && !Rels.isRepeatable(filter.getInput())) {
+            RelNode pushed = pushBelowLock(filter.getInput(), Rexes.toExpr(filter.getCondition()));
+            if (pushed != null) {
+                return pushed;
+            }
+        }
         if (rel instanceof LogicalFilter filter
                 && filter.getInput() instanceof LogicalProject project
                 && Rels.isVolatile(project)) {
             return pushBelowVolatileColumns(filter, project);
         }
         if (rel instanceof LogicalFilter filter && filter.getInput() instanceof OperatorRel operator) {
-            RelNode pushed = Rels.isVolatile(filter) ? null : pushBelowOperator(filter, operator);
+            RelNode pushed = Rels.isVolatile(filter)
+                    ? null
+                    : pushBelowOperator(RelOptUtil.conjunctions(filter.getCondition()), operator);
             return pushed != null ? pushed : limitRowNumbers(filter, operator);
         }
         for (RelOptRule rule : RULES) {
@@ -148,10 +156,10 @@ public final class LogicalRules {
     }
 
     /** Moves the conditions on an operator's partition columns below it. */
-    private static @Nullable RelNode pushBelowOperator(LogicalFilter filter, OperatorRel operator) {
+    private static @Nullable RelNode pushBelowOperator(List<RexNode> conjuncts, OperatorRel operator) {
         List<RexNode> below = new ArrayList<>();
         List<RexNode> above = new ArrayList<>();
-        for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
+        for (RexNode conjunct : conjuncts) {
             boolean movable = operator.isBarrier()
                     ? isLeakproof(Rexes.toExpr(conjunct))
                     : !operator.partition().isEmpty()
@@ -166,9 +174,27 @@ public final class LogicalRules {
         }
         OperatorRel filtered = operator.copy(operator.getTraitSet(), List.of(Rels.filter(operator.getInput(0), below)));
         // A row lock can return a newer version of a row, which must pass the conditions too.
-        return operator.isRepeatable()
-                ? Rels.filter(filtered, above)
-                : Rels.filter(filtered.withPartition(ImmutableBitSet.of()), List.of(filter.getCondition()));
+        if (operator.isFilterableLock()) {
+            for (Expr condition : Rexes.toExpr(below)) {
+                filtered = filtered.withCondition(condition, plan -> ((LockRows) plan).withCondition(condition));
+            }
+        }
+        return Rels.filter(filtered, above);
+    }
+
+    /** Moves a volatile condition below the row lock whose columns it reads. Returns null if there is none. */
+    private static @Nullable RelNode pushBelowLock(RelNode rel, Expr condition) {
+        if (rel instanceof OperatorRel lock && lock.isFilterableLock()) {
+            return pushBelowOperator(Rexes.toRex(List.of(condition)), lock);
+        }
+        if (!(rel instanceof LogicalProject project) || Rels.isVolatile(project)) {
+            return null;
+        }
+        RelNode input = pushBelowLock(
+                project.getInput(),
+                Exprs.replaceColumns(
+                        condition, column -> Rexes.toExpr(project.getProjects().get(column.index()))));
+        return input == null ? null : project.copy(project.getTraitSet(), List.of(input));
     }
 
     /** Returns whether an expression passes the values of a row only to operators that neither fail nor have effects. */

@@ -293,7 +293,7 @@ public final class Rels {
                 && view.columns().get(0).name().equals("oid");
     }
 
-    private static RelNode withoutCalculations(RelNode rel) {
+    public static RelNode withoutCalculations(RelNode rel) {
         RelNode node = rel;
         while ((node instanceof LogicalFilter || node instanceof LogicalProject) && !isVolatile(node)) {
             node = node.getInput(0);
