@@ -84,3 +84,21 @@ a: DELETE FROM t WHERE CURRENT OF d RETURNING id
 a: DELETE FROM t WHERE CURRENT OF c
 --> a: error 0A000
 a: ROLLBACK
+
+-- PostgreSQL may repeat the side effects of the fetched rows when it stores a cursor that lacks NO SCROLL.
+a: CREATE SEQUENCE s; CREATE TABLE log (i int)
+a: CREATE FUNCTION note(int) RETURNS int LANGUAGE sql AS 'INSERT INTO log VALUES ($1) RETURNING i'
+a: BEGIN; DECLARE c CURSOR WITH HOLD FOR SELECT nextval('s') FROM generate_series(1, 2) i; FETCH c
+--> a: [[1]]
+a: COMMIT
+--> a: error 0A000
+a: FETCH c
+--> a: error 34000
+a: BEGIN; DECLARE c CURSOR WITH HOLD FOR SELECT note(i) FROM generate_series(1, 2) i; FETCH c
+--> a: [[1]]
+a: COMMIT
+--> a: error 0A000
+a: FETCH c
+--> a: error 34000
+a: TABLE log
+--> a: []

@@ -48,6 +48,7 @@ final class SessionStatementBuilder extends TarnParserBaseVisitor<SessionStateme
     public SessionStatement visitDeclareCursor(TarnParser.DeclareCursorContext context) {
         return new SessionStatement.Declare(
                 builders.names.identifier(context.identifier()),
+                !context.SCROLL().isEmpty(),
                 context.WITH() != null,
                 builders.queries.query(context.query()),
                 builders.source.position(context));

@@ -3,6 +3,7 @@ package org.tarndb.planner.session;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +55,8 @@ final class DefaultPortal implements Portal {
     private boolean active;
     private @Nullable Rows rows;
     private long updateCount;
+    private LongSupplier effectCount = () -> 0;
+    private boolean fetchHadEffects;
 
     /** The plan of a SELECT, which its statement may since have replaced. Null for other statements. */
     private @Nullable PlannedStatement query;
@@ -120,8 +123,22 @@ final class DefaultPortal implements Portal {
         this.number = number;
     }
 
+    /**
+     * Makes {@link #buffer} fail if a fetch has had side effects. Depending on its plan, PostgreSQL repeats them when it
+     * stores a cursor WITH HOLD that may scroll.
+     */
+    void watchEffects(LongSupplier count) {
+        effectCount = count;
+    }
+
     /** Replaces the remaining rows with a copy, so that they no longer depend on the transaction or the settings. */
     void buffer(UnaryOperator<Rows> materialize) {
+        if (fetchHadEffects && !failed) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot hold a cursor without NO SCROLL after a fetch with side effects")
+                    .withHint("Declare the cursor NO SCROLL, or close it before the commit.");
+        }
         buffered = true;
         if (rows != null && !failed) {
             failed = true;
@@ -392,6 +409,7 @@ final class DefaultPortal implements Portal {
     }
 
     private boolean advance(Rows source) {
+        long effectsBefore = effectCount.getAsLong();
         active = true;
         try {
             return source.next();
@@ -399,6 +417,7 @@ final class DefaultPortal implements Portal {
             DefaultPreparedSql prepared = Objects.requireNonNull(statement.prepared());
             throw prepared.session().identity().redact(e, prepared);
         } finally {
+            fetchHadEffects |= effectCount.getAsLong() != effectsBefore;
             active = false;
         }
     }

@@ -349,6 +349,9 @@ final class SessionCommands {
                 session.newCancellation());
         if (node.hold()) {
             cursor.setLifetime(autoCommits ? Lifetime.UNTIL_CLOSED : Lifetime.UNTIL_ROLLBACK);
+            if (!node.noScroll()) {
+                cursor.watchEffects(session.transaction()::effectCount);
+            }
         }
         objects.add(node.name().text(), cursor, sql, true);
         try (Cancellation.Registration link = cursor.cancellation().follow(control.cancellation())) {

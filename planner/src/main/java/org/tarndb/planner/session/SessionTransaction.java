@@ -88,6 +88,8 @@ final class SessionTransaction {
     private IsolationLevel openIsolation = IsolationLevel.READ_COMMITTED;
     /** The transaction of the auto-commit statement that is currently running, if it writes. */
     private @Nullable Transaction implicit;
+
+    private long effectCount;
     /** The transaction that holds the read snapshot of an auto-commit query, in case it runs nested statements. */
     private @Nullable Transaction reader;
 
@@ -359,7 +361,17 @@ final class SessionTransaction {
         return transaction == null ? database.confirmedVersion().catalog() : transaction.catalog();
     }
 
+    /** Returns a number that increases with each writing statement and each other side effect. */
+    long effectCount() {
+        return effectCount;
+    }
+
+    void countEffect() {
+        effectCount++;
+    }
+
     void onSideEffect(boolean onlyGaps) {
+        countEffect();
         Transaction transaction = open != null ? open : implicit;
         if (transaction != null) {
             transaction.onSideEffect(onlyGaps);

@@ -587,6 +587,7 @@ final class StatementExecutor {
     /** Runs a writing statement like {@link #inTransaction}. */
     <R> R write(
             DefaultPreparedSql prepared, boolean alone, Cancellation cancellation, Function<Transaction, R> statement) {
+        transaction.countEffect();
         session.sentNotices().enter();
         try {
             return inTransaction(alone, cancellation, current -> statement.apply(requireWritable(current, prepared)));

@@ -28,8 +28,9 @@ public sealed interface SessionStatement extends Statement {
     /** {@code DEALLOCATE name}. A null name stands for ALL. */
     record Deallocate(@Nullable Identifier name, Position position) implements SessionStatement {}
 
-    /** {@code DECLARE name CURSOR [WITH HOLD] FOR query}. */
-    record Declare(Identifier name, boolean hold, Query query, Position position) implements SessionStatement {}
+    /** {@code DECLARE name [NO SCROLL] CURSOR [WITH HOLD] FOR query}. */
+    record Declare(Identifier name, boolean noScroll, boolean hold, Query query, Position position)
+            implements SessionStatement {}
 
     /** {@code FETCH count FROM name}, or MOVE. The count of ALL is {@link Long#MAX_VALUE}. */
     record Fetch(Identifier name, long count, boolean move, Position position) implements SessionStatement {}
