@@ -405,6 +405,22 @@ class ProtocolTest {
     }
 
     @Test
+    void computesPortalRowsWithCurrentSettings() throws IOException {
+        client.query("BEGIN; INSERT INTO t VALUES (1), (2), (3); SET app.tenant = 'a'; CREATE ROLE portal_reader");
+        assertEquals(
+                "1 2 D(1afalse) s Z(T)",
+                client.parse("", "SELECT id || current_setting('app.tenant') || (user = 'portal_reader') FROM t")
+                        .bind("p", "")
+                        .execute("p", 1)
+                        .sync());
+        client.query("SET app.tenant = 'b'");
+        assertEquals("D(2bfalse) s Z(T)", client.execute("p", 1).sync());
+        client.query("SET ROLE portal_reader");
+        assertEquals("D(3btrue) s Z(T)", client.execute("p", 1).sync());
+        client.query("ROLLBACK");
+    }
+
+    @Test
     void runsPortalOfCommandOnlyOnce() throws IOException {
         assertEquals(
                 "1 2 C(DELETE 0) E(55000) Z(I)",

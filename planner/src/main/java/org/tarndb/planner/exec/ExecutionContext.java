@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
@@ -50,6 +51,7 @@ public final class ExecutionContext implements PooledContext {
         private long rowGoal = Long.MAX_VALUE;
         private boolean orderSensitive;
         private boolean onDemand;
+        private Predicate<CompiledExpr> deferred = CompiledExpr::canFail;
         private @Nullable Map<Plan, Object> shared;
         private final List<Runnable> sharedCleanup = new ArrayList<>();
         private @Nullable StatementScope scope;
@@ -188,7 +190,7 @@ public final class ExecutionContext implements PooledContext {
      */
     public int batchRows(List<CompiledExpr> expressions) {
         for (CompiledExpr expression : expressions) {
-            if (expression.isOrderSensitive(this) || (bindings.onDemand && expression.canFail())) {
+            if (expression.isOrderSensitive(this) || (bindings.onDemand && bindings.deferred.test(expression))) {
                 setOrderSensitive();
                 return 1;
             }
@@ -199,6 +201,11 @@ public final class ExecutionContext implements PooledContext {
     /** Returns whether the reader of an operator that opens now may stop at any row, and must not see later errors. */
     public boolean isOnDemand() {
         return bindings.onDemand;
+    }
+
+    /** Selects the expressions that an on-demand plan evaluates row by row, instead of all that can fail. */
+    void setDeferred(Predicate<CompiledExpr> test) {
+        bindings.deferred = test;
     }
 
     void setOnDemand(boolean onDemand) {

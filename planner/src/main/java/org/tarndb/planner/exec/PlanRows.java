@@ -4,6 +4,11 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.function.Function;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
 import org.tarndb.planner.vector.ColumnVector;
@@ -11,6 +16,8 @@ import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.SqlType;
 
 /** A query result that streams rows from a plan. Not thread-safe. */
 public final class PlanRows implements Rows {
@@ -32,6 +39,25 @@ public final class PlanRows implements Rows {
         this.columns = columns;
         this.cancellation = cancellation;
         this.operator = operator;
+    }
+
+    /** Returns a result that evaluates session-dependent expressions only when their row is read, and others ahead. */
+    public static PlanRows followingSession(Plan plan, List<ResultColumn> columns, ExecutionContext context) {
+        context.setDeferred(expression -> followsSession(expression.source()));
+        return onDemand(plan, columns, context);
+    }
+
+    /** Excludes the conditions that read only the clock and time zone, because filtering row by row is much slower. */
+    private static boolean followsSession(Expr expr) {
+        return expr.type().equals(SqlType.BOOLEAN)
+                ? Exprs.contains(
+                        expr,
+                        part -> part instanceof Call call && call.function().input() == Function.Input.SESSION)
+                : Exprs.dependsOnSession(expr)
+                        || Exprs.contains(
+                                expr,
+                                part -> part instanceof CastExpr cast
+                                        && Casts.dependsOnStyle(cast.operand().type(), cast.type()));
     }
 
     /** Returns a result whose errors and side effects occur only when their row is read. That includes opening the plan. */

@@ -82,7 +82,7 @@ final class StatementExecutor {
         NORMAL,
         /** A query whose locks and side effects occur only for the fetched rows. */
         CURSOR,
-        /** A cursor of the protocol, which keeps the session's state and may compute rows ahead. */
+        /** A cursor of the protocol, which may compute the values ahead that do not depend on the session. */
         PORTAL,
         /** A query that reads its caller's read snapshot. */
         READ_ONLY,
@@ -308,7 +308,7 @@ final class StatementExecutor {
             result = completed;
         } finally {
             running = outer;
-            if (!mode.isCursor() || mode == Mode.PORTAL) {
+            if (!mode.isCursor()) {
                 context.freezeSession(); // A cursor computes each row with the user and settings of its FETCH.
             }
             if (caller == null) {
@@ -487,6 +487,9 @@ final class StatementExecutor {
         if ((mode.isCursor() || limit > 0) && operators != null && (eager || calls > 0 || mode == Mode.CURSOR)) {
             Rows rows = PlanRows.onDemand(operators, plan.columns(), context.execution(view));
             return Result.ofRows(eager && !mode.isCursor() ? session.materialize(rows, limit) : rows);
+        }
+        if (mode == Mode.PORTAL && operators != null) {
+            return Result.ofRows(PlanRows.followingSession(operators, plan.columns(), context.execution(view)));
         }
         return Result.ofRows(plan.open(view, context));
     }
