@@ -186,3 +186,21 @@ SELECT percentile_cont(0.5, f) FROM t;
 --> ERROR 42809
 SELECT mode() WITHIN GROUP (ORDER BY s) OVER () FROM t;
 --> ERROR 0A000
+
+-- avg overflows with the variance that PostgreSQL also computes.
+SELECT avg(x) FROM unnest('{1e200,-1e200}'::float8[]) x;
+--> ERROR 22003
+SELECT avg(x) FROM unnest('{1e200,1e200}'::float8[]) x;
+--> 1.0E200
+SELECT avg(x) FROM unnest('{1e308}'::float8[]) x;
+--> 1.0E308
+SELECT avg(x) FROM unnest('{1e308,1}'::float8[]) x;
+--> ERROR 22003
+SELECT avg(x) FROM unnest('{0,1e154}'::float8[]) x;
+--> 5.0E153
+SELECT avg(x) FROM unnest('{0,2e154}'::float8[]) x;
+--> ERROR 22003
+SELECT avg(x) FROM unnest('{Infinity,1e200,1}'::float8[]) x;
+--> Infinity
+SELECT avg(x) FROM unnest('{1,NaN,1e200}'::float8[]) x;
+--> NaN

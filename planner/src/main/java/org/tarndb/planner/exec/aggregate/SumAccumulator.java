@@ -177,7 +177,15 @@ abstract class SumAccumulator extends Accumulator {
 
         @Override
         void addValue(ColumnVector values, int position, int group) {
-            addDouble(group, ((DoubleVector) values).values()[position]);
+            double value = ((DoubleVector) values).values()[position];
+            addDouble(group, value);
+            // PostgreSQL's AVG also computes the variance, whose intermediate result can overflow.
+            if (call.function() == AggregateFunction.AVG) {
+                double deviation = value * (counts[group] + 1) - sums[group];
+                if (Double.isInfinite(deviation * deviation) && Double.isFinite(sums[group])) {
+                    throw ArithmeticErrors.overflow("avg", call.type());
+                }
+            }
         }
 
         private void addDouble(int group, double value) {
