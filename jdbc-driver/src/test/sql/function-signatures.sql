@@ -89,3 +89,18 @@ CREATE TYPE mood AS ENUM ('ok');
 SELECT array_send(ARRAY[1, NULL]), record_send(ROW(1, 'a'::text)), enum_send('ok'::mood), range_send(int4range(1, 3)),
     multirange_send('{[1,3)}'::int4multirange);
 --> \x00000001000000010000001700000002000000010000000400000001ffffffff|\x00000002000000170000000400000001000000190000000161|\x6f6b|\x0200000004000000010000000400000003|\x00000001000000110200000004000000010000000400000003
+
+-- Support functions and length coercions have PostgreSQL's signatures.
+SELECT s, to_regprocedure(s) IS NOT NULL FROM unnest(ARRAY['anyrange_in(cstring,oid,int)', 'bittypmodin(cstring[])',
+  'anycompatiblemultirange_in(cstring,oid,int)', 'bittypmodin(cstring)', 'bpchar(bpchar,int,bool)',
+  'numeric(numeric,int)', 'timestamp(date,time)', 'timestamptz(timestamptz,int)']) s;
+--> anycompatiblemultirange_in(cstring,oid,int)|true
+--> anyrange_in(cstring,oid,int)|true
+--> bittypmodin(cstring)|false
+--> bittypmodin(cstring[])|true
+--> bpchar(bpchar,int,bool)|true
+--> numeric(numeric,int)|true
+--> timestamp(date,time)|true
+--> timestamptz(timestamptz,int)|true
+SELECT record_send(ROW(NULL::text, lower('A'), x)) FROM (SELECT 'b') s (x);
+--> \x0000000300000019ffffffff000000190000000161000000190000000162

@@ -37,7 +37,7 @@ public final class PgFunctions {
     private static final Map<Long, FunctionInfo> SUPPORT_BY_OID = new LinkedHashMap<>();
     /** The types whose input functions also take the OID and the modifier of the type. */
     private static final Pattern MODIFIED = Pattern.compile(
-            "array|domain|(multi)?range|record|(var)?bit|(bp|var)char|interval|numeric|time(stamp)?(tz)?");
+            "array|domain|(any(compatible)?)?(multi)?range|record|(var)?bit|(bp|var)char|interval|numeric|time(stamp)?(tz)?");
 
     static {
         for (String kind : List.of("array", "enum", "domain", "range", "multirange")) {
@@ -53,7 +53,7 @@ public final class PgFunctions {
                 .forEach(type -> addSupport(type + "_typanalyze", internal, List.of(), value(SqlType.BOOLEAN)));
         for (String type :
                 "bpchar varchar time timetz timestamp timestamptz interval bit varbit numeric".split(" ", -1)) {
-            addSupport(type + "typmodin", value(SystemType.CSTRING), List.of(), value(SqlType.INTEGER));
+            addSupport(type + "typmodin", value(SqlType.array(SystemType.CSTRING)), List.of(), value(SqlType.INTEGER));
             addSupport(type + "typmodout", value(SqlType.INTEGER), List.of(), value(SystemType.CSTRING));
         }
         Stream.of("heap_tableam_", "bt", "hash", "gist", "gin", "spg", "brin")

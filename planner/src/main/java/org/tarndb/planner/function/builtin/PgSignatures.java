@@ -65,20 +65,20 @@ final class PgSignatures {
             int2: int4|int8|numeric|float4|float8|jsonb|bytea
             int4: int2|int8|numeric|float4|float8|jsonb|bytea|bit|bool|"char"
             int8: int2|int4|numeric|float4|float8|jsonb|bytea|bit|oid
-            numeric: int2|int4|int8|float4|float8|jsonb
+            numeric: int2|int4|int8|float4|float8|jsonb; numeric int4
             float4: int2|int4|int8|numeric|float8|jsonb
             float8: int2|int4|int8|numeric|float4|jsonb
             oid: int8
             text: bpchar|name|"char"|bool|inet
-            varchar: name
-            bpchar: name|"char"
+            varchar: name; varchar int4 bool
+            bpchar: name|"char"; bpchar int4 bool
             name: text|varchar|bpchar
             date: timestamp|timestamptz
-            time: timetz|timestamp|timestamptz|interval
-            timetz: time|timestamptz
-            timestamp: date|timestamptz
-            timestamptz: date -|time|timetz; timestamp
-            interval: time
+            time: timetz|timestamp|timestamptz|interval; time int4
+            timetz: time|timestamptz; timetz int4
+            timestamp: date|timestamptz; timestamp int4; date time
+            timestamptz: date -|time|timetz; timestamp; timestamptz int4
+            interval: time; interval int4
             cidr: inet
             macaddr: macaddr8
             macaddr8: macaddr
