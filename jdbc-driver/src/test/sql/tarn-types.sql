@@ -139,7 +139,23 @@ UPDATE local_times SET name = 'CST' WHERE name = 'EST';
 SET TimeZone = 'UTC';
 INSERT INTO local_times VALUES ('2020-01-01 00:00+00', 'CST');
 --> COUNT 1
+SET TimeZone = 'Asia/Shanghai';
+CREATE UNIQUE INDEX ON local_times ((z AT TIME ZONE name)) WHERE name = 'CST';
+--> ERROR 0A000
+CREATE UNIQUE INDEX CONCURRENTLY ON local_times (name, (z AT TIME ZONE 'CST'));
+--> ERROR 0A000
+CREATE UNIQUE INDEX ON local_times ((z AT TIME ZONE name)) WHERE name = 'EST';
+BEGIN;
+CREATE TABLE new_times (z timestamptz, name text);
+CREATE UNIQUE INDEX ON new_times ((z AT TIME ZONE name));
+COMMIT;
 RESET TimeZone;
+
+-- PostgreSQL sends an untyped field with the type unknown.
+SELECT record_send(ROW(1, 'a'));
+--> ERROR 0A000
+SELECT record_send(ROW(ROW(NULL)));
+--> ERROR 0A000
 
 -- A value must not outlive its label. PostgreSQL rejects any use of an uncommitted label.
 CREATE TYPE phase AS ENUM ('first');

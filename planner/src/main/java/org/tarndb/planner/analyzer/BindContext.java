@@ -673,6 +673,10 @@ public final class BindContext {
                 parameters().requireType(arguments.get(i));
             }
         }
+        if (name.equals("record_send") && arguments.stream().anyMatch(coercer::hasUntypedField)) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "record_send of an untyped field is not supported")
+                    .withHint("Cast the field to a type.");
+        }
         if (call.function().volatility() == Volatility.VOLATILE) {
             sideEffects++;
             stateful |= call.function().hasSideEffects();

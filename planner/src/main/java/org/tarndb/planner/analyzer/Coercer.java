@@ -403,6 +403,17 @@ public final class Coercer {
         }
     }
 
+    private boolean isUntypedField(Expr field) {
+        return field.type().equals(SqlType.TEXT) && !Exprs.usesColumns(field) && !typedFields.contains(field);
+    }
+
+    /** Returns whether an expression is a row constructor with a field that is text only by default. */
+    boolean hasUntypedField(Expr expr) {
+        return expr instanceof RowValue row
+                && row.type().isPseudoType()
+                && row.children().stream().anyMatch(field -> isUntypedField(field) || hasUntypedField(field));
+    }
+
     /** Records the columns of a whole row that has no named type. */
     void addWholeRow(Expr row, List<OutputColumn> columns) {
         columns.forEach(column -> addField(column.expr()));
@@ -437,8 +448,7 @@ public final class Coercer {
             SqlType from = record.fields().get(i).type();
             SqlType to = type.fields().get(i).type();
             Expr field = requireConstructor(row.children().get(i), to, context);
-            boolean untyped = from.equals(SqlType.TEXT) && !Exprs.usesColumns(field) && !typedFields.contains(field);
-            if (!untyped && !Coercions.isAllowed(from, to, context)) {
+            if (!isUntypedField(field) && !Coercions.isAllowed(from, to, context)) {
                 throw Casts.cannotCast(record, type)
                         .withDetail("Cannot cast type " + from + " to " + to + " in column " + (i + 1) + ".");
             }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.expr.Literal;
@@ -14,14 +15,19 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TimeZones;
 import org.tarndb.txn.statement.RowCheck;
+import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.TableView;
 
 /** The compiled check constraints of a table, and the checks that its unique indexes need in a session. Immutable and thread-safe. */
 public final class TableChecks {
@@ -72,22 +78,40 @@ public final class TableChecks {
         checks.sort(
                 Comparator.comparing((Check check) -> check.def.notNull() ? check.def.column(table) : Integer.MAX_VALUE)
                         .thenComparing(check -> check.def.name(), SqlType.TEXT::compare));
-        table.indexes().stream().filter(IndexDef::unique).forEach(index -> addZonedKeys(table, index));
+        table.indexes().stream()
+                .filter(IndexDef::unique)
+                .forEach(index -> zonedKeys.addAll(zonedKeys(table, index.name(), index.shape())));
     }
 
-    private void addZonedKeys(TableDef table, IndexDef index) {
-        Function<String, CompiledRowExpression> compiler = sql -> (CompiledRowExpression)
-                new RowExpressionService().compile(table, sql, index.shape().routines());
-        String predicate = index.shape().predicate();
-        for (String sql : index.shape().expressions()) {
-            CompiledRowExpression value = compiler.apply(sql);
-            if (value.namesZone()) {
-                zonedKeys.add(new ZonedKey(
-                        index.name(),
-                        value,
-                        predicate == null || predicate.equals(sql) ? null : compiler.apply(predicate)));
+    /** Throws FEATURE_NOT_SUPPORTED if the session's zone would change the entry of a row in a new unique index. */
+    public static void checkZonedKeys(
+            TableDef table, String index, IndexShape shape, Supplier<ReadView> view, EvaluationContext context) {
+        ZoneId zone = context.session().zone();
+        if (!shape.unique() || TimeZones.redefinedBy(zone).isEmpty()) {
+            return;
+        }
+        for (ZonedKey key : zonedKeys(table, index, shape)) {
+            TableView stored = view.get().table(table);
+            for (RowCursor rows = stored.scan(KeyRange.all(), false); rows.next(); ) {
+                context.cancellation().throwIfCancelled();
+                key.check(table.layout(), stored.largeValues().attach(table, rows.row(), key::reads), zone);
             }
         }
+    }
+
+    private static List<ZonedKey> zonedKeys(TableDef table, String index, IndexShape shape) {
+        List<ZonedKey> keys = new ArrayList<>();
+        Function<String, CompiledRowExpression> compiler =
+                sql -> (CompiledRowExpression) new RowExpressionService().compile(table, sql, shape.routines());
+        String predicate = shape.predicate();
+        for (String sql : shape.expressions()) {
+            CompiledRowExpression value = compiler.apply(sql);
+            if (value.namesZone()) {
+                keys.add(new ZonedKey(
+                        index, value, predicate == null || predicate.equals(sql) ? null : compiler.apply(predicate)));
+            }
+        }
+        return keys;
     }
 
     /** Returns the row validator. The table is passed in rather than stored because it is the weak key of the cache. */

@@ -11,6 +11,7 @@ import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.OnlineClause;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.catalog.ColumnLabels;
+import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
@@ -18,6 +19,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobKind;
@@ -68,6 +70,9 @@ public final class CreateIndexPlan extends DdlCommand {
             return List.of(OnlineJobs.startWithRetry(session, () -> {
                 TableDef table = DdlContext.names(session).requireStored(node.table());
                 IndexSpec spec = spec(table, indexName(table, session.view().catalog()), session);
+                try (Pin pin = session.database().stores().pin()) {
+                    TableChecks.checkZonedKeys(table, spec.name(), spec.shape(), session::view, session.context());
+                }
                 return session.database().jobs().start(table, spec, session.cancellation());
             }));
         } catch (TarnException e) {
@@ -108,6 +113,12 @@ public final class CreateIndexPlan extends DdlCommand {
         IndexSpec spec = spec(table, name, ddl.session());
         ddl.schema().requireNoPendingEvents(table);
         if (ddl.reserve(name, node.ifNotExists())) {
+            TableChecks.checkZonedKeys(
+                    table,
+                    spec.name(),
+                    spec.shape(),
+                    ddl.scope()::view,
+                    ddl.session().context());
             create(ddl, table, spec);
         } else {
             lockTable(ddl);
