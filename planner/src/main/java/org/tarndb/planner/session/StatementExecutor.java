@@ -82,7 +82,7 @@ final class StatementExecutor {
         NORMAL,
         /** A query whose locks and side effects occur only for the fetched rows. */
         CURSOR,
-        /** A cursor of the protocol, which keeps the session's state and may compute rows ahead. */
+        /** A cursor of the protocol, which may compute the values ahead that do not depend on the session. */
         PORTAL,
         /** A query that reads its caller's read snapshot. */
         READ_ONLY,
@@ -308,7 +308,7 @@ final class StatementExecutor {
             result = completed;
         } finally {
             running = outer;
-            if (!mode.isCursor() || mode == Mode.PORTAL) {
+            if (!mode.isCursor()) {
                 context.freezeSession(); // A cursor computes each row with the user and settings of its FETCH.
             }
             if (caller == null) {
@@ -488,6 +488,9 @@ final class StatementExecutor {
             Rows rows = PlanRows.onDemand(operators, plan.columns(), context.execution(view));
             return Result.ofRows(eager && !mode.isCursor() ? session.materialize(rows, limit) : rows);
         }
+        if (mode == Mode.PORTAL && operators != null) {
+            return Result.ofRows(PlanRows.followingSession(operators, plan.columns(), context.execution(view)));
+        }
         return Result.ofRows(plan.open(view, context));
     }
 
@@ -587,6 +590,7 @@ final class StatementExecutor {
     /** Runs a writing statement like {@link #inTransaction}. */
     <R> R write(
             DefaultPreparedSql prepared, boolean alone, Cancellation cancellation, Function<Transaction, R> statement) {
+        transaction.countEffect();
         session.sentNotices().enter();
         try {
             return inTransaction(alone, cancellation, current -> statement.apply(requireWritable(current, prepared)));
