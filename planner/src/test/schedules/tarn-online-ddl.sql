@@ -372,3 +372,45 @@ m: CREATE TABLE t (a int); SET online_ddl = prefer; BEGIN; CREATE TABLE copy (LI
 w: COMMENT ON COLUMN t.a IS 'new'
 m: DROP TABLE t
 --> m: error 40001
+
+-- A writer does not continue in the old body of a routine after a migration has moved its table.
+m: CREATE TABLE t (a int); CREATE TABLE l (a int); CREATE PROCEDURE p() LANGUAGE plpgsql AS 'BEGIN INSERT INTO l VALUES (1);END'
+m: CREATE PROCEDURE q() LANGUAGE plpgsql AS 'BEGIN INSERT INTO l VALUES (2);COMMIT;END'
+m: CREATE FUNCTION h() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN CALL p();RETURN new;END'
+m: CREATE TRIGGER h AFTER INSERT ON t FOR EACH ROW EXECUTE FUNCTION h()
+m: SET online_ddl = prefer; BEGIN; CREATE TABLE n AS TABLE l; DROP PROCEDURE q
+m: CREATE OR REPLACE PROCEDURE p() LANGUAGE sql AS 'INSERT INTO n VALUES (1)'
+a: INSERT INTO t VALUES (1)
+--> a waits
+b: CALL p()
+--> b waits
+c: CALL q()
+--> c waits
+m: COMMIT
+--> a: 1
+--> b: error 40001
+--> c: error 40001
+m: BEGIN; DROP TABLE l; CREATE TABLE l AS TABLE n; DROP TABLE n
+m: CREATE OR REPLACE PROCEDURE p() LANGUAGE sql AS 'INSERT INTO l VALUES (3)'
+a: INSERT INTO t VALUES (1)
+--> a waits
+m: COMMIT
+--> a: 1
+m: TABLE l
+--> m: [[1], [3]]
+
+-- A definition that the transaction itself has rolled back is not stale.
+m: CREATE VIEW k AS SELECT 1 x; SET online_ddl = prefer; BEGIN; SAVEPOINT a; CREATE OR REPLACE VIEW k AS SELECT 2 x; TABLE k
+--> m: [[2]]
+m: ROLLBACK TO a; CREATE TABLE n (x int)
+
+-- The first statement of a migration and a PL/pgSQL expression also use a definition that they have waited for.
+w: CREATE FUNCTION f() RETURNS int RETURN 1; CREATE FUNCTION h() RETURNS int LANGUAGE plpgsql AS 'BEGIN RETURN f();END'
+w: BEGIN; CREATE OR REPLACE FUNCTION f() RETURNS int RETURN 2
+m: SET online_ddl = prefer; BEGIN; CREATE TABLE t AS SELECT f(); TABLE t
+--> m waits
+n: SET online_ddl = prefer; BEGIN; CREATE TABLE u (a int); SELECT h()
+--> n waits
+w: COMMIT
+--> m: [[2]]
+--> n: [[2]]

@@ -33,3 +33,10 @@ b: REFRESH MATERIALIZED VIEW CONCURRENTLY m
 --> b waits
 a: COMMIT
 --> b: 0
+
+-- A writer locks a view before its table, like a migration that must drop the view to alter the table.
+m: CREATE TABLE t (a int); CREATE VIEW v AS TABLE t; CREATE VIEW o AS TABLE v; BEGIN; DROP VIEW o
+w: INSERT INTO o VALUES (1)
+--> w waits
+m: DROP VIEW v; ALTER TABLE t ALTER a TYPE bigint; CREATE VIEW o AS TABLE t; COMMIT
+--> w: 1

@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import org.tarndb.txn.statement.MigrationGuard;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.tarndb.storage.catalog.Catalog;
@@ -62,6 +63,15 @@ public final class StatementScope {
     public void lockSource(SchemaObject relation, SearchPath path) {
         statement.lockForReading(relation);
         requireNotHidden(relation, path);
+    }
+
+    /** Opens a view or routine for DDL that may start a migration. Restarts like {@link #lockSource}. */
+    public void openDefinition(SchemaObject object) {
+        MigrationGuard migration = statement.transaction().migration();
+        if (migration.isEnabled()) {
+            statement.lockForReading(object);
+        }
+        migration.openDefinition(object, true, statement.cancellation());
     }
 
     private void requireNotHidden(SchemaObject relation, SearchPath path) {

@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import org.tarndb.storage.catalog.RoutineDef;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -319,6 +320,15 @@ public final class Transaction {
         }
     }
 
+    /** See {@link MigrationGuard#afterCall}. Fails like {@link #execute}. */
+    public void afterCall(RoutineDef routine, @Nullable TarnException failure) {
+        try {
+            state.migration().afterCall(routine, failure);
+        } catch (TarnException e) {
+            throw rollBackIfFatal(e);
+        }
+    }
+
     /**
      * Returns the plan of a DDL statement, without waiting for locks or reading rows. The transaction may be read-only.
      *
@@ -470,19 +480,17 @@ public final class Transaction {
         while (true) {
             state.abortSignal().throwIfCancelled();
             cancellation.throwIfCancelled();
+            state.advanceReadVersion(version); // Its functions and later statements must not read an older one.
             StatementScope scope = new StatementScope(state, version, cancellation);
             running = scope;
             try {
-                R result = attempt(body, scope, version, before);
-                state.advanceReadVersion(version);
-                return result;
+                return attempt(body, scope, version, before);
             } catch (TarnException e) {
                 if (e.code() == ErrorCode.MIGRATION_CONFLICT
                         && state.lastingSideEffects() == lastingSideEffects
                         && yieldToMigration(scope, before, sessionLockCount)) {
                     sideEffects = state.sideEffects();
                     version = state.versionForAttempt(true);
-                    state.advanceReadVersion(version); // Functions must find the migration's new objects too.
                     continue;
                 }
                 // An error that only a prepared commit explains would be untrue if that commit rolled back.

@@ -220,8 +220,8 @@ public interface SessionServices {
     /** Records that the transaction reads a system view. */
     default void onCatalogRead() {}
 
-    /** Records that the transaction uses a view or routine, which a migration locks. */
-    default void openDefinition(SchemaObject object, Cancellation cancellation) {}
+    /** Reports a view or routine that the transaction uses, or will use after another lookup. A migration locks it. */
+    default void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {}
 
     /** Reports a warning to the client. */
     default void warn(String message) {

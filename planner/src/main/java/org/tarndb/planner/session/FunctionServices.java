@@ -53,8 +53,8 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
-    public void openDefinition(SchemaObject object, Cancellation cancellation) {
-        session.transaction().openDefinition(object, true, cancellation);
+    public void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
+        session.transaction().openDefinition(object, isUsed, cancellation);
     }
 
     @Override

@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
@@ -69,7 +71,9 @@ final class RoutineCalls {
     private final Map<Instance, Literals> literals = new LinkedHashMap<>(16, 0.75f, true);
 
     private @Nullable Catalog cachedFor;
-    private int depth;
+
+    /** The running routines, innermost first. */
+    private final Deque<RoutineDef> running = new ArrayDeque<>();
 
     /** The greatest depth that the outermost call has checked. Only statements repeat the check, which is slow. */
     private int checkedDepth;
@@ -95,7 +99,12 @@ final class RoutineCalls {
     }
 
     int depth() {
-        return depth;
+        return running.size();
+    }
+
+    /** Checks the running procedures as if they returned, because their changes so far are about to be committed. */
+    void beforeCommit() {
+        running.forEach(routine -> session.transaction().afterCall(routine, null));
     }
 
     /** Returns whether a running routine prevents COMMIT and ROLLBACK. */
@@ -158,18 +167,20 @@ final class RoutineCalls {
             requireExecute(definition, caller);
         }
         int atomic = definition.procedure() && !definition.language().equals(RoutineDef.SQL) ? 0 : 1;
-        depth++;
+        running.push(definition);
+        int depth = running.size();
         atomicDepth += atomic;
         try {
             if (depth > checkedDepth || depth == 1) {
                 StackDepth.check(depth);
                 checkedDepth = depth;
             }
+            Object result;
             if (!attributes.changesSession()) {
-                return invoke(routine, new Invocation(arguments, caller, rows, trigger), onDemand);
-            }
+                result = invoke(routine, new Invocation(arguments, caller, rows, trigger), onDemand);
+            } else {
             UserDef owner = attributes.securityDefiner() ? ownerOf(definition, caller) : null;
-            return runAs(
+            result = runAs(
                     owner,
                     attributes.settings(),
                     () -> session.executor()
@@ -177,10 +188,18 @@ final class RoutineCalls {
                                     caller,
                                     caller.cancellation(),
                                     own -> invoke(routine, new Invocation(arguments, own, rows, trigger), onDemand)));
+            }
+            session.transaction().afterCall(definition, null);
+            return result;
+        } catch (TarnException e) {
+            if (!caller.cancellation().isCancelled()) {
+                session.transaction().afterCall(definition, e);
+            }
+            throw e;
         } catch (StackOverflowError e) {
             throw StackDepth.exceeded(); // A deep expression can need more than the checked reserve.
         } finally {
-            depth--;
+            running.pop();
             atomicDepth -= atomic;
         }
     }

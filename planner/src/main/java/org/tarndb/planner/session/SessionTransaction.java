@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.storage.catalog.RoutineDef;
 import static org.tarndb.txn.isolation.IsolationLevel.READ_COMMITTED;
 import static org.tarndb.txn.isolation.IsolationLevel.REPEATABLE_READ;
 import static org.tarndb.txn.isolation.IsolationLevel.SERIALIZABLE;
@@ -411,6 +412,14 @@ final class SessionTransaction {
         }
     }
 
+    /** See {@link Transaction#afterCall}. */
+    void afterCall(RoutineDef routine, @Nullable TarnException failure) {
+        Transaction transaction = readingTransaction();
+        if (transaction != null && transaction.isActive()) {
+            transaction.afterCall(routine, failure);
+        }
+    }
+
     boolean isMigration() {
         return open != null && open.migration().isActive();
     }
@@ -559,7 +568,8 @@ final class SessionTransaction {
     /** Returns the open transaction's view, or else the newest confirmed version. Never starts a transaction. */
     ReadView view() {
         if (commitsEachStatement()) {
-            return database.confirmed();
+            // A statement that has waited for DDL reads a prepared version, and so must its triggers and functions.
+            return implicit != null && implicit.isActive() ? implicit.view() : database.confirmed();
         }
         Transaction transaction = open;
         return transaction == null ? database.confirmed() : transaction.view();

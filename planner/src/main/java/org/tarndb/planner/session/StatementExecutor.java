@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.storage.catalog.ViewDef;
 import java.io.Reader;
 import java.io.Writer;
 import java.util.ArrayDeque;
@@ -696,18 +697,28 @@ final class StatementExecutor {
         // The plan may have newer domains than the rows that it copies, so the locks verify the view's definitions.
         Catalog read = scope.view().catalog();
         boolean isSame = read == prepared.planned().catalog();
+        lockSources(prepared.planned(), scope, true); // A migration drops a view before it alters the table.
         List<TableDef> targets = prepared.planned().targets();
         for (int i = 0; i < targets.size(); i++) {
             TableDef target = targets.get(i);
             scope.lockTarget(isSame ? target : Objects.requireNonNull(read.table(target.id())), session.searchPath());
         }
-        List<SchemaObject> sources = prepared.planned().sources();
-        for (int i = 0; i < sources.size(); i++) {
-            SchemaObject source = sources.get(i);
-            scope.lockSource(isSame ? source : Objects.requireNonNull(read.object(source.id())), session.searchPath());
-        }
+        lockSources(prepared.planned(), scope, false);
         context.setView(scope.view());
         return plan;
+    }
+
+    /** Locks either the views or the tables that a plan reads. */
+    private void lockSources(PlannedStatement planned, StatementScope scope, boolean views) {
+        Catalog read = scope.view().catalog();
+        for (int i = 0; i < planned.sources().size(); i++) {
+            SchemaObject source = planned.sources().get(i);
+            if ((source instanceof ViewDef) == views) {
+                scope.lockSource(
+                        read == planned.catalog() ? source : Objects.requireNonNull(read.object(source.id())),
+                        session.searchPath());
+            }
+        }
     }
 
     /** Returns the context of the running statement, or one without parameter values outside a statement. */
@@ -884,6 +895,7 @@ final class StatementExecutor {
             undoNested = null;
             try {
                 if (commit) {
+                    session.routines().beforeCommit();
                     session.commit(caller.cancellation());
                 } else {
                     session.rollback();

@@ -161,7 +161,7 @@ record StatementPlanner(
             needed.result().requirements().stream()
                     .map(RequiredPrivileges.Requirement::object)
                     .filter(used -> used.equals(scope.view().catalog().object(used.id())))
-                    .forEach(used -> running.session().services().openDefinition(used, running.cancellation()));
+                    .forEach(scope::openDefinition);
             running.setTables(id -> sources.stream().anyMatch(used -> used instanceof TableDef && used.id() == id));
             return (QueryPlan) requirePlain(plan, query); // A view may have been replaced.
         };

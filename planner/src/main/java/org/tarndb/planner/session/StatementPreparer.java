@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -170,7 +171,8 @@ final class StatementPreparer {
     /** Returns a plan that is valid for the view and that the user may run, replanning if necessary. */
     StatementPlan currentPlan(DefaultPreparedSql prepared, ReadView read, StatementContext context) {
         PlannedStatement planned = revalidate(prepared, read, context);
-        transaction.openDefinitions(planned, true, context.cancellation());
+        // CREATE TABLE AS plans its query again.
+        transaction.openDefinitions(planned, !(planned.plan() instanceof CreateTableAsPlan), context.cancellation());
         return planned.executable();
     }
 

@@ -55,7 +55,7 @@ class DataMigrationCrashTest {
         Run(long seed, long cut) {
             log.add("seed " + seed + ", cut " + cut);
             Random random = new Random(seed);
-            workload = new DataMigrationWorkload(random, true);
+            workload = new DataMigrationWorkload(random, true, random.nextBoolean());
             try (DeterministicScheduler scheduler = new DeterministicScheduler(seed)) {
                 List<Client> clients = new ArrayList<>();
                 Call<?> setup = scheduler.actor("setup").submit(() -> {

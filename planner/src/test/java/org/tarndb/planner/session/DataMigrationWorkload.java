@@ -101,6 +101,11 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
             "DO 'DECLARE r record; BEGIN FOR r IN SELECT id FROM drafts LOOP"
                     + " INSERT INTO facts (id, value) VALUES ($v, r.id); END LOOP; END'");
 
+    /** A step that directs the trigger to a copy of its table. */
+    private static final String REDIRECT = "CREATE TABLE audit$v AS SELECT * FROM audit"
+            + " | CREATE OR REPLACE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS"
+            + " 'BEGIN INSERT INTO audit$v VALUES (new.id, tg_op); RETURN NULL; END'";
+
     /** The ways in which the value {@code $e} reaches a table. */
     private static final List<String> READS = List.of(
             "INSERT INTO facts (id, value) SELECT $v, $e",
@@ -115,9 +120,14 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
     private final List<Program> programs = new ArrayList<>();
     private int lastValue = 2;
     private boolean replacesSequence;
+    private boolean redirects;
 
-    /** @param online whether the migrations may rely on {@code online_ddl} */
-    DataMigrationWorkload(Random random, boolean online) {
+    /**
+     * @param online whether the migrations may rely on {@code online_ddl}
+     * @param redirects whether the first migration ends by replacing the trigger function
+     */
+    DataMigrationWorkload(Random random, boolean online, boolean redirects) {
+        this.redirects = redirects;
         this.random = random;
         // Without online_ddl, a read snapshot misses rows in PostgreSQL too.
         programs.add(new Program(
@@ -186,6 +196,10 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
     private Unit migration(boolean online) {
         List<String> statements = new ArrayList<>();
         repeat(4).forEach(i -> statements.addAll(step(online && random.nextInt(3) == 0 ? UNLOCKED : LOCKED)));
+        if (redirects) {
+            redirects = false;
+            statements.addAll(step(List.of(online ? REDIRECT : "ALTER TABLE users ADD c$v int | " + REDIRECT)));
+        }
         if (online && statements.stream().noneMatch(sql -> sql.matches("(ALTER|CREATE|DROP).*"))) {
             statements.add("CREATE TABLE empty" + ++lastValue + " (id int)");
         }

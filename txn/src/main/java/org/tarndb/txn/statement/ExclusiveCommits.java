@@ -1,5 +1,7 @@
 package org.tarndb.txn.statement;
 
+import java.util.WeakHashMap;
+import org.tarndb.storage.catalog.SchemaObject;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
@@ -19,6 +21,10 @@ public final class ExclusiveCommits {
     @GuardedBy("this")
     private final Map<Long, Long> csns = new HashMap<>();
 
+    /** The routines that migrations have replaced or dropped, with the tables that those locked, while in use. */
+    @GuardedBy("this")
+    private final Map<SchemaObject, Set<Long>> replacedRoutines = new WeakHashMap<>();
+
     ExclusiveCommits(CommitPipeline pipeline) {
         this.pipeline = pipeline;
     }
@@ -29,6 +35,16 @@ public final class ExclusiveCommits {
         csns.values().removeIf(earlier -> earlier <= confirmedCsn);
         tableIds.forEach(id -> csns.put(id, csn));
         highestCsn = Math.max(highestCsn, csn);
+    }
+
+    synchronized void addReplaced(SchemaObject routine, Set<Long> tableIds) {
+        replacedRoutines.remove(routine); // An equal key may be about to be collected.
+        replacedRoutines.put(routine, tableIds);
+    }
+
+    /** Returns the tables of the migration that has replaced a definition of a routine, if any. */
+    synchronized Set<Long> tablesReplacedWith(SchemaObject routine) {
+        return replacedRoutines.getOrDefault(routine, Set.of());
     }
 
     /** Records that any confirmed commit may have been made under a lock that the caller is about to release. */

@@ -1,5 +1,8 @@
 package org.tarndb.txn.statement;
 
+import java.util.stream.Collectors;
+import java.util.Set;
+import org.tarndb.storage.catalog.RoutineDef;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +79,10 @@ public final class MigrationGuard implements VersionReadView.Guard {
         this.cutOver = cutOver;
     }
 
+    public boolean isEnabled() {
+        return enabled;
+    }
+
     public boolean isActive() {
         return owner != null;
     }
@@ -121,8 +128,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         if (read.object instanceof TableDef) {
             return statement.tip().rowsCsn(id) > read.position;
         }
-        return !read.object.equals(statement.tip().catalog().object(id))
-                && !read.object.equals(statement.catalog().object(id));
+        return !read.object.equals(statement.tip().catalog().object(id));
     }
 
     /** Returns whether an object has data, and not only a definition. */
@@ -281,13 +287,17 @@ public final class MigrationGuard implements VersionReadView.Guard {
      * @throws TarnException SERIALIZATION_FAILURE if a migration uses an outdated definition, or a lock error
      */
     public void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
-        if (hasWriters(object)
-                || find(object.id()) != null
-                || object.name().isTemporary()
-                || transaction.newestToRead().catalog().object(object.id()) == null) {
+        if (hasWriters(object) || find(object.id()) != null || object.name().isTemporary()) {
             return;
         }
-        Read read = new Read(object, 0, reads);
+        Catalog catalog = transaction.newestToRead().catalog();
+        SchemaObject committed = catalog.object(object.id());
+        if (committed == null) {
+            return;
+        }
+        // The transaction's own change derives from the committed definition, and may be rolled back.
+        boolean isNewest = Objects.equals(object, transaction.viewCatalog(catalog).object(object.id()));
+        Read read = new Read(isNewest ? committed : object, 0, reads);
         if (owner != null) {
             RunningStatement statement = newStatement(cancellation);
             lock(statement, object);
@@ -380,6 +390,43 @@ public final class MigrationGuard implements VersionReadView.Guard {
                                         .newestToRead()
                                         .catalog()
                                         .object(lock.key().objectId())));
+    }
+
+    /** Announces the routines that a migration's commit replaces. The tip must not include that commit yet. */
+    void beforeVisible(Set<Long> lockedIds) {
+        if (owner == null) {
+            return;
+        }
+        Catalog before = transaction.context().pipeline.tip().catalog();
+        Set<Long> tableIds =
+                lockedIds.stream().filter(id -> hasWriters(before.object(id))).collect(Collectors.toSet());
+        for (long id : lockedIds) {
+            if (before.object(id) instanceof RoutineDef routine) {
+                transaction.context().exclusiveCommits.addReplaced(routine, tableIds);
+            }
+        }
+    }
+
+    /**
+     * Throws MIGRATION_CONFLICT if a migration has replaced a routine during its call, and the transaction uses one of
+     * that migration's tables. The old body would otherwise write to a table after its rows were moved or converted.
+     *
+     * @param failure the error of the call, which the new schema may have caused, or null
+     */
+    @SuppressWarnings("ReferenceEquality") // It avoids comparing the bodies in each call.
+    public void afterCall(RoutineDef routine, @Nullable TarnException failure) {
+        TransactionContext context = transaction.context();
+        SchemaObject newest = context.pipeline.tip().catalog().object(routine.id());
+        if (newest == routine || routine.equals(newest)) {
+            return;
+        }
+        for (long id : context.exclusiveCommits.tablesReplacedWith(routine)) {
+            if (failure != null || context.locks.holds(transaction.owner(), LockKey.table(id), LockMode.ACCESS_SHARE)) {
+                throw TarnException.migrationConflict(failure)
+                        .withDetail("The migration has replaced " + routine.describe() + " while it was running.")
+                        .withHint("Retry the transaction.");
+            }
+        }
     }
 
     /** Ends a migration whose DDL has all been rolled back, unless it would have to return to a read snapshot. */

@@ -414,6 +414,7 @@ public final class TransactionState extends ActiveTransaction {
     /** Logs the key moves. A cursor follows rows without locking them, and needs all moves that its view includes. */
     @Override
     protected void beforeVisible(PendingCommit commit) {
+        migration.beforeVisible(exclusiveTables);
         if (!keyMoves.isEmpty()) {
             context.keyMoves.append(keyMoves, commit);
         }

@@ -200,14 +200,16 @@ final class Fragment {
             return arguments.value(0);
         }
         Binding bound = bind(frame);
+        if (!bound.privileges.requirements().isEmpty()) {
+            openDefinitions(bound, frame, false);
+            bound = bind(frame); // A migration may have waited for a new definition.
+        }
         if (bound.simple == null) {
             return query(frame);
         }
         if (!bound.privileges.requirements().isEmpty()) {
             bound.privileges.check(frame.session().services().authorizer());
-            for (RequiredPrivileges.Requirement used : bound.privileges.requirements()) {
-                frame.session().services().openDefinition(used.object(), frame.cancellation());
-            }
+            openDefinitions(bound, frame, true);
         }
         frame.arguments = arguments;
         Object value = bound.simple.value(frame);
@@ -215,6 +217,12 @@ final class Fragment {
         frame.lastCatalog = bound.catalog;
         frame.lastDomain = bound.domain;
         return value;
+    }
+
+    private static void openDefinitions(Binding bound, Frame frame, boolean isUsed) {
+        for (RequiredPrivileges.Requirement used : bound.privileges.requirements()) {
+            frame.session().services().openDefinition(used.object(), isUsed, frame.cancellation());
+        }
     }
 
     @Nullable
