@@ -1,6 +1,5 @@
 package org.tarndb.txn;
 
-import org.tarndb.txn.statement.MigrationGuard;
 import java.util.Optional;
 import java.util.function.LongPredicate;
 import org.tarndb.storage.catalog.Catalog;
@@ -11,6 +10,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.schema.SchemaEditor;
+import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.ReadView;

@@ -1,6 +1,5 @@
 package org.tarndb.txn;
 
-import org.tarndb.storage.catalog.RoutineDef;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -10,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;

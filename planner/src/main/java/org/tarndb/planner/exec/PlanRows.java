@@ -47,7 +47,10 @@ public final class PlanRows implements Rows {
         return onDemand(plan, columns, context);
     }
 
-    /** Excludes the conditions that read only the clock and time zone, because filtering row by row is much slower. */
+    /**
+     * Returns whether an expression must be evaluated at fetch time. Conditions that read only the clock or time zone
+     * are exempt, because filtering row by row is slow.
+     */
     private static boolean followsSession(Expr expr) {
         return expr.type().equals(SqlType.BOOLEAN)
                 ? Exprs.contains(

@@ -130,11 +130,19 @@ final class RoutineCalls {
         Routine routine = current(planned, caller);
         PendingRows pending = (PendingRows) call(caller, routine, arguments, rows, null, true);
         RoutineDef.Attributes attributes = routine.definition().attributes();
-        if (pending == null || !attributes.changesSession()) {
-            return pending;
+        if (pending == null) {
+            return null;
         }
         UserDef owner = attributes.securityDefiner() ? ownerOf(routine.definition(), caller) : null;
-        return new PendingRows(() -> runAs(owner, attributes.settings(), pending::advance), pending.close());
+        return new PendingRows(
+                () -> {
+                    boolean more = attributes.changesSession()
+                            ? runAs(owner, attributes.settings(), pending::advance)
+                            : pending.advance();
+                    session.transaction().afterCall(routine.definition(), null);
+                    return more;
+                },
+                pending.close());
     }
 
     /** Opens a routine, and returns its newest definition if a read snapshot or a lock wait has outdated the plan's. */
@@ -179,22 +187,21 @@ final class RoutineCalls {
             if (!attributes.changesSession()) {
                 result = invoke(routine, new Invocation(arguments, caller, rows, trigger), onDemand);
             } else {
-            UserDef owner = attributes.securityDefiner() ? ownerOf(definition, caller) : null;
-            result = runAs(
-                    owner,
-                    attributes.settings(),
-                    () -> session.executor()
-                            .inNewContext(
-                                    caller,
-                                    caller.cancellation(),
-                                    own -> invoke(routine, new Invocation(arguments, own, rows, trigger), onDemand)));
+                UserDef owner = attributes.securityDefiner() ? ownerOf(definition, caller) : null;
+                result = runAs(
+                        owner,
+                        attributes.settings(),
+                        () -> session.executor()
+                                .inNewContext(
+                                        caller,
+                                        caller.cancellation(),
+                                        own -> invoke(
+                                                routine, new Invocation(arguments, own, rows, trigger), onDemand)));
             }
             session.transaction().afterCall(definition, null);
             return result;
         } catch (TarnException e) {
-            if (!caller.cancellation().isCancelled()) {
-                session.transaction().afterCall(definition, e);
-            }
+            session.transaction().afterCall(definition, e);
             throw e;
         } catch (StackOverflowError e) {
             throw StackDepth.exceeded(); // A deep expression can need more than the checked reserve.

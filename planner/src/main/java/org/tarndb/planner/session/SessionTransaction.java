@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.storage.catalog.RoutineDef;
 import static org.tarndb.txn.isolation.IsolationLevel.READ_COMMITTED;
 import static org.tarndb.txn.isolation.IsolationLevel.REPEATABLE_READ;
 import static org.tarndb.txn.isolation.IsolationLevel.SERIALIZABLE;
@@ -27,6 +26,7 @@ import org.tarndb.planner.command.ddl.TableCommands;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;

@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.storage.catalog.ViewDef;
 import java.io.Reader;
 import java.io.Writer;
 import java.util.ArrayDeque;
@@ -51,6 +50,7 @@ import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -83,7 +83,7 @@ final class StatementExecutor {
         NORMAL,
         /** A query whose locks and side effects occur only for the fetched rows. */
         CURSOR,
-        /** A cursor of the protocol, which may compute the values ahead that do not depend on the session. */
+        /** A protocol cursor, which may precompute values that do not depend on the session. */
         PORTAL,
         /** A query that reads its caller's read snapshot. */
         READ_ONLY,
@@ -685,7 +685,7 @@ final class StatementExecutor {
     StatementPlan lockedPlan(DefaultPreparedSql prepared, StatementScope scope, StatementContext context) {
         StatementPlan plan;
         try {
-            plan = preparer.currentPlan(prepared, scope.view(), context);
+            plan = preparer.revalidate(prepared, scope.view(), context).executable();
         } catch (TarnException e) {
             TableDef target = StatementPreparer.targetOf(prepared.parsed(), scope::view, e);
             if (target != null) {
@@ -704,6 +704,7 @@ final class StatementExecutor {
             scope.lockTarget(isSame ? target : Objects.requireNonNull(read.table(target.id())), session.searchPath());
         }
         lockSources(prepared.planned(), scope, false);
+        transaction.openDefinitions(prepared.planned(), true, context.cancellation());
         context.setView(scope.view());
         return plan;
     }

@@ -1,6 +1,5 @@
 package org.tarndb.planner.session;
 
-import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
@@ -17,6 +16,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
+import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
@@ -176,7 +176,7 @@ final class StatementPreparer {
         return planned.executable();
     }
 
-    /** Acts like {@link #currentPlan} for a caller that only locks the plan's objects and does not run it. */
+    /** Acts like {@link #currentPlan} but leaves opening the views and routines to the caller. */
     PlannedStatement revalidate(DefaultPreparedSql prepared, ReadView read, StatementContext context) {
         Statement statement = prepared.parsed().statement();
         ReadView view =

@@ -70,7 +70,8 @@ class DataMigrationOracleTest {
         for (long seed : LongStream.concat(seeds, LongStream.of(13476, 18584)).toArray()) {
             Random random = new Random(new Random(seed).nextLong());
             String setting = SETTINGS.get(Math.floorMod(seed, SETTINGS.size()));
-            DataMigrationWorkload workload = new DataMigrationWorkload(random, !setting.equals("off"), seed % 7 == 0 || seed % 7 == 3);
+            DataMigrationWorkload workload =
+                    new DataMigrationWorkload(random, !setting.equals("off"), seed % 7 == 0 || seed % 7 == 3);
             MigrationSchedule schedule =
                     new MigrationSchedule(seed, random, TestStorage.forSeed(seed), seed % 2 == 0, setting, workload);
             try {

@@ -79,7 +79,7 @@ public sealed interface CatalogChange {
         return NO_TABLE;
     }
 
-    /** Returns the ID of the affected table or other schema object. If there is none, no object has the result. */
+    /** Returns the ID of the affected schema object, or an ID that matches no object. */
     default long objectId() {
         return tableId();
     }

@@ -536,7 +536,7 @@ public final class Job {
         cancelIfOrphaned();
     }
 
-    /** Cancels a provisional job whose transaction was ended by a crash or a leader change. */
+    /** Stops a provisional job after a crash or a leader change. This also retries a removal that has rolled back. */
     private void cancelIfOrphaned() {
         if (resumed
                 && target instanceof JobTarget.Alteration change

@@ -20,8 +20,8 @@ public final class TransientObjects {
     private TransientObjects() {}
 
     /**
-     * Drops what a crash or an earlier leader has left, without waiting for the commit. Call this before the first
-     * write, so that a migration that is repeated at once does not conflict with its own earlier jobs.
+     * Drops the provisional jobs and temporary schemas left by a crash or an earlier leader, without waiting for the
+     * commit. Call this before the first write, so that a repeated migration does not conflict with its earlier jobs.
      */
     public static void dropAll(CommitPipeline pipeline) {
         List<CatalogChange> changes = new ArrayList<>();

@@ -1,12 +1,13 @@
 package org.tarndb.txn.statement;
 
-import java.util.WeakHashMap;
-import org.tarndb.storage.catalog.SchemaObject;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tarndb.txn.commit.CommitPipeline;
 
 /**
@@ -14,6 +15,8 @@ import org.tarndb.txn.commit.CommitPipeline;
  * it locks its tables, and uses this class to find out whether that version is too old (rule S3). Thread-safe.
  */
 public final class ExclusiveCommits {
+    private static final int MAX_ROUTINES = 10_000;
+
     private final CommitPipeline pipeline;
     private volatile long highestCsn;
 
@@ -21,9 +24,9 @@ public final class ExclusiveCommits {
     @GuardedBy("this")
     private final Map<Long, Long> csns = new HashMap<>();
 
-    /** The routines that migrations have replaced or dropped, with the tables that those locked, while in use. */
+    /** For each routine that migrations have recently replaced or dropped, the tables that they locked. */
     @GuardedBy("this")
-    private final Map<SchemaObject, Set<Long>> replacedRoutines = new WeakHashMap<>();
+    private final Map<Long, Set<Long>> replacedRoutines = new LinkedHashMap<>(16, 0.75f, true);
 
     ExclusiveCommits(CommitPipeline pipeline) {
         this.pipeline = pipeline;
@@ -37,14 +40,21 @@ public final class ExclusiveCommits {
         highestCsn = Math.max(highestCsn, csn);
     }
 
-    synchronized void addReplaced(SchemaObject routine, Set<Long> tableIds) {
-        replacedRoutines.remove(routine); // An equal key may be about to be collected.
-        replacedRoutines.put(routine, tableIds);
+    synchronized void addReplaced(long routineId, Set<Long> tableIds) {
+        replacedRoutines.merge(
+                routineId,
+                tableIds,
+                (earlier, later) -> Stream.concat(earlier.stream(), later.stream())
+                        .filter(id -> pipeline.tip().catalog().object(id) != null)
+                        .collect(Collectors.toSet()));
+        if (replacedRoutines.size() > MAX_ROUTINES) {
+            replacedRoutines.remove(replacedRoutines.keySet().iterator().next());
+        }
     }
 
-    /** Returns the tables of the migration that has replaced a definition of a routine, if any. */
-    synchronized Set<Long> tablesReplacedWith(SchemaObject routine) {
-        return replacedRoutines.getOrDefault(routine, Set.of());
+    /** Returns the tables of the migrations that have replaced a routine. */
+    synchronized Set<Long> tablesReplacedWith(long routineId) {
+        return replacedRoutines.getOrDefault(routineId, Set.of());
     }
 
     /** Records that any confirmed commit may have been made under a lock that the caller is about to release. */

@@ -1,13 +1,13 @@
 package org.tarndb.txn.statement;
 
-import java.util.stream.Collectors;
-import java.util.Set;
-import org.tarndb.storage.catalog.RoutineDef;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -132,7 +132,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
     }
 
     /** Returns whether an object has data, and not only a definition. */
-    private static boolean hasWriters(@Nullable SchemaObject object) {
+    private static boolean hasData(@Nullable SchemaObject object) {
         return object instanceof TableDef || object instanceof SequenceDef;
     }
 
@@ -287,7 +287,10 @@ public final class MigrationGuard implements VersionReadView.Guard {
      * @throws TarnException SERIALIZATION_FAILURE if a migration uses an outdated definition, or a lock error
      */
     public void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
-        if (hasWriters(object) || find(object.id()) != null || object.name().isTemporary()) {
+        if (hasData(object)
+                || (owner == null && (!isUsed || transaction.isReadOnly()))
+                || find(object.id()) != null
+                || object.name().isTemporary()) {
             return;
         }
         Catalog catalog = transaction.newestToRead().catalog();
@@ -296,7 +299,8 @@ public final class MigrationGuard implements VersionReadView.Guard {
             return;
         }
         // The transaction's own change derives from the committed definition, and may be rolled back.
-        boolean isNewest = Objects.equals(object, transaction.viewCatalog(catalog).object(object.id()));
+        boolean isNewest =
+                Objects.equals(object, transaction.viewCatalog(catalog).object(object.id()));
         Read read = new Read(isNewest ? committed : object, 0, reads);
         if (owner != null) {
             RunningStatement statement = newStatement(cancellation);
@@ -346,7 +350,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Prevents changes to an object, and waits for the outcome of those that have prepared. */
     private void lock(RunningStatement statement, SchemaObject object) {
-        LockMode mode = hasWriters(object) ? READ_MODE : LockMode.ACCESS_SHARE;
+        LockMode mode = hasData(object) ? READ_MODE : LockMode.ACCESS_SHARE;
         statement.lock(Objects.requireNonNull(owner), LockKey.table(object.id()), mode);
         if (mode.excludesWriters()) {
             transaction.addExclusiveTable(object.id());
@@ -386,7 +390,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
                 && transaction.context().locks.snapshot().stream()
                         .anyMatch(lock -> lock.key().kind() == LockKey.Kind.TABLE
                                 && lock.waitsFor().contains(owner)
-                                && hasWriters(transaction
+                                && hasData(transaction
                                         .newestToRead()
                                         .catalog()
                                         .object(lock.key().objectId())));
@@ -399,10 +403,10 @@ public final class MigrationGuard implements VersionReadView.Guard {
         }
         Catalog before = transaction.context().pipeline.tip().catalog();
         Set<Long> tableIds =
-                lockedIds.stream().filter(id -> hasWriters(before.object(id))).collect(Collectors.toSet());
+                lockedIds.stream().filter(id -> hasData(before.object(id))).collect(Collectors.toSet());
         for (long id : lockedIds) {
-            if (before.object(id) instanceof RoutineDef routine) {
-                transaction.context().exclusiveCommits.addReplaced(routine, tableIds);
+            if (before.object(id) instanceof RoutineDef) {
+                transaction.context().exclusiveCommits.addReplaced(id, tableIds);
             }
         }
     }
@@ -420,8 +424,13 @@ public final class MigrationGuard implements VersionReadView.Guard {
         if (newest == routine || routine.equals(newest)) {
             return;
         }
-        for (long id : context.exclusiveCommits.tablesReplacedWith(routine)) {
-            if (failure != null || context.locks.holds(transaction.owner(), LockKey.table(id), LockMode.ACCESS_SHARE)) {
+        String state = failure == null ? "" : failure.code().sqlState();
+        if (state.matches("(08|40|5.|XX)...")) {
+            return; // The old body has not caused the error.
+        }
+        boolean lacksObject = state.matches("(42|3F)...");
+        for (long id : context.exclusiveCommits.tablesReplacedWith(routine.id())) {
+            if (lacksObject || context.locks.holds(transaction.owner(), LockKey.table(id), LockMode.ACCESS_SHARE)) {
                 throw TarnException.migrationConflict(failure)
                         .withDetail("The migration has replaced " + routine.describe() + " while it was running.")
                         .withHint("Retry the transaction.");
