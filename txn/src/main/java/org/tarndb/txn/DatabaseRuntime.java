@@ -377,7 +377,7 @@ final class DatabaseRuntime {
         long ageNanos = 0;
         for (ActiveTransaction transaction : pipeline.activeTransactions()) {
             if (transaction instanceof TransactionState state
-                    && !state.changes().catalogChanges().isEmpty()) {
+                    && !state.recentChanges().catalogChanges().isEmpty()) {
                 ageNanos = Math.max(ageNanos, env.clock().nanoTime() - state.startNanos() + 1);
             }
         }

@@ -71,8 +71,6 @@ public final class RowWriter {
      */
     public record LockedRow(byte[] key, byte @Nullable [] row) {}
 
-    private static final int BATCHES_PER_SPILL = 8;
-
     private final TransactionState transaction;
     private final VersionReadView view;
     private final RunningStatement statement;
@@ -93,12 +91,8 @@ public final class RowWriter {
     /** The new keys of moved and deleted rows, for concurrent statements that have read them. */
     private @Nullable Map<LockKey, byte[]> newKeys;
 
-    /** The rows of a bulk insert that are not in the write set yet. */
-    private WriteSet.@Nullable Editor bulk;
-
     private byte @Nullable [] insertedKey;
 
-    private @Nullable TableDef bulkTable;
     /** Null until the statement runs a nested statement. */
     private @Nullable NestedChanges nested;
 
@@ -183,10 +177,7 @@ public final class RowWriter {
 
     /** Checks the unique keys written so far, instead of leaving them to the end of the statement. */
     public void checkUniqueKeys() {
-        if (!uniqueChecks.isEmpty()) {
-            endBulkInsert();
-            uniqueChecks.run();
-        }
+        uniqueChecks.run();
     }
 
     /** Returns the statement's triggers. A caller that writes to a table with triggers must fire them. */
@@ -206,32 +197,21 @@ public final class RowWriter {
         return uniqueChecks;
     }
 
-    /** Starts batching writes. Until {@link #endBulkInsert}, the statement may only insert into this table. */
-    public void beginBulkInsert(TableDef table) {
-        bulk = transaction.changes().writeSet().edit(table.id());
-        bulkTable = table;
+    /** Announces that the statement will lock every row of a table. */
+    public void expectAllRows(TableDef table, LockMode mode) {
+        statement.expectRowLocks(lockTable(table), transaction.baseIn(view.version(), table.id()).rows().size(), mode);
     }
 
-    /**
-     * Runs a data-modifying statement in WITH, possibly in the middle of another part's bulk insert. Each part sees the
-     * keys that the others have written.
-     */
+    /** Runs a data-modifying statement in WITH. Each part sees the keys that the others have written. */
     public <R> R runPart(Supplier<R> part) {
-        TableDef interrupted = bulk == null ? null : bulkTable;
-        endBulkInsert();
         reinsertMovedRows();
         R result = part.get();
-        endBulkInsert();
         reinsertMovedRows();
-        if (interrupted != null) {
-            beginBulkInsert(interrupted);
-        }
         return result;
     }
 
     /** Completes the rows written so far, so that a nested statement sees them. Foreign keys remain pending. */
     void suspend() {
-        endBulkInsert();
         reinsertMovedRows();
         uniqueChecks.run();
         transaction.advanceReadVersion(view.version());
@@ -245,20 +225,9 @@ public final class RowWriter {
         return statement.writesTo(tableId) || (foreignKeys != null && foreignKeys.involves(tableId));
     }
 
-    /** Ends a bulk insert, if there is one, so that other operations can follow. */
-    void endBulkInsert() {
-        WriteSet.Editor rows = bulk;
-        bulk = null;
-        if (rows != null && rows.addedBytes() > 0) {
-            statement.setWriteSet(rows.applyTo(transaction.changes().writeSet()));
-        }
-    }
-
     private void insertAt(TableDef table, byte[] key, byte[] row) {
         statement.lockToInsert(table, LockKey.row(table.id(), key), () -> requireAbsent(table, key));
-        byte[] own = bulk != null
-                ? bulk.get(key)
-                : transaction.changes().writeSet().changesOf(table.id()).get(key);
+        byte[] own = transaction.ownRow(table.id(), key);
         if (own == null) {
             requireAbsent(table, key);
         } else if (own != WriteSet.DELETED) {
@@ -334,20 +303,33 @@ public final class RowWriter {
     private boolean changesKeys(TableDef table, byte[] before, byte[] after) {
         byte[] oldRow = statement.values().attachKeys(table, before);
         byte[] newRow = statement.values().attachKeys(table, after);
-        if (table.hasPrimaryKey()
+        if (!keepsPrimaryKey(table, oldRow, newRow)
                 && !Arrays.equals(
                         table.keyCodec().keyOf(table.layout(), oldRow),
                         table.keyCodec().keyOf(table.layout(), newRow))) {
             return true;
         }
-        for (IndexEntries index : table.entries()) {
+        for (int i = 0; i < table.entries().size(); i++) {
+            IndexEntries index = table.entries().get(i);
             if (index.index().unique()
                     && !index.isComputed()
+                    && !index.haveSameInputs(oldRow, newRow)
                     && !Arrays.equals(index.keyIfComputable(oldRow), index.keyIfComputable(newRow))) {
                 return true;
             }
         }
         return false;
+    }
+
+    /** Returns true if two rows certainly have the same primary key, without encoding it. */
+    private static boolean keepsPrimaryKey(TableDef table, byte[] oldRow, byte[] newRow) {
+        List<Integer> ordinals = table.primaryKey();
+        for (int i = 0; i < ordinals.size(); i++) {
+            if (!table.layout().sameValue(oldRow, newRow, ordinals.get(i))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Replaces a locked row, first strengthening the lock if a key changes. */
@@ -363,7 +345,7 @@ public final class RowWriter {
         TableDef table = statement.currentTable(planned);
         byte[] originalKey = key;
         byte[] keyed = statement.values().attachKeys(table, newRow);
-        byte[] newKey = table.hasPrimaryKey() ? table.keyCodec().keyOf(table.layout(), keyed) : key;
+        byte[] newKey = keepsPrimaryKey(table, oldRow, keyed) ? key : table.keyCodec().keyOf(table.layout(), keyed);
         check(table, newKey, newRow);
         if (hasForeignKeys(table)) {
             originalKey = foreignKeys().originalKey(table, key);
@@ -387,7 +369,7 @@ public final class RowWriter {
     public boolean isModified(TableDef table, byte[] key) {
         return !table.layout()
                 .sameVersion(
-                        transaction.changes().writeSet().changesOf(table.id()).get(key),
+                        transaction.ownRow(table.id(), key),
                         view.writeSet().changesOf(table.id()).get(key));
     }
 
@@ -433,7 +415,7 @@ public final class RowWriter {
         if (!statement.lockRow(table, LockKey.row(table.id(), key), mode, wait)) {
             return new LockedRow(key, null);
         }
-        byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
+        byte[] own = transaction.ownRow(table.id(), key);
         if (own == null && isUnchangedInTip(table, key)) {
             return new LockedRow(key, row);
         }
@@ -458,17 +440,12 @@ public final class RowWriter {
     }
 
     /**
-     * Returns true if the view's row is certainly the newest committed one, which saves reading it from a run again.
+     * Returns true if the view's row is certainly the newest committed one, which saves reading it again.
      */
     private boolean isUnchangedInTip(TableDef table, byte[] key) {
-        SortedStore newest = transaction
-                .changes()
-                .writeSet()
-                .baseIn(statement.tip(), table.id())
-                .rows();
-        return newest.hasRuns()
-                && newest.sharesEntry(
-                        view.writeSet().baseIn(view.version(), table.id()).rows(), key)
+        SortedStore newest = transaction.baseIn(statement.tip(), table.id()).rows();
+        SortedStore read = view.writeSet().baseIn(view.version(), table.id()).rows();
+        return (newest == read || (newest.hasRuns() && newest.sharesEntry(read, key)))
                 && view.writeSet().changesOf(table.id()).get(key) == null;
     }
 
@@ -544,16 +521,7 @@ public final class RowWriter {
         }
         stamped = LargeValue.attachAll(stamped, separated.added());
         lockUniqueKeys(table, key, oldRow, stamped);
-        if (bulk == null) {
-            statement.putRow(table, key, stamped, oldRow != null);
-        } else {
-            bulk.put(key, stamped, oldRow != null);
-            transaction.reserveMemory(bulk.addedBytes());
-            if (bulk.addedBytes() > transaction.sorts().spillBytes() / BATCHES_PER_SPILL) {
-                endBulkInsert();
-                beginBulkInsert(table);
-            }
-        }
+        statement.putRow(table, key, oldRow, stamped);
     }
 
     private byte[] fill(TableDef table, byte[] row, byte @Nullable [] oldRow, Cancellation cancellation) {
@@ -586,7 +554,7 @@ public final class RowWriter {
             nested.beforeWrite(table, key, oldRow);
         }
         lockUniqueKeys(table, key, oldRow, null);
-        statement.putRow(table, key, WriteSet.DELETED, true);
+        statement.putRow(table, key, oldRow, WriteSet.DELETED);
     }
 
     /**
@@ -594,7 +562,8 @@ public final class RowWriter {
      * they fail is rejected now rather than at commit.
      */
     private void lockUniqueKeys(TableDef table, byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
-        for (IndexEntries index : table.entries()) {
+        for (int i = 0; i < table.entries().size(); i++) {
+            IndexEntries index = table.entries().get(i);
             if (index.isInverted()) {
                 index.compile();
                 if (newRow != null
@@ -613,6 +582,9 @@ public final class RowWriter {
                                 || 2L * newRow.length + rowKey.length > StoreSpace.MAX_KEY_BYTES)) {
                     checkedKey(index, rowKey, newRow);
                 }
+                continue;
+            }
+            if (index.keepsEntries(oldRow, newRow)) {
                 continue;
             }
             byte[] oldKey = oldRow == null
@@ -643,7 +615,6 @@ public final class RowWriter {
     private void addDeferrableKey(IndexEntries index, byte[] key, byte[] rowKey) {
         uniqueChecks.addDeferrable(index, key, rowKey);
         if (index.index().isActive() && transaction.constraintModes().isDeferred(index.index())) {
-            endBulkInsert();
             if (uniqueChecks.findHolder(index.table(), index, key) != null) {
                 transaction.setConstraintModes(transaction
                         .constraintModes()
@@ -684,7 +655,6 @@ public final class RowWriter {
      * Completes primary key updates, runs referential actions, checks the immediate constraints, and fires triggers.
      */
     void finish() {
-        endBulkInsert();
         reinsertMovedRows();
         ForeignKeyEnforcer keys = foreignKeys;
         while (keys != null && keys.runActions()) {
@@ -704,6 +674,7 @@ public final class RowWriter {
                 keys.check(); // The actions among the steps may have deferred checks.
             }
         }
+        statement.endBatch();
     }
 
     void reinsertMovedRows() {
@@ -757,7 +728,7 @@ public final class RowWriter {
                 byte[] row = rows.value();
                 byte[] filled = row == WriteSet.DELETED ? row : fill(table, row, null, transaction.abortSignal());
                 if (filled != row) {
-                    statement.putRow(table, rows.key(), filled, true);
+                    statement.putRow(table, rows.key(), row, filled);
                 }
             }
         }
@@ -809,7 +780,7 @@ public final class RowWriter {
         @Override
         public byte @Nullable [] lockLatest(TableDef table, byte[] key, LockMode mode) {
             statement.lockKey(table, LockKey.row(table.id(), key), mode);
-            byte[] own = transaction.changes().writeSet().changesOf(table.id()).get(key);
+            byte[] own = transaction.ownRow(table.id(), key);
             if (own != null) {
                 return own == WriteSet.DELETED ? null : own;
             }

@@ -46,7 +46,7 @@ public record TransactionInfo(
                 transaction.isReadOnly() || transaction.becameReadOnly(),
                 nowNanos - transaction.startNanos(),
                 owner.statement(),
-                transaction.changes().writeSet().size(),
+                transaction.recentChanges().writeSet().size(),
                 snapshot == null ? null : snapshot.csn(),
                 awaitedCsn < 0 ? null : awaitedCsn,
                 owner);

@@ -110,10 +110,6 @@ final class UniqueChecks {
                 : index.keyIfComputable(statement.values().attach(index, row));
     }
 
-    boolean isEmpty() {
-        return addedKeys == null || addedKeys.isEmpty();
-    }
-
     /** Checks all added keys. Throws UNIQUE_VIOLATION. */
     void run() {
         if (addedKeys != null) {

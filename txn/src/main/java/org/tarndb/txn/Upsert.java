@@ -208,7 +208,7 @@ public final class Upsert {
     }
 
     private byte @Nullable [] written(byte[] key) {
-        return transaction.changes().writeSet().changesOf(table.id()).get(key);
+        return transaction.ownRow(table.id(), key);
     }
 
     /** Checks that the statement may act on a conflicting row, and records that it has read the row. */

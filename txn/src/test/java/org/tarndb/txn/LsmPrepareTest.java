@@ -117,7 +117,7 @@ class LsmPrepareTest {
         buildUniqueIndex();
         onLatch(() -> db.pipeline()
                 .prepare(
-                        Changes.ofRows(WriteSet.EMPTY.put(db.table().id(), db.key(ROWS), db.row(ROWS, -1L), false)),
+                        Changes.ofRows(WriteSet.EMPTY.edit(db.table().id()).put(db.key(ROWS), null, db.row(ROWS, -1L)).build()),
                         Durability.DEFAULT,
                         null));
         assertEquals(

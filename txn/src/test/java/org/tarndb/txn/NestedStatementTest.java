@@ -93,7 +93,6 @@ class NestedStatementTest {
     void seesOuterRowsWhileOuterKeepsItsView() {
         run(outer -> {
             update(outer, 1, 7, 70);
-            outer.rows().beginBulkInsert(db.table());
             insert(outer, 3, 30);
             assertEquals(Map.of(2L, 20L, 3L, 30L, 7L, 70L), query());
             db.update(transaction, 3, 31L);
@@ -151,7 +150,6 @@ class NestedStatementTest {
     void savepointBelongsToItsStatement() {
         Savepoint before = transaction.savepoint();
         run(outer -> {
-            outer.rows().beginBulkInsert(db.table());
             insert(outer, 3, 30);
             long locks = db.database.locks().heldCount();
             Savepoint inner = transaction.savepoint();

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ public abstract class CompiledExpr {
     private @Nullable Boolean largeValues;
     private @Nullable Boolean canFail;
     private @Nullable List<Integer> inputColumns;
+    private @Nullable List<ColumnRef> references;
     private @Nullable Sensitivity sensitivity;
 
     /** When the order in which rows are evaluated can be observed. */
@@ -81,6 +83,32 @@ public abstract class CompiledExpr {
         return mayComputeLargeValues()
                 ? context.bounded(inner -> evaluate(ONE_ROW, inner)).get(0)
                 : scalar(context);
+    }
+
+    /** Evaluates the expression for one row. */
+    public final @Nullable Object value(@Nullable Object[] row, EvaluationContext context) {
+        if (source instanceof ColumnRef column) {
+            return row[column.index()];
+        }
+        List<ColumnRef> known = references;
+        if (known == null) {
+            List<ColumnRef> found = new ArrayList<>();
+            Expr unused = Exprs.replaceColumns(source, column -> {
+                found.add(column);
+                return column;
+            });
+            known = List.copyOf(found);
+            references = known;
+        }
+        if (known.isEmpty()) {
+            return scalar(context);
+        }
+        ColumnVector[] vectors = new ColumnVector[row.length];
+        for (int i = 0; i < known.size(); i++) {
+            ColumnRef column = known.get(i);
+            vectors[column.index()] = ColumnVector.constant(column.type().representation(), row[column.index()], 1);
+        }
+        return evaluate(Batch.of(vectors, 1), context).get(0);
     }
 
     /** Computes the {@link #value}. The evaluators that loops in routines use most override this to avoid vectors. */

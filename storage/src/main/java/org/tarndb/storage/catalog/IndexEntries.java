@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.codec.LargeValue;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -110,8 +111,12 @@ public sealed class IndexEntries permits TaskEntries {
 
     /** Returns whether the key, the predicate or the INCLUDE list uses the column. */
     public boolean usesColumn(int ordinal) {
-        return index.columns().stream().anyMatch(column -> column.ordinal() == ordinal)
-                || index.shape().included().contains(ordinal)
+        for (int i = 0; i < index.columns().size(); i++) {
+            if (index.columns().get(i).ordinal() == ordinal) {
+                return true;
+            }
+        }
+        return index.shape().included().contains(ordinal)
                 || usesInExpression(ordinal);
     }
 
@@ -228,11 +233,19 @@ public sealed class IndexEntries permits TaskEntries {
             return false;
         }
         for (int i = 0; i < table.columns().size(); i++) {
-            if (!table.layout().sameValue(before, after, i) && reads(i)) {
+            if (reads(i) && !table.layout().sameValue(before, after, i)) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** Returns true if an update certainly needs neither a change to the index nor a check of the new row. */
+    public boolean keepsEntries(byte @Nullable [] before, byte @Nullable [] after) {
+        return !isComputed
+                && index.isActive()
+                && !LargeValue.isReferencedBy(after)
+                && haveSameInputs(before, after);
     }
 
     /**

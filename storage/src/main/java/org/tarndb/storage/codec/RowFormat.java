@@ -198,8 +198,9 @@ final class RowFormat implements RowReader {
         if (isNull(row, column) || isNull(other, column)) {
             return isNull(row, column) == isNull(other, column);
         }
-        if (types[column].width() > 0) {
-            return Objects.equals(get(row, column), get(other, column));
+        int offset = positions[column];
+        if (offset >= 0) {
+            return Arrays.equals(row, offset, offset + widths[column], other, offset, offset + widths[column]);
         }
         LargeValue large = largeValue(row, column);
         LargeValue otherLarge = largeValue(other, column);
@@ -357,6 +358,31 @@ final class RowFormat implements RowReader {
         }
         putVariable(row, fixedEnd, width, variable);
         return largeBytes == 0 ? row : markReferences(row, values);
+    }
+
+    /** See {@link RowLayout#update}. */
+    byte[] update(byte[] row, @Nullable Object[] values) {
+        byte[] updated = Arrays.copyOf(row, valuesEnd(row));
+        for (int i = 0; i < types.length; i++) {
+            Object value = values[i];
+            if (value == RowLayout.UNCHANGED || (value == null && isNull(row, i))) {
+                continue;
+            }
+            if (value == null || positions[i] < 0) {
+                return encode(RowLayout.schemaId(row), withUnchanged(row, values));
+            }
+            updated[NULLS_OFFSET + (i >> 3)] &= (byte) ~(1 << (i & 7));
+            putFixed(updated, i, value);
+        }
+        return updated;
+    }
+
+    private @Nullable Object[] withUnchanged(byte[] row, @Nullable Object[] values) {
+        @Nullable Object[] all = values.clone();
+        for (int i = 0; i < all.length; i++) {
+            all[i] = all[i] == RowLayout.UNCHANGED ? getToCopy(row, i, types[i]) : all[i];
+        }
+        return all;
     }
 
     private byte[] markReferences(byte[] row, @Nullable Object[] values) {

@@ -20,6 +20,9 @@ import org.tarndb.storage.type.SqlType;
  * rows. Reading a row with an unknown schema throws SCHEMA_CHANGED. {@link RowFormat} describes the bytes. Immutable.
  */
 public final class RowLayout implements RowReader {
+    /** The placeholder for a value that an {@link #update} keeps. */
+    public static final Object UNCHANGED = new Object();
+
     private static final OldSchemaReader[] NONE = {};
     private static final int STAMP_FIELDS = 3;
 
@@ -70,6 +73,27 @@ public final class RowLayout implements RowReader {
      */
     public byte[] encode(@Nullable Object[] values) {
         return current.encode(schemaId, values);
+    }
+
+    /** Returns the values of a row like {@link #decodeInline}, but with {@link #UNCHANGED} where that saves decoding. */
+    public @Nullable Object[] valuesToUpdate(byte[] row) {
+        if (!isUpdatable(row)) {
+            return decodeInline(row);
+        }
+        @Nullable Object[] values = new @Nullable Object[columns()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = current.isNull(row, i) ? null : UNCHANGED;
+        }
+        return values;
+    }
+
+    /** Encodes the result of {@link #valuesToUpdate}, in which the caller has replaced some values. */
+    public byte[] update(byte[] row, @Nullable Object[] values) {
+        return isUpdatable(row) ? current.update(row, values) : encode(values);
+    }
+
+    private boolean isUpdatable(byte[] row) {
+        return schemaId(row) == schemaId && !LargeValue.isReferencedBy(row);
     }
 
     /**

@@ -268,13 +268,37 @@ public final class Run {
     }
 
     private ByteBuffer readPage(PageHandle handle) {
+        return PageCompressor.decompress(readStored(handle));
+    }
+
+    /** Passes each data block to an action as it is stored, in key order. Verifies the checksums. */
+    public void forEachStoredBlock(Consumer<byte[]> action) {
+        Block root = readRoot();
+        for (int partition = 0; partition < root.size; partition++) {
+            Block index = readIndex(root, partition);
+            for (int block = 0; block < index.size; block++) {
+                action.accept(readStored(index.handle(block, 0)));
+            }
+        }
+    }
+
+    /** Reports the keys and values of an intact block that {@link #forEachStoredBlock} has returned. */
+    public static void forEachEntry(byte[] storedBlock, BiConsumer<byte[], byte[]> action) {
+        ByteBuffer page = PageCompressor.decompress(storedBlock);
+        Block block = new Block(page.array(), page.limit(), 0);
+        for (int i = 0; i < block.size; i++) {
+            action.accept(block.key(i), block.value(i));
+        }
+    }
+
+    private byte[] readStored(PageHandle handle) {
         try {
             byte[] stored = directory.read(file, handle.offset(), handle.length());
             require(
                     Crc32c.of(stored, 0, stored.length) == handle.checksum(),
                     handle.offset(),
                     "checksum mismatch in run block");
-            return PageCompressor.decompress(stored);
+            return stored;
         } catch (TarnException e) {
             throw record(e, handle);
         } finally {

@@ -183,7 +183,6 @@ public final class SortedStore {
     public SortedStore put(byte[] key, byte[] value) {
         Representation current = representation;
         if (!current.stack().layered && current.stack().successor() == null) {
-            // An editor leaves room for more entries in the nodes that it copies, which a single change would waste.
             Memtable changed = current.memtable().put(key, value);
             return changed.tree() == current.memtable().tree()
                     ? this
@@ -226,6 +225,16 @@ public final class SortedStore {
         List<Layer> layers = new ArrayList<>(changes);
         layers.addAll(representation.advanced(KeyRange.all()).layers());
         return new SortedStore(new Representation(Memtable.EMPTY, new LayerStack(layers)), size + addedEntries);
+    }
+
+    /**
+     * Returns this store with the entries of another one, whose runs it shares. Reads no file.
+     *
+     * @param changes a store from which no key has been removed
+     * @param addedEntries the number of its keys that this store lacks
+     */
+    public SortedStore withAll(SortedStore changes, long addedEntries) {
+        return with(changes.representation.layers(), addedEntries);
     }
 
     /** Returns a copy on the heap that another database may own. Takes constant time if there are no runs. */

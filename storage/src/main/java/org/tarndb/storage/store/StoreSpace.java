@@ -1,5 +1,6 @@
 package org.tarndb.storage.store;
 
+import java.util.function.Function;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -85,12 +86,25 @@ public final class StoreSpace {
      * the time depends only on the changes since then.
      */
     public void spill(SortedStore store, SortedStore base, Runnable cancellationCheck) {
-        if (!isOnDisk() || store.heapBytes() == 0) {
-            return;
+        if (isOnDisk() && store.heapBytes() > 0) {
+            spill(store, spilled -> Compaction.planAbove(spilled, this, base), cancellationCheck);
         }
+    }
+
+    /** Spills a store into one layer, whose {@link SortedStore#runs} are in key order. Only overlaps are rewritten. */
+    public void flatten(SortedStore store, Runnable cancellationCheck) {
+        spill(store, spilled -> Compaction.plan(spilled, this, List.of(), true), cancellationCheck);
+        if (store.representation.layers().size() > 1) {
+            // Compactions skip a damaged run, whereas a copy reports the damage.
+            store.representation = copy(store, cancellationCheck).representation;
+        }
+    }
+
+    private void spill(
+            SortedStore store, Function<SortedStore, @Nullable Compaction> compactions, Runnable cancellationCheck) {
         SortedStore spilled =
                 dumpedCopy(store.representation.advanced(KeyRange.all()), store.size(), cancellationCheck);
-        for (Compaction next; (next = Compaction.planAbove(spilled, this, base)) != null; ) {
+        for (Compaction next; (next = compactions.apply(spilled)) != null; ) {
             try (Compaction compaction = next) {
                 while (!compaction.isFinished()) {
                     cancellationCheck.run();

@@ -117,7 +117,7 @@ final class HeapBytes {
             return bytes
                     + INNER_NODE_BYTES
                     + array(inner.children.length, REFERENCE_BYTES)
-                    + array(inner.counts.length, Long.BYTES);
+                    + array(inner.counts.length, Integer.BYTES);
         }
         LeafNode leaf = (LeafNode) node;
         bytes += LEAF_BYTES;

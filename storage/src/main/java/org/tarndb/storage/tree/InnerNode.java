@@ -11,10 +11,10 @@ final class InnerNode extends Node {
     private final int level;
     Node[] children;
     /** The number of entries in each child's subtree. */
-    long[] counts;
+    int[] counts;
 
     /** Takes ownership of the arrays. There must be one separator fewer than children. */
-    InnerNode(@Nullable Owner owner, int level, byte[][] separators, Node[] children, long[] counts) {
+    InnerNode(@Nullable Owner owner, int level, byte[][] separators, Node[] children, int[] counts) {
         super(owner, separators, separators.length);
         this.level = level;
         this.children = children;
@@ -46,8 +46,8 @@ final class InnerNode extends Node {
     }
 
     @Override
-    long entryCount() {
-        return countBefore(size());
+    int entryCount() {
+        return Math.toIntExact(countBefore(size()));
     }
 
     /** Returns the number of entries in the subtrees to the left of a child. */

@@ -25,6 +25,12 @@ final class LeafNode extends Node {
         shareCommonValue();
     }
 
+    LeafNode(byte[] key, Object value) {
+        super(null, new byte[][] {key}, 1);
+        this.commonValue = value;
+        this.values = NONE;
+    }
+
     /** Takes ownership of the value array. */
     LeafNode(PackedKeys keys, Object[] values, int size) {
         super(keys, size);
@@ -67,7 +73,7 @@ final class LeafNode extends Node {
     }
 
     @Override
-    long entryCount() {
+    int entryCount() {
         return keyCount;
     }
 

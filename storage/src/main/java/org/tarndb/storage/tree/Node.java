@@ -33,7 +33,7 @@ abstract sealed class Node extends SortedKeys permits LeafNode, InnerNode {
     abstract int size();
 
     /** Returns the number of entries in this subtree. */
-    abstract long entryCount();
+    abstract int entryCount();
 
     /** Returns a copy that the specified owner may modify. */
     abstract Node copy(Owner owner);

@@ -188,7 +188,7 @@ abstract class SortedKeys {
         return ~low;
     }
 
-    private int compare(int index, byte[] key) {
+    final int compare(int index, byte[] key) {
         return packed == null
                 ? Arrays.compareUnsigned(keys[index], key)
                 : Arrays.compareUnsigned(packed.bytes(), packed.start(index), packed.end(index), key, 0, key.length);

@@ -73,20 +73,23 @@ public final class Tree<V> {
 
     /** Returns a tree that maps the key to the value, or this tree if the key already maps to the same object. */
     public Tree<V> put(byte[] key, V value) {
-        TreeEditor<V> editor = new TreeEditor<>(this, 0);
+        if (size == 0) {
+            return new Tree<>(new LeafNode(key, value), 1, fanout);
+        }
+        TreeEditor<V> editor = new TreeEditor<>(this);
         editor.put(key, value);
         return editor.root() == root ? this : editor.build();
     }
 
     /** Returns a tree without the key, or this tree if the key is absent. */
     public Tree<V> remove(byte[] key) {
-        TreeEditor<V> editor = new TreeEditor<>(this, 0);
+        TreeEditor<V> editor = new TreeEditor<>(this);
         return editor.remove(key) == null ? this : editor.build();
     }
 
     /** Returns an editor, which applies a batch of changes with less copying than repeated calls to {@link #put}. */
     public TreeEditor<V> edit() {
-        return new TreeEditor<>(this, TreeEditor.BATCH_SLACK);
+        return new TreeEditor<>(this);
     }
 
     /** Returns an ascending cursor over the range. */

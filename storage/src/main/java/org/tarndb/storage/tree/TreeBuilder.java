@@ -144,7 +144,7 @@ public final class TreeBuilder<V> {
 
     private static InnerNode parent(int level, List<Node> children, List<byte[]> lowest) {
         byte[][] separators = lowest.subList(1, lowest.size()).toArray(new byte[0][]);
-        long[] counts = new long[children.size()];
+        int[] counts = new int[children.size()];
         for (int i = 0; i < counts.length; i++) {
             counts[i] = children.get(i).entryCount();
         }

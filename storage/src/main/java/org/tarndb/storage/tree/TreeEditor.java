@@ -1,5 +1,6 @@
 package org.tarndb.storage.tree;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.tree.Node.Owner;
 
@@ -8,19 +9,25 @@ import org.tarndb.storage.tree.Node.Owner;
  * in place until {@link #build()} freezes it. Not thread-safe.
  */
 public final class TreeEditor<V> {
-    /** Extra capacity added when a node grows, so that not every insertion copies its arrays. */
-    static final int BATCH_SLACK = 7;
+    /** The most extra capacity for a node that grows, so that not every insertion copies its arrays. */
+    private static final int MAX_SLACK = 7;
 
     private final Fanout fanout;
-    private final int slack;
     private final TreePath path = new TreePath();
-    private Owner owner = new Owner();
+    /** Null until a node is copied. */
+    private @Nullable Owner owner;
+
+    /** It grows with the insertions, so that a single one wastes no space. */
+    private int slack;
+
+    /** Whether the last change has appended an entry to the last leaf, to which the path still leads. */
+    private boolean appending;
+
     private Node root;
     private long size;
 
-    TreeEditor(Tree<V> tree, int slack) {
+    TreeEditor(Tree<V> tree) {
         this.fanout = tree.fanout();
-        this.slack = slack;
         this.root = tree.root();
         this.size = tree.size();
     }
@@ -41,11 +48,15 @@ public final class TreeEditor<V> {
      */
     @SuppressWarnings("unchecked")
     public @Nullable V put(byte[] key, V value) {
-        LeafNode target = path.descend(root, key);
-        int found = target.find(key);
+        appending = appending && path.leaf().compare(path.leaf().size() - 1, key) < 0;
+        LeafNode target = appending ? path.leaf() : path.descend(root, key);
+        int found = appending ? ~target.size() : target.find(key);
         if (found < 0) {
+            boolean appends = ~found == target.size() && target.size() < fanout.leaf() && (appending || path.onRightEdge(path.depth()));
             makePathEditable(grownCapacity(target));
             insert(~found, key, value);
+            appending = appends;
+            slack = Math.min(slack + 1, MAX_SLACK);
             size++;
             return null;
         }
@@ -64,6 +75,7 @@ public final class TreeEditor<V> {
      */
     @SuppressWarnings("unchecked")
     public @Nullable V remove(byte[] key) {
+        appending = false;
         LeafNode target = path.descend(root, key);
         int found = target.findExact(key);
         if (found < 0) {
@@ -82,7 +94,7 @@ public final class TreeEditor<V> {
 
     /** Returns the current contents as an immutable tree. Later edits do not affect the result. */
     public Tree<V> build() {
-        owner = new Owner();
+        owner = null;
         return new Tree<>(root, size, fanout);
     }
 
@@ -91,6 +103,9 @@ public final class TreeEditor<V> {
     }
 
     private void makePathEditable(int leafCapacity) {
+        if (owner == null) {
+            owner = new Owner();
+        }
         for (int depth = 0; depth <= path.depth(); depth++) {
             Node node = path.node(depth);
             if (node.owner != owner) {
@@ -112,7 +127,7 @@ public final class TreeEditor<V> {
         }
         if (split != null) {
             Node[] children = {root, split.right()};
-            long[] counts = {root.entryCount(), split.right().entryCount()};
+            int[] counts = {root.entryCount(), split.right().entryCount()};
             root = new InnerNode(owner, root.level() + 1, new byte[][] {split.separator()}, children, counts);
         }
     }
@@ -148,7 +163,7 @@ public final class TreeEditor<V> {
         InnerNode inner = path.inner(depth);
         int slot = path.slot(depth);
         if (childSplit == null) {
-            inner.counts[slot]++;
+            inner.counts[slot] = Math.incrementExact(inner.counts[slot]);
             return null;
         }
         inner.counts[slot] = inner.children[slot].entryCount();
@@ -176,7 +191,7 @@ public final class TreeEditor<V> {
     }
 
     private int grownCapacity(Node node) {
-        return Math.min(fanout.max(node), node.size() + 1 + slack);
+        return appending && slack == MAX_SLACK ? fanout.max(node) : Math.min(fanout.max(node), node.size() + 1 + slack);
     }
 
     /** Rebalances underfull nodes after a removal and collapses a root that has only one child. */
@@ -203,7 +218,7 @@ public final class TreeEditor<V> {
             return;
         }
         if (right.size() > 0) {
-            Node merged = left.owner == owner ? left : left.copy(owner);
+            Node merged = left.owner == owner ? left : left.copy(Objects.requireNonNull(owner));
             merged.append(parent.keys[child], right);
             int size = merged.size();
             if (size > fanout.max(merged)) {

@@ -157,7 +157,7 @@ public final class ChangeApplier {
         SpilledRows.spillIfManyEntries(
                 table, rows, SpilledRows.invertedEntries(table, before, rows), sorts, cancellationCheck);
         return rows.hasRuns()
-                ? new SpilledRows(table.id(), rows, !follower, sorts, cancellationCheck).prepare(version)
+                ? new SpilledRows(table.id(), changes.writeSet(), !follower, sorts, cancellationCheck).prepare(version)
                 : version.withTable(
                         table.id(), RowChangeApplier.apply(table, before, rows, builtIndexIds, !follower, prefetched));
     }

@@ -79,7 +79,7 @@ public record Changes(
     }
 
     public Changes withWriteSet(WriteSet changed) {
-        return new Changes(catalogChanges, changed, builtIndexes, deferredKeys);
+        return changed == writeSet ? this : new Changes(catalogChanges, changed, builtIndexes, deferredKeys);
     }
 
     public Changes withDeferredKeys(SortedStore changed) {
@@ -151,6 +151,9 @@ public record Changes(
 
     /** Returns the IDs of the indexes that are created or rebuilt. */
     Set<Long> builtIndexIds() {
+        if (catalogChanges.isEmpty()) {
+            return Set.of();
+        }
         Set<Long> ids = new HashSet<>();
         for (CatalogChange change : catalogChanges) {
             if (change.builtIndexId() != IndexDef.NO_INDEX) {

@@ -54,7 +54,7 @@ final class ChangesPreparation implements Preparation {
     private final Changes changes;
 
     private final WriteSet allRows;
-    private final List<SpilledRows> spilled = new ArrayList<>(0);
+    private final List<SpilledRows> spilled;
     private final SortSpace sorts;
     private final Runnable cancellationCheck;
     private final @Nullable RecordSpool spool;
@@ -93,6 +93,7 @@ final class ChangesPreparation implements Preparation {
         this.changes = spool == null
                 ? all
                 : all.retainRows(tableId -> !allRows.changesOf(tableId).hasRuns());
+        this.spilled = spool == null ? List.of() : new ArrayList<>();
         this.durability = durability;
         this.reads = reads;
         this.notifications = transaction == null ? null : transaction.notifications();
@@ -104,8 +105,11 @@ final class ChangesPreparation implements Preparation {
         this.id = transaction == null ? null : transaction.id();
 
         for (int i = 0; spool != null && i < allRows.tableCount(); i++) {
-            if (allRows.changes(i).hasRuns() && !ChangeApplier.isDropped(all, allRows.tableId(i))) {
-                spilled.add(new SpilledRows(allRows.tableId(i), allRows.changes(i), true, sorts, cancellationCheck));
+            if (allRows.changes(i).hasRuns()) {
+                sorts.stores().diskSpace(null).flatten(allRows.changes(i), cancellationCheck);
+                if (!ChangeApplier.isDropped(all, allRows.tableId(i))) {
+                    spilled.add(new SpilledRows(allRows.tableId(i), allRows, true, sorts, cancellationCheck));
+                }
             }
         }
     }

@@ -1,5 +1,9 @@
 package org.tarndb.txn.commit;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Objects;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Run;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -41,6 +45,10 @@ public final class CommitRecord {
     private static final int HAS_ID = 1;
     private static final int HAS_FIELDS = 2;
 
+    // Table flags.
+    private static final int TRUNCATED = 1;
+    private static final int HAS_BLOCKS = 2;
+
     /** The numbered fields of a commit. A commit that only changes rows omits them. */
     private record CommitFields(@Stored(1) List<CatalogChange> catalogChanges) {}
 
@@ -53,12 +61,15 @@ public final class CommitRecord {
 
     /** Encodes an entry in bounded parts, so that a large transaction does not need one large array. */
     public static JournalRecord encode(JournalEntry entry) {
-        return JournalRecord.ofParts(encode(entry, writer -> {}));
+        return JournalRecord.ofParts(encode(entry, null));
     }
 
-    /** Encodes an entry into a temporary file. Throws DISK_FULL or IO_ERROR. */
+    /**
+     * Encodes an entry into a temporary file. Spilled rows, which must have been {@linkplain StoreSpace#flatten
+     * flattened}, are copied as compressed blocks. Throws DISK_FULL or IO_ERROR.
+     */
     static JournalRecord encodeTo(JournalEntry entry, RecordSpool spool) {
-        encode(entry, writer -> writer.drainTo(spool::add)).forEach(spool::add);
+        encode(entry, spool::add).forEach(spool::add);
         JournalRecord record = spool.record();
         return record.withFirstPart(record.parts().get(0)); // Stays on the heap for setCommitMicros.
     }
@@ -77,7 +88,7 @@ public final class CommitRecord {
         return reader.getLong();
     }
 
-    private static List<byte[]> encode(JournalEntry entry, Consumer<ByteWriter> afterRow) {
+    private static List<byte[]> encode(JournalEntry entry, @Nullable Consumer<byte[]> sink) {
         ByteWriter writer = new ByteWriter(JournalRecord.MAX_PART_BYTES);
         TransactionId id = entry.id();
         List<CatalogChange> catalogChanges = entry.changes().catalogChanges();
@@ -89,16 +100,23 @@ public final class CommitRecord {
         if ((flags & HAS_FIELDS) != 0) {
             RecordCodec.write(writer, CommitFields.class, new CommitFields(catalogChanges));
         }
-        write(writer, entry.changes().writeSet(), afterRow);
+        write(writer, entry.changes().writeSet(), sink);
         return writer.toParts();
     }
 
-    private static void write(ByteWriter writer, WriteSet writeSet, Consumer<ByteWriter> afterRow) {
+    private static void write(ByteWriter writer, WriteSet writeSet, @Nullable Consumer<byte[]> sink) {
         writer.putVarint(writeSet.tableCount());
         for (int i = 0; i < writeSet.tableCount(); i++) {
+            boolean hasBlocks = sink != null && writeSet.changes(i).hasRuns();
             writer.putVarint(writeSet.tableId(i))
-                    .putBoolean(writeSet.isTruncated(writeSet.tableId(i)))
+                    .putByte((writeSet.isTruncated(writeSet.tableId(i)) ? TRUNCATED : 0) | (hasBlocks ? HAS_BLOCKS : 0))
                     .putVarint(writeSet.changes(i).size());
+            if (hasBlocks) {
+                for (Run run : writeSet.changes(i).runs()) {
+                    run.forEachStoredBlock(block -> writer.putBytes(block).drainTo(Objects.requireNonNull(sink)));
+                }
+                continue;
+            }
             Cursor<byte[]> rows = writeSet.changes(i).cursor(KeyRange.all());
             while (rows.next()) {
                 boolean deleted = rows.value() == WriteSet.DELETED;
@@ -106,7 +124,9 @@ public final class CommitRecord {
                 if (!deleted) {
                     writer.putBytes(rows.value());
                 }
-                afterRow.accept(writer);
+                if (sink != null) {
+writer.drainTo(sink);
+}
             }
         }
     }
@@ -169,7 +189,11 @@ public final class CommitRecord {
         WriteSet writeSet = WriteSet.EMPTY;
         for (int i = reader.getCount(); i > 0; i--) {
             long tableId = reader.getVarint();
-            if (reader.getBoolean()) {
+            int flags = reader.getByte();
+            if ((flags & ~(TRUNCATED | HAS_BLOCKS)) != 0) {
+                throw reader.corruptionError("invalid table flags " + flags);
+            }
+            if ((flags & TRUNCATED) != 0) {
                 writeSet = writeSet.truncate(tableId);
             }
             // DDL can change the engine. If a memory table receives runs, the next dump loads them.
@@ -178,10 +202,23 @@ public final class CommitRecord {
                     ? sorts.stores().diskSpace(null)
                     : sorts.stores().space(table);
             try (StoreLoader rows = space.loader(2 * sorts.spillBytes() - writeSet.bytes())) {
-                writeSet = writeSet.with(tableId, readRows(reader, rows));
+                writeSet = writeSet.with(tableId, (flags & HAS_BLOCKS) != 0 ? readBlocks(reader, rows) : readRows(reader, rows));
             }
         }
         return new Changes(catalogChanges, writeSet, Map.of());
+    }
+
+    private static SortedStore readBlocks(ByteReader reader, StoreLoader rows) {
+        for (long count = reader.getVarint(); rows.size() != count; ) {
+            try {
+                Run.forEachEntry(reader.getBytes(), rows::add);
+            } catch (TarnException e) {
+                throw e;
+            } catch (RuntimeException e) {
+                throw reader.corruptionError("invalid block of rows");
+            }
+        }
+        return rows.build();
     }
 
     private static SortedStore readRows(ByteReader reader, StoreLoader rows) {

@@ -18,10 +18,10 @@ public final class ConcurrentRegistrations {
      * jobs that fill these tables.
      */
     public static Set<Long> between(Catalog before, Catalog now, WriteSet writeSet) {
-        Set<Long> late = new HashSet<>();
         if (before == now) {
-            return late;
+            return Set.of();
         }
+        Set<Long> late = new HashSet<>();
         for (int i = 0; i < writeSet.tableCount(); i++) {
             TableDef table = now.table(writeSet.tableId(i));
             if (table == null) {

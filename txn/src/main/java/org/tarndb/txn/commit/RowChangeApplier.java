@@ -32,7 +32,8 @@ final class RowChangeApplier {
     private final Set<Long> builtIndexIds;
     private final boolean checksUniqueness;
     private final @Nullable PrefetchedRows prefetched;
-    private final List<IndexUpdate> indexes = new ArrayList<>();
+    /** Parallel to the table's indexes. An element is null until a row affects that index. */
+    private final @Nullable IndexUpdate[] indexes;
 
     /** Created for the first row that has large values. */
     private LargeValueChanges.@Nullable Applied largeValues;
@@ -50,9 +51,7 @@ final class RowChangeApplier {
         this.builtIndexIds = builtIndexIds;
         this.checksUniqueness = checksUniqueness;
         this.prefetched = prefetched;
-        for (IndexEntries index : table.entries()) {
-            indexes.add(new IndexUpdate(index));
-        }
+        this.indexes = new IndexUpdate[table.entries().size()];
     }
 
     /**
@@ -77,7 +76,7 @@ final class RowChangeApplier {
             after = after.withLargeValues(applier.largeValues.build());
         }
         for (IndexUpdate index : applier.indexes) {
-            after = after.withIndex(index.finish());
+            after = index == null ? after : after.withIndex(index.finish());
         }
         return after;
     }
@@ -98,14 +97,26 @@ final class RowChangeApplier {
             if (LargeValue.isReferencedBy(oldRow) || LargeValue.isReferencedBy(newRow)) {
                 changeLargeValues(oldRow, newRow);
             }
-            if (!indexes.isEmpty() && table.layout().sameVersion(oldRow, newRow)) {
+            if (indexes.length > 0 && table.layout().sameVersion(oldRow, newRow)) {
                 continue; // A fill, which precedes the tasks that read it.
             }
-            for (IndexUpdate index : indexes) {
-                index.apply(key, oldRow, newRow);
-            }
+            applyToIndexes(key, oldRow, newRow);
         }
         return rows.build();
+    }
+
+    private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
+        for (int i = 0; i < indexes.length; i++) {
+            IndexEntries index = table.entries().get(i);
+            if (!builtIndexIds.isEmpty() || !index.keepsEntries(oldRow, newRow)) {
+                IndexUpdate update = indexes[i];
+                if (update == null) {
+                    update = new IndexUpdate(index);
+                    indexes[i] = update;
+                }
+                update.apply(key, oldRow, newRow);
+            }
+        }
     }
 
     private void changeLargeValues(byte @Nullable [] oldRow, byte @Nullable [] newRow) {

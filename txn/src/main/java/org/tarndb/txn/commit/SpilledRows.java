@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.storage.store.AscendingLookup;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
@@ -47,6 +48,7 @@ final class SpilledRows {
     private record IndexLayer(BuildCursor cursor, UnaryOperator<SortedStore> changes, int attempts) {}
 
     private final long tableId;
+    private final WriteSet writeSet;
     private final SortedStore changes;
     private final boolean checksUniqueness;
     private final SortSpace sorts;
@@ -60,9 +62,10 @@ final class SpilledRows {
     private SortedStore checkedRows = SortedStore.empty();
 
     SpilledRows(
-            long tableId, SortedStore changes, boolean checksUniqueness, SortSpace sorts, Runnable cancellationCheck) {
+            long tableId, WriteSet writeSet, boolean checksUniqueness, SortSpace sorts, Runnable cancellationCheck) {
         this.tableId = tableId;
-        this.changes = changes;
+        this.writeSet = writeSet;
+        this.changes = writeSet.changesOf(tableId);
         this.checksUniqueness = checksUniqueness;
         this.sorts = sorts;
         this.cancellationCheck = cancellationCheck;
@@ -169,14 +172,25 @@ final class SpilledRows {
         return Objects.requireNonNull(table.index(index.index().id()));
     }
 
+    /** Returns a reader for the rows that the changes replace. */
+    private AscendingLookup oldRows(SortedStore before) {
+        boolean onlyInserts = writeSet.isStoredForm(tableId) && writeSet.addedRows(tableId) == changes.size();
+        return new AscendingLookup(onlyInserts ? SortedStore.empty() : before);
+    }
+
     private void writeRows(TableDef table, SortedStore before) {
+        if (writeSet.isStoredForm(tableId)) {
+            rowLayer = rows -> rows.withAll(changes, writeSet.addedRows(tableId));
+            return;
+        }
+        AscendingLookup oldRows = oldRows(before);
         try (StoreLoader layer = sorts.stores().diskSpace(null).loader(0);
                 LargeValueChanges.Spilled values =
                         new LargeValueChanges.Spilled(table, checksUniqueness, sorts, cancellationCheck)) {
-            for (Cursor<byte[]> rows = changes.cursor(KeyRange.all()); rows.next(); ) {
+            for (Cursor<byte[]> rows = changes.uncachedCursor(KeyRange.all()); rows.next(); ) {
                 cancellationCheck.run();
                 byte[] row = rows.value();
-                byte[] oldRow = before.get(rows.key());
+                byte[] oldRow = oldRows.get(rows.key());
                 if (oldRow != null && row == WriteSet.DELETED) {
                     layer.delete(rows.key());
                 } else if (oldRow != null) {
@@ -216,15 +230,16 @@ final class SpilledRows {
             SortedStore existing,
             BuildCursor cursor,
             BiFunction<byte[], EntryChange, EntryChange> adjustment) {
+        AscendingLookup oldRows = oldRows(before.rows());
         try (EntryChangeSorter sorter = new EntryChangeSorter(index, changes.size(), sorts, cancellationCheck)) {
-            for (Cursor<byte[]> rows = changes.cursor(KeyRange.all()); rows.next(); ) {
+            for (Cursor<byte[]> rows = changes.uncachedCursor(KeyRange.all()); rows.next(); ) {
                 cancellationCheck.run();
                 byte[] row = rows.value();
                 EntryChange.forEach(
                         index,
                         before.largeValues(),
                         rows.key(),
-                        before.rows().get(rows.key()),
+                        oldRows.get(rows.key()),
                         row == WriteSet.DELETED ? null : row,
                         false,
                         !checksUniqueness,

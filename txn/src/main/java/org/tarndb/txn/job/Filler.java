@@ -176,10 +176,10 @@ final class Filler {
                 if (stored != null
                         && Arrays.equals(
                                 table.layout().trim(stored), table.layout().trim(row.before))) {
-                    unchanged.put(row.key, row.after, true);
+                    unchanged.put(row.key, stored, row.after);
                 }
             }
-            changes = Changes.ofRows(unchanged.applyTo(WriteSet.EMPTY));
+            changes = Changes.ofRows(unchanged.build());
             return ChangeApplier.apply(tip, changes);
         }
 

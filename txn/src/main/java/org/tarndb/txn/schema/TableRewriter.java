@@ -150,13 +150,11 @@ final class TableRewriter {
     }
 
     private void put(TableDef after, byte[] key, byte[] row) {
-        Changes changes = transaction.changes();
-        byte[] other = changes.writeSet().changesOf(table.id()).get(key);
-        if (other != null) {
+        if (transaction.ownRow(table.id(), key) != null) {
             throw DuplicateKeys.primaryKeyViolation(after, key);
         }
         StatementValues.Separated separated = statement.values().separate(after, key, null, row);
-        statement.putRow(table, key, LargeValue.attachAll(separated.row(), separated.added()), false);
+        statement.putRow(table, key, null, LargeValue.attachAll(separated.row(), separated.added()));
     }
 
     /** Applies the changes on a trial basis, because converted values may collide or make an index expression fail. */

@@ -47,16 +47,35 @@ final class LockEscalation {
         if (statement.transaction().owner().heldCount() < INTERVAL) {
             return false;
         }
+        if (++stateOf(table).requests % INTERVAL != 0 || !lockTable(statement, table, mode)) {
+            return false;
+        }
+        onLocked(statement, table, mode);
+        return true;
+    }
+
+    /** See {@link RunningStatement#expectRowLocks}. */
+    void anticipate(RunningStatement statement, TableDef table, LockMode mode, long rows) {
+        TransactionContext context = statement.transaction().context();
+        if (!covers(table, mode)
+                && context.stores.engineOf(table) == TableEngine.LSM
+                && context.memory.suggestsEscalation((rows - 2 * INTERVAL) * TransactionState.LOCK_BYTES)
+                && statement.lock(LockKey.table(table.id()), mode, LockWait.SKIP_LOCKED)) {
+            onLocked(statement, table, mode);
+        }
+    }
+
+    private TableState stateOf(TableDef table) {
         if (tables.isEmpty()) {
             tables = new HashMap<>();
         }
-        TableState state = tables.computeIfAbsent(table.id(), id -> new TableState());
-        if (++state.requests % INTERVAL != 0 || !lockTable(statement, table, mode)) {
-            return false;
-        }
+        return tables.computeIfAbsent(table.id(), id -> new TableState());
+    }
+
+    private void onLocked(RunningStatement statement, TableDef table, LockMode mode) {
+        TableState state = stateOf(table);
         state.held = mode;
         state.lockCount = statement.transaction().owner().heldCount();
-        return true;
     }
 
     private static boolean lockTable(RunningStatement statement, TableDef table, LockMode mode) {

@@ -49,6 +49,7 @@ import org.tarndb.txn.view.WriteSet;
  */
 public final class RunningStatement {
     private static final TableDef[] NO_TABLES = {};
+    private static final int BATCHES_PER_SPILL = 8;
     private static final long INDEX_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long PARTIAL_LOCK_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -62,6 +63,7 @@ public final class RunningStatement {
     private KeyMoves.@Nullable Reader keyMoves;
     private LongPredicate tablesInUse = id -> false;
     private @Nullable DdlRecorder recorder;
+    private long batchBytes;
     private boolean allowsOuterUse;
     private boolean dropsConcurrently;
     /** The definitions that {@link #lockForWriting} has accepted. */
@@ -313,6 +315,11 @@ public final class RunningStatement {
                 || lock(key, mode, wait);
     }
 
+    /** Escalates at once, if that needs no wait and the statement would do so later, after locking many rows. */
+    public void expectRowLocks(TableDef table, long rows, LockMode mode) {
+        transaction.escalation().anticipate(this, table, LockEscalation.tableMode(mode), rows);
+    }
+
     /** Locks a key like {@link #lockKey}, unless that requires a wait for the key. */
     public boolean tryLockKey(TableDef table, LockKey key, LockMode mode) {
         LockEscalation escalation = transaction.escalation();
@@ -352,6 +359,7 @@ public final class RunningStatement {
     public boolean lockRow(TableDef table, LockKey row, LockMode mode, LockWait wait) {
         if (wait.rule() != LockWait.Rule.DEFAULT
                 || transaction.owner().heldCount() != lockCountAfterTables
+                || isOnlyWriter(table)
                 || !canRestartCheaply()) {
             return lockKey(table, row, mode, wait);
         }
@@ -746,7 +754,7 @@ public final class RunningStatement {
 
     /** Returns a row of a version, or null if it is absent or the transaction has truncated the table. */
     public byte @Nullable [] rowIn(DatabaseVersion version, TableDef table, byte[] key) {
-        return changes().writeSet().baseIn(version, table.id()).rows().get(key);
+        return transaction.baseIn(version, table.id()).rows().get(key);
     }
 
     /** Returns a row like {@link #rowIn}, with the large values of its {@linkplain TableDef#isKeyColumn keys}. */
@@ -756,8 +764,22 @@ public final class RunningStatement {
     }
 
     /** Adds a row or {@link WriteSet#DELETED} to the write set. Fails like {@link #setWriteSet}. */
-    public void putRow(TableDef table, byte[] key, byte[] row, boolean existed) {
-        setWriteSet(changes().writeSet().put(table.id(), key, row, existed));
+    public void putRow(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] row) {
+        if (!transaction.hasBatch(table.id())) {
+            endBatch();
+            batchBytes = transaction.sorts().spillBytes() / BATCHES_PER_SPILL;
+        }
+        if (transaction.batch(table.id()).put(key, oldRow, row).addedBytes() > batchBytes) {
+            endBatch();
+        }
+        transaction.reserveMemory(0);
+    }
+
+    /** Adds the latest rows to the write set, and spills it if it is large. Fails like {@link #setWriteSet}. */
+    public void endBatch() {
+        if (changes().writeSet() != changesAtStart.writeSet()) {
+            setWriteSet(changes().writeSet());
+        }
     }
 
     /** Replaces the write set, and spills it if it is large. Throws OUT_OF_MEMORY, DISK_FULL or IO_ERROR. */

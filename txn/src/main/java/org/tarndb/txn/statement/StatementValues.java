@@ -35,7 +35,7 @@ public final class StatementValues {
 
     /** Returns the large values of the rows that {@link RunningStatement#rowIn} finds in a version. */
     public LargeValues in(DatabaseVersion version, TableDef table) {
-        return statement.changes().writeSet().baseIn(version, table.id()).largeValues();
+        return statement.transaction().baseIn(version, table.id()).largeValues();
     }
 
     /** Reads any column of a row in internal form. */

@@ -49,7 +49,7 @@ import org.tarndb.txn.view.WriteSetIndexes;
 public final class TransactionState extends ActiveTransaction {
     private static final long KEY_MOVE_BYTES = 64;
     /** The estimated heap size of a lock, including its key and its pending constraint check. */
-    private static final long LOCK_BYTES = 256;
+    static final long LOCK_BYTES = 256;
 
     /** The heap size of an index entry, apart from its content. */
     private static final long INDEX_ENTRY_BYTES = 32;
@@ -60,11 +60,16 @@ public final class TransactionState extends ActiveTransaction {
     private final boolean readOnly;
     private volatile boolean becameReadOnly;
     private final RowEvaluator evaluator;
-    private final WriteSetIndexes writeSetIndexes;
+    private @Nullable WriteSetIndexes writeSetIndexes;
     private final LockEscalation escalation = new LockEscalation();
     private final TransactionMemory memory;
     private final MigrationGuard migration = new MigrationGuard(this);
+    /** The changes without the {@link #batch}. */
     private Changes changes = Changes.NONE;
+
+    /** The latest row changes of the running statement, which are all in one table. */
+    private WriteSet.@Nullable Editor batch;
+
     private DeferredDdl deferred = DeferredDdl.NONE;
     private ConstraintModes constraintModes = ConstraintModes.INITIAL;
     private long lockTimeoutNanos;
@@ -126,7 +131,6 @@ public final class TransactionState extends ActiveTransaction {
         this.readOnly = readOnly;
         this.evaluator = evaluator;
         this.memory = new TransactionMemory(context.memory);
-        this.writeSetIndexes = new WriteSetIndexes(context.sorts, this::throwIfStatementCancelled);
     }
 
     private void throwIfStatementCancelled() {
@@ -230,11 +234,48 @@ public final class TransactionState extends ActiveTransaction {
     }
 
     public WriteSetIndexes writeSetIndexes() {
+        if (writeSetIndexes == null) {
+            writeSetIndexes = new WriteSetIndexes(context.sorts, this::throwIfStatementCancelled);
+        }
         return writeSetIndexes;
     }
 
+    /** Returns all changes so far. This ends the batch, so a call for each row makes a large statement slower. */
     public Changes changes() {
+        if (batch != null) {
+            changes = changes.withWriteSet(batch.build());
+            batch = null;
+        }
         return changes;
+    }
+
+    /** Returns the changes for monitoring. Thread-safe; the latest rows of a running statement may be missing. */
+    public Changes recentChanges() {
+        return changes;
+    }
+
+    /** Returns the row or {@link WriteSet#DELETED} that the transaction has written under a key, or null. */
+    public byte @Nullable [] ownRow(long tableId, byte[] key) {
+        return batch != null && batch.tableId() == tableId
+                ? batch.get(key)
+                : changes.writeSet().changesOf(tableId).get(key);
+    }
+
+    /** See {@link WriteSet#baseIn}. */
+    public TableVersion baseIn(DatabaseVersion version, long tableId) {
+        return changes.writeSet().baseIn(version, tableId);
+    }
+
+    boolean hasBatch(long tableId) {
+        return batch != null && batch.tableId() == tableId;
+    }
+
+    /** Returns the batch for a table, after ending that of any other. */
+    WriteSet.Editor batch(long tableId) {
+        if (batch == null || batch.tableId() != tableId) {
+            batch = changes().writeSet().edit(tableId);
+        }
+        return batch;
     }
 
     public DeferredDdl deferred() {
@@ -261,8 +302,8 @@ public final class TransactionState extends ActiveTransaction {
         return new VersionReadView(
                 version,
                 viewCatalog(version.catalog(), version.usableCatalog()),
-                changes.writeSet(),
-                writeSetIndexes,
+                changes().writeSet(),
+                changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : writeSetIndexes(),
                 reads);
     }
 
@@ -279,8 +320,8 @@ public final class TransactionState extends ActiveTransaction {
         return new VersionReadView(
                 version,
                 viewCatalog(version.catalog(), version.usableCatalog()),
-                changes.writeSet(),
-                writeSetIndexes,
+                changes().writeSet(),
+                changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : writeSetIndexes(),
                 reads,
                 stale,
                 deferred.rewrites().isEmpty() ? Map.of() : copies(),
@@ -358,7 +399,8 @@ public final class TransactionState extends ActiveTransaction {
     boolean canRestartCheaply() {
         return frame != null
                 && isInStatement()
-                && changes.writeSet() == frame.changes().writeSet()
+                && batch == null
+&& changes.writeSet() == frame.changes().writeSet()
                 && !frame.hasRunNestedStatement();
     }
 
@@ -486,6 +528,7 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */
     public void setChanges(Changes changed) {
+        assert batch == null : "the changes lack the latest rows";
         memory.ensureReserved(bytesInStatement(changed));
         changes = changed;
     }
@@ -517,14 +560,14 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Reserves memory for the current changes and locks plus {@code extraBytes}. Throws OUT_OF_MEMORY. */
     public void reserveMemory(long extraBytes) {
-        memory.ensureReserved(bytesInStatement(changes) + extraBytes);
+        memory.ensureReserved(bytesInStatement(changes) + (batch == null ? 0 : batch.addedBytes()) + extraBytes);
     }
 
     /** Reserves memory for the index entries that the commit creates in memory tables. Throws OUT_OF_MEMORY. */
     public void reserveIndexEntries() {
         DatabaseVersion tip = context.pipeline.tip();
         Catalog catalog = withOwnChanges(tip.catalog());
-        WriteSet rows = changes.writeSet();
+        WriteSet rows = changes().writeSet();
         long bytes = 0;
         for (int i = 0; i < rows.tableCount(); i++) {
             TableDef table = catalog.table(rows.tableId(i));
@@ -635,7 +678,7 @@ public final class TransactionState extends ActiveTransaction {
         private final long keyMoveBytes;
 
         Mark(TransactionState state) {
-            this.changes = state.changes;
+            this.changes = state.changes();
             this.deferred = state.deferred;
             this.constraintModes = state.constraintModes;
             this.notificationCount = state.notifications == null ? 0 : state.notifications.size();
@@ -655,6 +698,7 @@ public final class TransactionState extends ActiveTransaction {
     /** Restores an earlier state without adjusting the memory reservation. */
     public void restore(Mark earlier) {
         changes = earlier.changes;
+        batch = null;
         deferred = earlier.deferred;
         setPendingDdl(changes.catalogChanges());
         constraintModes = earlier.constraintModes;
@@ -755,6 +799,7 @@ public final class TransactionState extends ActiveTransaction {
             commitFiles.deleteAll();
         }
         changes = Changes.NONE;
+        batch = null;
         deferred = DeferredDdl.NONE;
         minimumVersion = null;
         discardSnapshot();

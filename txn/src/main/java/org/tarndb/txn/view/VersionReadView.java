@@ -22,7 +22,7 @@ public final class VersionReadView implements ReadView {
     }
 
     /** A placeholder for views with an empty write set, which never use it. */
-    private static final WriteSetIndexes NO_INDEXES = new WriteSetIndexes();
+    public static final WriteSetIndexes NO_INDEXES = new WriteSetIndexes();
 
     private final DatabaseVersion version;
     private final Catalog catalog;

@@ -1,5 +1,6 @@
 package org.tarndb.txn.view;
 
+import org.tarndb.storage.codec.LargeValue;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.LongPredicate;
@@ -29,7 +30,7 @@ public final class WriteSet {
      * @param heapBytes the size of the rows when they were last changed or measured
      */
     private record TableWrites(
-            long tableId, @Nullable TableVersion base, SortedStore rows, long addedRows, long heapBytes) {
+            long tableId, @Nullable TableVersion base, SortedStore rows, long addedRows, boolean isStoredForm, long heapBytes) {
         boolean isTruncated() {
             return base == TableVersion.empty();
         }
@@ -76,10 +77,19 @@ public final class WriteSet {
         return tableIds.length;
     }
 
-    /** Returns the number of rows that {@link #put} has inserted into a table, minus those that it has deleted. */
-    long addedRows(long tableId) {
+    /** Returns the number of rows that an {@link Editor} has inserted into a table, minus those that it has deleted. */
+    public long addedRows(long tableId) {
         int position = positionOf(tableId);
         return position < tables.length ? tables[position].addedRows : 0;
+    }
+
+    /**
+     * Returns whether a table can adopt its changes without reading them: {@link #addedRows} is exact, no row is
+     * deleted, and no old or new row has large values.
+     */
+    public boolean isStoredForm(long tableId) {
+        int position = positionOf(tableId);
+        return position == tables.length || tables[position].isStoredForm;
     }
 
     /** Returns the changes to a table, or an empty store. */
@@ -151,7 +161,7 @@ public final class WriteSet {
         WriteSet result = this;
         for (TableWrites table : tables) {
             if (table.rows.heapBytes() != table.heapBytes) {
-                result = result.with(table.tableId, table.rows);
+                result = result.with(table.tableId, table.base, table.rows, table.addedRows, table.isStoredForm, 0);
             }
         }
         return result;
@@ -168,14 +178,14 @@ public final class WriteSet {
         return bytes;
     }
 
-    /** Returns the cumulative size of all rows added by {@link #put}, including those overwritten or spilled since. */
+    /** Returns the cumulative size of all rows that editors have added, including those overwritten or spilled since. */
     public long writtenBytes() {
         return writtenBytes;
     }
 
     /** Returns a copy with a table's changed rows replaced. */
     public WriteSet with(long tableId, SortedStore changed) {
-        return with(tableId, ownBase(tableId), changed, addedRows(tableId), 0);
+        return with(tableId, ownBase(tableId), changed, addedRows(tableId), false, 0);
     }
 
     /** Returns a copy that removes all rows of a table. */
@@ -185,7 +195,7 @@ public final class WriteSet {
 
     /** Returns a copy in which a locked table has other data, such as a job's copy, and no changes. */
     public WriteSet withBase(long tableId, TableVersion base) {
-        return with(tableId, base, SortedStore.empty(), 0, 0);
+        return with(tableId, base, SortedStore.empty(), 0, true, 0);
     }
 
     /** Returns a copy with all truncations, but with the changed rows of only the selected table IDs. */
@@ -193,7 +203,7 @@ public final class WriteSet {
         WriteSet result = EMPTY;
         for (TableWrites table : tables) {
             if (retained.test(table.tableId)) {
-                result = result.with(table.tableId, table.base, table.rows, table.addedRows, 0);
+                result = result.with(table.tableId, table.base, table.rows, table.addedRows, table.isStoredForm, 0);
             } else if (table.isTruncated()) {
                 result = result.truncate(table.tableId);
             }
@@ -202,7 +212,7 @@ public final class WriteSet {
     }
 
     private WriteSet with(
-            long tableId, @Nullable TableVersion base, SortedStore rows, long addedRows, long addedBytes) {
+            long tableId, @Nullable TableVersion base, SortedStore rows, long addedRows, boolean isStoredForm, long addedBytes) {
         int position = positionOf(tableId);
         boolean isNew = position == tables.length;
         long[] ids = tableIds;
@@ -211,34 +221,12 @@ public final class WriteSet {
             ids[position] = tableId;
         }
         TableWrites[] copy = Arrays.copyOf(tables, ids.length);
-        copy[position] = new TableWrites(tableId, base, rows, addedRows, rows.heapBytes());
+        copy[position] = new TableWrites(tableId, base, rows, addedRows, isStoredForm, rows.heapBytes());
         long growthBytes = copy[position].heapBytes - (isNew ? 0 : tables[position].heapBytes);
         return new WriteSet(ids, copy, heapBytes + growthBytes, writtenBytes + addedBytes);
     }
 
-    /**
-     * Returns a copy with one row written or deleted.
-     *
-     * @param existed whether the transaction saw a row with the key, which is locked and so stays in its later views
-     */
-    public WriteSet put(long tableId, byte[] rowKey, byte[] rowOrDeleted, boolean existed) {
-        return with(
-                tableId,
-                ownBase(tableId),
-                changesOf(tableId).put(rowKey, rowOrDeleted),
-                addedRows(tableId) + growth(rowOrDeleted, existed),
-                entryBytes(rowKey, rowOrDeleted));
-    }
-
-    private static int growth(byte[] rowOrDeleted, boolean existed) {
-        return (rowOrDeleted == DELETED ? 0 : 1) - (existed ? 1 : 0);
-    }
-
-    private static long entryBytes(byte[] rowKey, byte[] row) {
-        return ENTRY_BYTES + rowKey.length + row.length;
-    }
-
-    /** Starts a batch of writes to one table, which copies fewer tree nodes than repeated calls to {@link #put}. */
+    /** Starts a batch of writes to one table. */
     public Editor edit(long tableId) {
         return new Editor(tableId);
     }
@@ -246,32 +234,66 @@ public final class WriteSet {
     /** A mutable copy of one table's changes. Not thread-safe. */
     public final class Editor {
         private final long tableId;
-        private final StoreEditor rows;
-        private long added;
-        private long growth;
+        private SortedStore rows;
+        /** Null until the second write, because most statements write one row. */
+        private @Nullable StoreEditor batch;
+        /** In a batch, a key that no key exceeds. Rows usually arrive in ascending order, and then need no search. */
+        private byte @Nullable [] upperBound;
+
+        private long addedBytes;
+        private long addedRows;
+        private boolean isStoredForm;
 
         private Editor(long tableId) {
             this.tableId = tableId;
-            this.rows = changesOf(tableId).edit();
+            this.rows = changesOf(tableId);
+            this.addedRows = addedRows(tableId);
+            this.isStoredForm = isStoredForm(tableId);
+        }
+
+        public long tableId() {
+            return tableId;
         }
 
         public byte @Nullable [] get(byte[] rowKey) {
-            return rows.get(rowKey);
+            if (batch == null) {
+                return rows.get(rowKey);
+            }
+            return Arrays.compareUnsigned(rowKey, upperBound) > 0 ? null : batch.get(rowKey);
         }
 
-        public void put(byte[] rowKey, byte[] row, boolean existed) {
-            growth += growth(row, existed);
-            added += entryBytes(rowKey, row);
-            rows.put(rowKey, row);
+        /**
+         * Writes a row or {@link #DELETED}.
+         *
+         * @param oldRow the row that the transaction saw under the locked key, or null
+         */
+        public Editor put(byte[] rowKey, byte @Nullable [] oldRow, byte[] row) {
+            if (batch == null && addedBytes > 0) {
+                batch = rows.edit();
+                upperBound = rows.upperBound();
+            }
+            if (batch == null) {
+                rows = rows.put(rowKey, row);
+            } else if (Arrays.compareUnsigned(rowKey, upperBound) > 0) {
+                batch.insert(rowKey, row);
+                upperBound = rowKey;
+            } else {
+                batch.put(rowKey, row);
+            }
+            addedBytes += ENTRY_BYTES + rowKey.length + row.length;
+            addedRows += (row == DELETED ? 0 : 1) - (oldRow == null ? 0 : 1);
+            isStoredForm &= row != DELETED && !LargeValue.isReferencedBy(row) && !LargeValue.isReferencedBy(oldRow);
+            return this;
         }
 
         public long addedBytes() {
-            return added;
+            return addedBytes;
         }
 
-        /** Returns a write set with the edited rows. Only its other tables may have changed meanwhile. */
-        public WriteSet applyTo(WriteSet current) {
-            return current.with(tableId, current.ownBase(tableId), rows.build(), addedRows(tableId) + growth, added);
+        /** Returns the write set with the edited rows. Reads no file. */
+        public WriteSet build() {
+            SortedStore edited = batch == null ? rows : batch.build();
+            return with(tableId, ownBase(tableId), edited, addedRows, isStoredForm, addedBytes);
         }
     }
 }

@@ -58,7 +58,7 @@ class RebaseTest {
     }
 
     private static WriteSet put(WriteSet writeSet, long a, @Nullable Long b) {
-        return writeSet.put(1, TABLE.keyCodec().encode(a), row(a, b), false);
+        return writeSet.edit(1).put(TABLE.keyCodec().encode(a), null, row(a, b)).build();
     }
 
     private static DatabaseVersion empty() {
@@ -75,7 +75,7 @@ class RebaseTest {
         for (int i = 0; i < changes; i++) {
             long a = 2L * random.nextInt(KEYS) + parity;
             writeSet = random.nextInt(4) == 0
-                    ? writeSet.put(1, TABLE.keyCodec().encode(a), WriteSet.DELETED, true)
+                    ? writeSet.edit(1).put(TABLE.keyCodec().encode(a), null, WriteSet.DELETED).build()
                     : put(writeSet, a, random.nextInt(5) == 0 ? null : a + 2L * KEYS * random.nextInt(3));
         }
         return writeSet;
@@ -107,7 +107,7 @@ class RebaseTest {
         WriteSet own = put(WriteSet.EMPTY, 1, 5L);
         WriteSet fills = WriteSet.EMPTY;
         for (long a = 1; a <= 2; a++) {
-            fills = fills.put(1, TABLE.keyCodec().encode(a), RowLayout.withFill(row(a, a), 9, new byte[] {1}), true);
+            fills = fills.edit(1).put(TABLE.keyCodec().encode(a), null, RowLayout.withFill(row(a, a), 9, new byte[] {1})).build();
         }
         DatabaseVersion tip = apply(base, fills);
 

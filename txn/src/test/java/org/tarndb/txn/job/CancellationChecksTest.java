@@ -135,7 +135,7 @@ class CancellationChecksTest {
         WriteSet writeSet = WriteSet.EMPTY;
         for (long a = first; a < first + count; a++) {
             byte[] row = TABLE.layout().encode(new Object[] {a, a + offset});
-            writeSet = writeSet.put(TABLE.id(), TABLE.keyCodec().encode(a), row, false);
+            writeSet = writeSet.edit(TABLE.id()).put(TABLE.keyCodec().encode(a), null, row).build();
         }
         prepare(Changes.ofRows(writeSet));
     }

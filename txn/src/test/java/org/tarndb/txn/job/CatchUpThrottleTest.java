@@ -140,9 +140,9 @@ class CatchUpThrottleTest {
     private long delayNanos(long tableId, int rows, int rowBytes) {
         WriteSet.Editor written = WriteSet.EMPTY.edit(tableId);
         for (int i = 0; i < rows; i++) {
-            written.put(new byte[] {(byte) (i >> 8), (byte) i}, new byte[rowBytes], false);
+            written.put(new byte[] {(byte) (i >> 8), (byte) i}, null, new byte[rowBytes]);
         }
-        WriteSet writeSet = written.applyTo(WriteSet.EMPTY);
+        WriteSet writeSet = written.build();
         return pipeline.writeDelays().stream()
                 .mapToLong(delay -> delay.nanosFor(writeSet))
                 .sum();

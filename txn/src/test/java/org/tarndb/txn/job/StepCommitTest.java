@@ -75,7 +75,7 @@ class StepCommitTest {
         WriteSet writeSet = WriteSet.EMPTY;
         for (long a = first; a <= last; a++) {
             byte[] row = TABLE.layout().encode(new Object[] {a, a, 0L});
-            writeSet = writeSet.put(TABLE.id(), TABLE.keyCodec().encode(a), row, false);
+            writeSet = writeSet.edit(TABLE.id()).put(TABLE.keyCodec().encode(a), null, row).build();
         }
         return pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
     }
@@ -162,7 +162,7 @@ class StepCommitTest {
         assertInstanceOf(StepCommit.Cause.TooFarBehind.class, assertAbandoned(step));
         WriteSet deletions = WriteSet.EMPTY;
         for (long a = 5; a <= 204 - StepCommit.MIN_LATCHED_CHANGES; a++) {
-            deletions = deletions.put(TABLE.id(), TABLE.keyCodec().encode(a), WriteSet.DELETED, true);
+            deletions = deletions.edit(TABLE.id()).put(TABLE.keyCodec().encode(a), null, WriteSet.DELETED).build();
         }
         pipeline.prepare(Changes.ofRows(deletions), Durability.DEFAULT, null);
         pipeline.prepare(step, null); // The remaining changes may take more than a slice.
@@ -218,8 +218,7 @@ class StepCommitTest {
         }
         StepTree tree =
                 new StepTree(StoreSpace.HEAP, true, BuildState.upTo(BuildCursor.END), state.rows(), entries.build());
-        WriteSet writeSet = WriteSet.EMPTY.put(
-                TABLE.id(), TABLE.keyCodec().encode(2L), TABLE.layout().encode(new Object[] {2L, 2L, 7L}), false);
+        WriteSet writeSet = WriteSet.EMPTY.edit(TABLE.id()).put(TABLE.keyCodec().encode(2L), null, TABLE.layout().encode(new Object[] {2L, 2L, 7L})).build();
         pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
         pipeline.prepare(
                 new StepCommit(
@@ -237,8 +236,7 @@ class StepCommitTest {
     @Test
     void reportsDuplicateFoundUnderLatch() {
         StepCommit step = step(100);
-        WriteSet writeSet = WriteSet.EMPTY.put(
-                TABLE.id(), TABLE.keyCodec().encode(9L), TABLE.layout().encode(new Object[] {9L, 1L, 0L}), false);
+        WriteSet writeSet = WriteSet.EMPTY.edit(TABLE.id()).put(TABLE.keyCodec().encode(9L), null, TABLE.layout().encode(new Object[] {9L, 1L, 0L})).build();
         pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
         assertInstanceOf(StepCommit.Cause.Conflicting.class, assertAbandoned(step));
     }

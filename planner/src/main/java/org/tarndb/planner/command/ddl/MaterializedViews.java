@@ -225,7 +225,6 @@ public final class MaterializedViews {
                 // A query that calls stored functions has finished by now, so they have seen the old rows.
                 if (running == null) {
                     ddl.schema().clearMaterializedView(view, true);
-                    writer.beginBulkInsert(view);
                     for (; rows.next(); count++) {
                         writer.insert(view, assembler.encode(rows.toArray(), context));
                     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.modify;
 
+import org.tarndb.storage.codec.RowLayout;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -129,17 +130,23 @@ public final class RowAssembler {
 
     /** Fills in the generated columns of a row of converted values, and encodes it. Throws NOT_NULL_VIOLATION. */
     public byte[] encode(@Nullable Object[] values, EvaluationContext context) {
-        return encode(values, ordinal -> values[ordinal], context);
+        return encode(values, null, ordinal -> values[ordinal], context);
     }
 
-    /** Encodes values that may include a {@link LargeValue}. Generated columns read the row through {@code input}. */
-    byte[] encode(@Nullable Object[] values, RowExpr.Input input, EvaluationContext context) {
-        for (ColumnValue column : generated) {
-            assign(column, input, values, context);
+    /**
+     * Encodes a new row, or the {@link RowLayout#valuesToUpdate} of an old one. Generated columns read the row through
+     * {@code input}.
+     */
+    byte[] encode(@Nullable Object[] values, byte @Nullable [] oldRow, RowExpr.Input input, EvaluationContext context) {
+        for (int i = 0; i < generated.size(); i++) {
+            assign(generated.get(i), input, values, context);
         }
         long bytes = 0;
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null && !columns[i].nullable()) {
+                for (int kept = 0; kept < values.length; kept++) {
+                    values[kept] = values[kept] == RowLayout.UNCHANGED ? input.get(kept) : values[kept];
+                }
                 throw notNullError(table, i, values);
             }
             bytes += values[i] instanceof String text
@@ -152,7 +159,7 @@ public final class RowAssembler {
             throw new TarnException(
                     ErrorCode.LIMIT_EXCEEDED, "row is too big: size " + bytes + ", maximum size " + MAX_ROW_BYTES);
         }
-        return table.layout().encode(values);
+        return oldRow == null ? table.layout().encode(values) : table.layout().update(oldRow, values);
     }
 
     public static TarnException notNullError(TableDef table, int ordinal, @Nullable Object[] values) {

@@ -1,5 +1,7 @@
 package org.tarndb.planner.exec.modify;
 
+import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.Project;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -102,16 +104,12 @@ public record TableModify(
                 Operation.INSERT, target, null, List.of(), null, null, List.of(), List.of(), List.of(), List.of());
     }
 
-    /** Returns whether the statement is a plain insert that may have more than one row. */
-    boolean isBulkInsert() {
-        return operation == Operation.INSERT && onConflict == null && (operators != null || actions.size() != 1);
-    }
-
     /** Returns whether an action assigns a volatile value. */
     boolean isVolatile() {
-        for (Action action : actions) {
-            for (ColumnValue column : action.values()) {
-                if (column.value().isVolatile()) {
+        for (int i = 0; i < actions.size(); i++) {
+List<ColumnValue> values = actions.get(i).values();
+for (int j = 0; j < values.size(); j++) {
+if (values.get(j).value().isVolatile()) {
                     return true;
                 }
             }
@@ -146,14 +144,31 @@ public record TableModify(
         if (operators == null) {
             TableWriter writer = new TableWriter(this, scope, context);
             if (context.parameters().isBatch()) {
-                scope.rows().beginBulkInsert(target.table());
                 context.parameters().forEachEntry(() -> writer.process(NO_COLUMNS));
             } else {
                 writer.process(NO_COLUMNS);
             }
             return writer.result();
         }
+        if (operation != Operation.INSERT && !context.isProfiled() && SingleRowSource.accepts(operators, table())) {
+            TableWriter writer = new TableWriter(this, scope, context);
+            writer.process(operators, scope, context);
+            return writer.result();
+        }
+        if ((operation == Operation.UPDATE || operation == Operation.DELETE) && readsAllRows(operators)) {
+            scope.rows().expectAllRows(table(), operation == Operation.DELETE ? LockMode.KEY_WRITE : LockMode.WRITE);
+        }
         return write(operators, context.execution(scope));
+    }
+
+    private boolean readsAllRows(Plan source) {
+        return source instanceof Project project
+                ? readsAllRows(project.input())
+                : source instanceof TableScan scan
+                        && scan.table() == table()
+                        && scan.index() == null
+                        && scan.filter() == null
+                        && scan.bounds().isAll();
     }
 
     Result write(Plan source, ExecutionContext execution) {

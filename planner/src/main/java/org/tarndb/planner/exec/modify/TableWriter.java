@@ -1,5 +1,8 @@
 package org.tarndb.planner.exec.modify;
 
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.storage.codec.RowLayout;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -80,9 +83,6 @@ public final class TableWriter {
         this.current = new CurrentRow(table, rows);
         this.triggers = table.triggers().isEmpty() ? null : beginTriggers(plan, view != null ? view : table, rows);
         this.insertsWithEffects = plan.operation() == Operation.INSERT && (triggers != null || plan.isVolatile());
-        if (plan.isBulkInsert() && view == null) {
-            rows.beginBulkInsert(table);
-        }
     }
 
     /** Fires the BEFORE STATEMENT triggers, even for the kinds of change that will affect no row. */
@@ -115,7 +115,7 @@ public final class TableWriter {
         @Nullable Object[] old = before.valuesOf(oldRow);
         @Nullable Object[] proposed = values == null ? null : values.clone();
         for (int i = 0; proposed != null && old != null && i < proposed.length; i++) {
-            proposed[i] = proposed[i] instanceof LargeValue ? old[i] : proposed[i];
+            proposed[i] = isKept(proposed[i]) ? old[i] : proposed[i];
         }
         @Nullable Object[] result = before.beforeRow(old, proposed);
         if (result == null || values == null || proposed == null) {
@@ -129,6 +129,10 @@ public final class TableWriter {
         return values;
     }
 
+    private static boolean isKept(@Nullable Object value) {
+        return value == RowLayout.UNCHANGED || value instanceof LargeValue;
+    }
+
     private void afterRow(Action.Kind kind, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
         current.newRow = newRow;
         if (triggers != null) {
@@ -140,7 +144,20 @@ public final class TableWriter {
     void process(@Nullable Object[] source) {
         Reservation outer = context.swapValueMemory(valueMemory);
         try {
-            performActions(source);
+            performActions(source, plan.actions());
+        } finally {
+            endRow(outer);
+        }
+    }
+
+    /** Performs the actions for the row of a {@link SingleRowSource}, if it has one. */
+    void process(Plan source, StatementScope scope, StatementContext statement) {
+        Reservation outer = context.swapValueMemory(valueMemory);
+        try {
+            @Nullable Object[] row = SingleRowSource.read(source, scope, statement);
+            if (row != null) {
+                performActions(row, plan.actions());
+            }
         } finally {
             endRow(outer);
         }
@@ -172,10 +189,6 @@ public final class TableWriter {
         context.swapValueMemory(outer);
     }
 
-    private void performActions(@Nullable Object[] source) {
-        performActions(source, plan.actions());
-    }
-
     private void performActions(@Nullable Object[] source, List<Action> actions) {
         current.source = source;
         current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
@@ -187,7 +200,8 @@ public final class TableWriter {
             insertConstantsFirst(actions);
             return;
         }
-        for (Action action : actions) {
+        for (int i = 0; i < actions.size(); i++) {
+            Action action = actions.get(i);
             context.cancellation().throwIfCancelled();
             if (action.condition().test(current, context)) {
                 perform(action);
@@ -357,30 +371,30 @@ public final class TableWriter {
             Object[] matched =
                     hasSource ? Objects.requireNonNull(plan.recheck()).apply(original, newer, rows, context) : null;
             if (matched != null) {
-                performActions(matched);
+                performActions(matched, plan.actions());
                 return;
             }
             if (merge) { // NOT MATCHED BY SOURCE
                 newer[HAS_SOURCE] = false;
-                performActions(newer);
+                performActions(newer, plan.actions());
             }
         }
         if (merge && hasSource) { // NOT MATCHED BY TARGET
             @Nullable Object[] unmatched = original.clone();
             unmatched[KEY] = null;
             unmatched[ROW] = null;
-            performActions(unmatched);
+            performActions(unmatched, plan.actions());
         }
     }
 
     private @Nullable Object[] updatedValues(Action action, byte[] row) {
-        @Nullable Object[] values = assign(action, table.layout().decodeInline(row));
+        @Nullable Object[] values = assign(action, table.layout().valuesToUpdate(row));
         current.newValues = values;
         return values;
     }
 
     private byte[] encode(@Nullable Object[] values) {
-        byte[] row = plan.target().encode(values, current::newValue, context);
+        byte[] row = plan.target().encode(values, current.oldRow, current::newValue, context);
         valueMemory.release(); // The write set accounts for the row.
         return row;
     }
@@ -482,11 +496,11 @@ public final class TableWriter {
             return key == null || row == null ? null : RowAddresses.of(table.layout(), key, row);
         }
 
-        /** Returns a column of the new row. A large value that has not been assigned is read from the old row. */
+        /** Returns a column of the new row. A value that has not been assigned is read from the old row. */
         @Nullable
         Object newValue(int ordinal) {
             Object value = Objects.requireNonNull(newValues)[ordinal];
-            return value instanceof LargeValue ? rows.read(table, Objects.requireNonNull(oldRow), ordinal) : value;
+            return isKept(value) ? rows.read(table, Objects.requireNonNull(oldRow), ordinal) : value;
         }
     }
 }

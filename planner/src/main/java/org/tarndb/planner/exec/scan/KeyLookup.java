@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.scan;
 
+import org.tarndb.planner.function.EvaluationContext;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -50,7 +51,7 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
     @Override
     public Operator createOperator(ExecutionContext context) {
         return new SingleBatchOperator(() -> {
-            Batch found = read(table, encodeKey(table.keyCodec(), key, context), columns, context);
+            Batch found = read(table, encodeKey(context), columns, context);
             context.activity().onLookup(table, null, found != null);
             return found;
         });
@@ -77,10 +78,11 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
     }
 
     /** Evaluates and encodes the key. Returns null if no row can match. */
-    private static byte @Nullable [] encodeKey(KeyCodec codec, List<CompiledExpr> exprs, ExecutionContext context) {
-        @Nullable Object[] values = new @Nullable Object[exprs.size()];
+    public byte @Nullable [] encodeKey(EvaluationContext context) {
+        KeyCodec codec = table.keyCodec();
+        @Nullable Object[] values = new @Nullable Object[key.size()];
         for (int i = 0; i < values.length; i++) {
-            CompiledExpr expr = exprs.get(i);
+            CompiledExpr expr = key.get(i);
             Object rawValue = expr.value(context);
             values[i] = rawValue == null
                     ? null

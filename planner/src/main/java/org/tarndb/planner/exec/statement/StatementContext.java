@@ -217,6 +217,15 @@ public final class StatementContext implements PooledContext, VersionResolver {
         return execution;
     }
 
+    public boolean isProfiled() {
+        return profile != null;
+    }
+
+    /** Counts rows that the statement has read without operators. */
+    public void onRowsRead(int rows) {
+        host.readListener.accept(rows);
+    }
+
     /** Starts measuring the operators that this execution opens. */
     public Profile startProfile() {
         profile = new Profile(env().clock()::nanoTime);
