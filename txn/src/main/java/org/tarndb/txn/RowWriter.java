@@ -74,7 +74,8 @@ public final class RowWriter {
     private final TransactionState transaction;
     private final VersionReadView view;
     private final RunningStatement statement;
-    private final UniqueChecks uniqueChecks;
+    /** Created on the first write of a unique key. */
+    private @Nullable UniqueChecks uniqueChecks;
     /** Created on the first write that involves a foreign key. */
     private @Nullable ForeignKeyEnforcer foreignKeys;
 
@@ -105,7 +106,6 @@ public final class RowWriter {
         this.transaction = statement.transaction();
         this.view = view;
         this.statement = statement;
-        this.uniqueChecks = new UniqueChecks(view, statement);
     }
 
     /** Reads any column of a row that the statement has read or locked, in internal form. */
@@ -177,7 +177,7 @@ public final class RowWriter {
 
     /** Checks the unique keys written so far, instead of leaving them to the end of the statement. */
     public void checkUniqueKeys() {
-        uniqueChecks.run();
+        uniqueChecks().run();
     }
 
     /** Returns the statement's triggers. A caller that writes to a table with triggers must fire them. */
@@ -194,7 +194,10 @@ public final class RowWriter {
     }
 
     UniqueChecks uniqueChecks() {
-        return uniqueChecks;
+        if (uniqueChecks == null) {
+uniqueChecks = new UniqueChecks(view, statement);
+}
+return uniqueChecks;
     }
 
     /** Announces that the statement will lock every row of a table. */
@@ -213,7 +216,7 @@ public final class RowWriter {
     /** Completes the rows written so far, so that a nested statement sees them. Foreign keys remain pending. */
     void suspend() {
         reinsertMovedRows();
-        uniqueChecks.run();
+        uniqueChecks().run();
         transaction.advanceReadVersion(view.version());
         if (nested == null) {
             nested = new NestedChanges(statement, view.writeSet());
@@ -607,15 +610,15 @@ public final class RowWriter {
             }
             if (newKey != null) {
                 statement.lockKey(table, LockKey.uniqueKey(indexId, newKey), LockMode.EXCLUSIVE);
-                uniqueChecks.add(index, newKey, rowKey);
+                uniqueChecks().add(index, newKey, rowKey);
             }
         }
     }
 
     private void addDeferrableKey(IndexEntries index, byte[] key, byte[] rowKey) {
-        uniqueChecks.addDeferrable(index, key, rowKey);
+        uniqueChecks().addDeferrable(index, key, rowKey);
         if (index.index().isActive() && transaction.constraintModes().isDeferred(index.index())) {
-            if (uniqueChecks.findHolder(index.table(), index, key) != null) {
+            if (uniqueChecks().findHolder(index.table(), index, key) != null) {
                 transaction.setConstraintModes(transaction
                         .constraintModes()
                         .withPending(index.index(), index.table().id()));
@@ -660,16 +663,18 @@ public final class RowWriter {
         while (keys != null && keys.runActions()) {
             reinsertMovedRows();
         }
-        uniqueChecks.runAll();
+ if (uniqueChecks != null) {
+uniqueChecks.runAll();
+}
         if (keys != null) {
             keys.check();
         }
         if (triggers != null) {
             triggers.runSteps(() -> {
                 reinsertMovedRows();
-                uniqueChecks.run();
+                uniqueChecks().run();
             });
-            uniqueChecks.runAll();
+            uniqueChecks().runAll();
             if (keys != null) {
                 keys.check(); // The actions among the steps may have deferred checks.
             }
@@ -759,7 +764,7 @@ public final class RowWriter {
         ConstraintModes fired = transaction.constraintModes();
         Predicate<Deferral.Constraint> due = key -> (before.isDeferred(key) || fired.isDeferred(key))
                 && (keys == null || keys.stream().anyMatch(named -> named.id() == key.id()));
-        uniqueChecks.checkWriteSet(index -> due.test(index.index()) && !UniqueChecks.isDeferred(index, after));
+        uniqueChecks().checkWriteSet(index -> due.test(index.index()) && !UniqueChecks.isDeferred(index, after));
         checkForeignKeys(due::test);
         transaction.setConstraintModes(change.apply(fired));
     }
@@ -770,7 +775,7 @@ public final class RowWriter {
             if (constraint instanceof ForeignKeyDef foreignKey) {
                 foreignKeys().checkKey(new ForeignKeyReference(table, foreignKey), key, rowKey == null);
             } else {
-                uniqueChecks.check(table.entries((IndexDef) constraint), key, Objects.requireNonNull(rowKey));
+                uniqueChecks().check(table.entries((IndexDef) constraint), key, Objects.requireNonNull(rowKey));
             }
         });
     }

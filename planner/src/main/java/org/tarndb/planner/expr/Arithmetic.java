@@ -111,9 +111,9 @@ final class Arithmetic {
 
         @Override
         @Nullable
-        Object scalar(EvaluationContext context) {
-            Object a = left.scalar(context);
-            Object b = right.scalar(context);
+        Object scalar(@Nullable Object[] row, EvaluationContext context) {
+            Object a = left.scalar(row, context);
+            Object b = right.scalar(row, context);
             if (a == null || b == null) {
                 return null;
             }

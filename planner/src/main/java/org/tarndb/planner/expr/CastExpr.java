@@ -124,8 +124,8 @@ public record CastExpr(Expr operand, SqlType type, boolean assignment) implement
 
         @Override
         @Nullable
-        Object scalar(EvaluationContext context) {
-            return operand.scalar(context);
+        Object scalar(@Nullable Object[] row, EvaluationContext context) {
+            return operand.scalar(row, context);
         }
 
         @Override

@@ -64,12 +64,12 @@ final class ComparisonEvaluator extends CompiledExpr {
 
     @Override
     @Nullable
-    Object scalar(EvaluationContext context) {
+    Object scalar(@Nullable Object[] row, EvaluationContext context) {
         if (commonType.representation() != Representation.LONG) {
-            return super.scalar(context);
+            return super.scalar(row, context);
         }
-        Object a = left.scalar(context);
-        Object b = right.scalar(context);
+        Object a = left.scalar(row, context);
+        Object b = right.scalar(row, context);
         return a == null || b == null ? null : accepts(Long.compare((Long) a, (Long) b));
     }
 

@@ -19,6 +19,7 @@ import org.tarndb.storage.type.ResultSize;
 /** An expression compiled for evaluation over batches. Immutable and thread-safe. */
 public abstract class CompiledExpr {
     static final Batch ONE_ROW = Batch.of(new ColumnVector[0], 1);
+    private static final Object[] NO_COLUMNS = {};
 
     private final Expr source;
     // Computed on first use. A race only repeats the computation.
@@ -82,11 +83,20 @@ public abstract class CompiledExpr {
     public final @Nullable Object value(EvaluationContext context) {
         return mayComputeLargeValues()
                 ? context.bounded(inner -> evaluate(ONE_ROW, inner)).get(0)
-                : scalar(context);
+                : scalar(NO_COLUMNS, context);
     }
 
     /** Evaluates the expression for one row. */
     public final @Nullable Object value(@Nullable Object[] row, EvaluationContext context) {
+        return scalar(row, context);
+    }
+
+    /** Computes the {@link #value}. The most common evaluators override this to avoid vectors. */
+    @Nullable
+    Object scalar(@Nullable Object[] row, EvaluationContext context) {
+        if (row.length == 0) {
+            return evaluate(ONE_ROW, context).get(0);
+        }
         if (source instanceof ColumnRef column) {
             return row[column.index()];
         }
@@ -100,21 +110,12 @@ public abstract class CompiledExpr {
             known = List.copyOf(found);
             references = known;
         }
-        if (known.isEmpty()) {
-            return scalar(context);
-        }
         ColumnVector[] vectors = new ColumnVector[row.length];
         for (int i = 0; i < known.size(); i++) {
             ColumnRef column = known.get(i);
             vectors[column.index()] = ColumnVector.constant(column.type().representation(), row[column.index()], 1);
         }
         return evaluate(Batch.of(vectors, 1), context).get(0);
-    }
-
-    /** Computes the {@link #value}. The evaluators that loops in routines use most override this to avoid vectors. */
-    @Nullable
-    Object scalar(EvaluationContext context) {
-        return evaluate(ONE_ROW, context).get(0);
     }
 
     /** Returns conditions that select the same rows as this one when they are applied in order. */

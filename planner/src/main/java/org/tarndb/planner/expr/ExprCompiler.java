@@ -149,7 +149,7 @@ public final class ExprCompiler {
 
         @Override
         @Nullable
-        Object scalar(EvaluationContext context) {
+        Object scalar(@Nullable Object[] row, EvaluationContext context) {
             return value.apply(context);
         }
 
@@ -181,8 +181,8 @@ public final class ExprCompiler {
 
         @Override
         @Nullable
-        Object scalar(EvaluationContext context) {
-            return node.scalar(context);
+        Object scalar(@Nullable Object[] row, EvaluationContext context) {
+            return node.scalar(row, context);
         }
 
         @Override

@@ -129,7 +129,7 @@ public record PlannedStatement(
             }
             TableDef table = tableOf(node);
             if (table != null) {
-                sizes.add(new TableSize(table, rowCount(view, table)));
+                sizes.add(new TableSize(table, view.estimateRows(table)));
             }
             node.inputs().forEach(input -> collectAssumptions(input, view));
         }
@@ -165,8 +165,9 @@ public record PlannedStatement(
         if (!isBoundTo(view.catalog())) {
             return false;
         }
-        for (TableSize size : sizes) {
-            long rows = rowCount(view, size.table);
+        for (int i = 0; i < sizes.size(); i++) {
+            TableSize size = sizes.get(i);
+            long rows = view.estimateRows(size.table);
             long larger = Math.max(rows, size.rows);
             if (larger > SMALL_TABLE_ROWS && larger / REPLAN_FACTOR > Math.min(rows, size.rows)) {
                 return false;
@@ -215,7 +216,4 @@ public record PlannedStatement(
         return plan instanceof CountRows count ? count.table() : null;
     }
 
-    private static long rowCount(ReadView view, TableDef table) {
-        return view.statistics(table).estimate(KeyRange.all());
-    }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.storage.error;
 
+import java.util.Collections;
 import com.google.errorprone.annotations.ThreadSafe;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
@@ -21,7 +22,7 @@ public final class Cancellation {
     private volatile @Nullable TarnException reason;
 
     @GuardedBy("this")
-    private final List<Runnable> listeners = new ArrayList<>(1);
+    private List<Runnable> listeners = Collections.emptyList();
 
     /** Creates a token without a parent. */
     public Cancellation() {
@@ -112,6 +113,9 @@ public final class Cancellation {
         Registration parentRegistration = parent == null ? NO_OP : parent.onCancel(listener);
         synchronized (this) {
             if (reason == null) {
+                if (listeners.isEmpty()) {
+listeners = new ArrayList<>(1); // Most tokens never have a listener.
+}
                 listeners.add(listener);
                 return () -> {
                     remove(listener);

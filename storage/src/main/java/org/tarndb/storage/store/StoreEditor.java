@@ -1,5 +1,6 @@
 package org.tarndb.storage.store;
 
+import org.tarndb.storage.tree.Tree;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.tree.TreeEditor;
@@ -10,7 +11,10 @@ import org.tarndb.storage.tree.TreeEditor;
  */
 public final class StoreEditor {
     private final Representation base;
-    private final TreeEditor<byte[]> tree;
+    /** The memtable while there is no {@link #editor}, which a single replacement does not need. */
+    private Tree<byte[]> tree;
+
+    private @Nullable TreeEditor<byte[]> editor;
     private long heapBytes;
     private long size;
 
@@ -19,7 +23,7 @@ public final class StoreEditor {
 
     StoreEditor(Representation base, long size) {
         this.base = base;
-        this.tree = base.memtable().tree().edit();
+        this.tree = base.memtable().tree();
         this.heapBytes = base.memtable().heapBytes();
         this.size = size;
     }
@@ -35,7 +39,7 @@ public final class StoreEditor {
     }
 
     public byte @Nullable [] get(byte[] key) {
-        return base.resolve(key, tree.get(key));
+        return base.resolve(key, editor == null ? tree.get(key) : editor.get(key));
     }
 
     /** Maps the key to the value, and returns the previous value or null. */
@@ -78,7 +82,15 @@ public final class StoreEditor {
     /** Sets a key, or deletes it if the value is null, and returns its previous entry in the memtable. */
     byte @Nullable [] write(byte[] key, byte @Nullable [] value) {
         byte[] entry = value == null && base.stack().mayContain(key) ? Run.TOMBSTONE : value;
-        byte[] previous = entry == null ? tree.remove(key) : tree.put(key, entry);
+        byte[] previous = editor == null && tree == base.memtable().tree() ? tree.get(key) : null;
+        if (previous != null && entry != null) {
+            tree = previous == entry ? tree : tree.replace(key, entry);
+        } else {
+            if (editor == null) {
+                editor = tree.edit();
+            }
+            previous = entry == null ? editor.remove(key) : editor.put(key, entry);
+        }
         if (previous != entry) {
             heapBytes += Memtable.entryBytes(key.length, entry) - Memtable.entryBytes(key.length, previous);
             built = null;
@@ -87,13 +99,13 @@ public final class StoreEditor {
     }
 
     Representation representation() {
-        return new Representation(new Memtable(tree.build(), heapBytes), base.stack());
+        return new Representation(new Memtable(editor == null ? tree : editor.build(), heapBytes), base.stack());
     }
 
     /** Returns the current contents, or the original store if nothing changed. Later edits do not affect the result. */
     public SortedStore build() {
         if (built == null) {
-            built = new SortedStore(representation(), base.stack().layered ? Math.max(0, size) : tree.size());
+            built = new SortedStore(representation(), base.stack().layered ? Math.max(0, size) : editor == null ? tree.size() : editor.size());
         }
         return built;
     }

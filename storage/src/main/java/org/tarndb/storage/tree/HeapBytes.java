@@ -88,7 +88,9 @@ final class HeapBytes {
                     contents.addAll(Arrays.asList(leaf.keys).subList(0, unpackedKeyCount(leaf)));
                     contents.addAll(Arrays.asList(leaf.values()).subList(0, storedValueCount(leaf)));
                     contents.add(leaf.commonValue());
-                }
+                } else {
+ contents.add(((InnerNode) node).counts);
+}
             }
         }
         return contents;
@@ -117,7 +119,7 @@ final class HeapBytes {
             return bytes
                     + INNER_NODE_BYTES
                     + array(inner.children.length, REFERENCE_BYTES)
-                    + array(inner.counts.length, Integer.BYTES);
+                    + (shared.contains(inner.counts) ? 0 : array(inner.counts.length, Integer.BYTES));
         }
         LeafNode leaf = (LeafNode) node;
         bytes += LEAF_BYTES;

@@ -21,11 +21,11 @@ final class InnerNode extends Node {
         this.counts = counts;
     }
 
-    private InnerNode(Owner owner, InnerNode original) {
+    private InnerNode(@Nullable Owner owner, InnerNode original) {
         super(owner, original);
         level = original.level;
         children = Arrays.copyOf(original.children, original.size());
-        counts = Arrays.copyOf(original.counts, original.size());
+        counts = owner == null ? original.counts : Arrays.copyOf(original.counts, original.size());
     }
 
     private InnerNode(InnerNode original, int from) {
@@ -68,6 +68,14 @@ final class InnerNode extends Node {
     @Override
     InnerNode copy(Owner owner) {
         return new InnerNode(owner, this);
+    }
+
+    @Override
+    InnerNode withValue(byte[] key, Object value) {
+        InnerNode copy = new InnerNode(null, this);
+        int child = childIndex(key);
+        copy.children[child] = children[child].withValue(key, value);
+        return copy;
     }
 
     /**

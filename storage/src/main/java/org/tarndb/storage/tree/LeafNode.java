@@ -38,7 +38,7 @@ final class LeafNode extends Node {
         shareCommonValue();
     }
 
-    private LeafNode(Owner owner, LeafNode original, int capacity) {
+    private LeafNode(@Nullable Owner owner, LeafNode original, int capacity) {
         super(owner, original);
         commonValue = original.commonValue;
         values = commonValue == null ? Arrays.copyOf(original.values, capacity) : NONE;
@@ -133,6 +133,13 @@ final class LeafNode extends Node {
     /** Returns a copy with room for {@code capacity} values. */
     LeafNode copy(Owner owner, int capacity) {
         return new LeafNode(owner, this, capacity);
+    }
+
+    @Override
+    LeafNode withValue(byte[] key, Object value) {
+        LeafNode copy = new LeafNode(null, this, keyCount);
+        copy.setValue(findExact(key), value);
+        return copy;
     }
 
     void setValue(int index, Object value) {

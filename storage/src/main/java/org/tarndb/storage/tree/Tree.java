@@ -81,6 +81,11 @@ public final class Tree<V> {
         return editor.root() == root ? this : editor.build();
     }
 
+    /** Returns a tree in which an existing key has another value. Copies less than {@link #put}. */
+    public Tree<V> replace(byte[] key, V value) {
+        return new Tree<>(root.withValue(key, value), size, fanout);
+    }
+
     /** Returns a tree without the key, or this tree if the key is absent. */
     public Tree<V> remove(byte[] key) {
         TreeEditor<V> editor = new TreeEditor<>(this);

@@ -9,6 +9,9 @@ import org.tarndb.storage.error.TarnException;
  * be closed. Not thread-safe.
  */
 final class TreeCursor<V> implements Cursor<V> {
+    private static final InnerNode[] NO_NODES = {};
+    private static final int[] NO_SLOTS = {};
+
     private final Node root;
     private final KeyRange range;
     private final boolean descending;
@@ -35,8 +38,8 @@ final class TreeCursor<V> implements Cursor<V> {
         this.root = root;
         this.range = range;
         this.descending = descending;
-        path = new InnerNode[root.level() + 1];
-        slots = new int[root.level() + 1];
+        path = root.level() == 0 ? NO_NODES : new InnerNode[root.level() + 1];
+        slots = root.level() == 0 ? NO_SLOTS : new int[root.level() + 1];
     }
 
     @Override

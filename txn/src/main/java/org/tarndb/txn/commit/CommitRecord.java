@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import org.tarndb.storage.format.Crc32c;
 import org.jspecify.annotations.Nullable;
 import java.util.Objects;
 import org.tarndb.storage.error.TarnException;
@@ -113,7 +114,7 @@ public final class CommitRecord {
                     .putVarint(writeSet.changes(i).size());
             if (hasBlocks) {
                 for (Run run : writeSet.changes(i).runs()) {
-                    run.forEachStoredBlock(block -> writer.putBytes(block).drainTo(Objects.requireNonNull(sink)));
+                    run.forEachStoredBlock(block -> writer.putBytes(block).putVarint(checksum(block)).drainTo(Objects.requireNonNull(sink)));
                 }
                 continue;
             }
@@ -210,15 +211,18 @@ writer.drainTo(sink);
 
     private static SortedStore readBlocks(ByteReader reader, StoreLoader rows) {
         for (long count = reader.getVarint(); rows.size() != count; ) {
-            try {
-                Run.forEachEntry(reader.getBytes(), rows::add);
-            } catch (TarnException e) {
-                throw e;
-            } catch (RuntimeException e) {
-                throw reader.corruptionError("invalid block of rows");
+            byte[] block = reader.getBytes();
+            if (reader.getVarint() != checksum(block)) {
+                throw reader.corruptionError("checksum mismatch in block of rows");
             }
+            Run.forEachEntry(block, rows::add);
         }
         return rows.build();
+    }
+
+    /** Protects the decoder of blocks, which trusts its input. The result is never 0, not even for no bytes. */
+    private static long checksum(byte[] block) {
+        return 1L << Integer.SIZE | Integer.toUnsignedLong(Crc32c.of(block, 0, block.length));
     }
 
     private static SortedStore readRows(ByteReader reader, StoreLoader rows) {

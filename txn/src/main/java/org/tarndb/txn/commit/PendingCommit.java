@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.LongUnaryOperator;
@@ -23,7 +24,7 @@ public final class PendingCommit {
     private final LongUnaryOperator deadlines;
     private final Signal decided = new Signal();
     /** A waiter adds its signal here before it checks {@code decided}, so no wakeup is lost. */
-    private final Queue<Signal> cancellableWaiters = new ConcurrentLinkedQueue<>();
+    private volatile @Nullable Queue<Signal> cancellableWaiters;
     /** Written under the commit latch before the signal is set. */
     private volatile @Nullable TarnException rollbackCause;
 
@@ -125,7 +126,10 @@ public final class PendingCommit {
             preparation.onDecided(confirmed);
         } finally {
             decided.set();
-            cancellableWaiters.forEach(Signal::set);
+            Queue<Signal> waiters = cancellableWaiters;
+if (waiters != null) {
+waiters.forEach(Signal::set);
+}
         }
         if (abandoned) {
             preparation.release();
@@ -194,7 +198,7 @@ public final class PendingCommit {
      */
     public boolean awaitDecided(Waits waits, long deadlineNanos, Cancellation cancellation) {
         Signal wake = new Signal();
-        cancellableWaiters.add(wake);
+        cancellableWaiters().add(wake);
         try (Cancellation.Registration registration = cancellation.onCancel(wake::set)) {
             if (!decided.isSet()) {
                 waits.await(wake, deadlineNanos);
@@ -204,12 +208,18 @@ public final class PendingCommit {
             throw new TarnException(
                     ErrorCode.INTERRUPTED, "interrupted while waiting for another transaction to commit", e);
         } finally {
-            cancellableWaiters.remove(wake);
+            cancellableWaiters().remove(wake);
         }
         if (!decided.isSet()) {
             cancellation.throwIfCancelled();
         }
         return decided.isSet();
+    }
+
+    private synchronized Queue<Signal> cancellableWaiters() {
+        Queue<Signal> waiters = Objects.requireNonNullElseGet(cancellableWaiters, ConcurrentLinkedQueue::new);
+        cancellableWaiters = waiters;
+        return waiters;
     }
 
     private TarnException asCommitFailure(TarnException cause) {

@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.storage.tree.IdMap;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -18,6 +19,8 @@ final class LockEscalation {
     /** The number of key locks between two decisions about a table. */
     private static final int INTERVAL = 64;
 
+    private static final IdMap<TableState> NO_TABLES = IdMap.empty();
+
     private static final class TableState {
         private int requests;
         private @Nullable LockMode held;
@@ -25,7 +28,7 @@ final class LockEscalation {
         private int lockCount;
     }
 
-    private Map<Long, TableState> tables = Collections.emptyMap();
+    private IdMap<TableState> tables = NO_TABLES;
 
     /** Returns the table lock that blocks every transaction whose locks could conflict with a key lock. */
     static LockMode tableMode(LockMode keyMode) {
@@ -38,7 +41,7 @@ final class LockEscalation {
 
     /** Returns whether a lock on the table is known to be held in a mode. */
     boolean covers(TableDef table, LockMode mode) {
-        TableState state = tables.isEmpty() ? null : tables.get(table.id());
+        TableState state = tables.get(table.id());
         return state != null && state.held != null && state.held.covers(mode);
     }
 
@@ -66,10 +69,12 @@ final class LockEscalation {
     }
 
     private TableState stateOf(TableDef table) {
-        if (tables.isEmpty()) {
-            tables = new HashMap<>();
+        TableState state = tables.get(table.id());
+        if (state == null) {
+            state = new TableState();
+            tables = tables.with(table.id(), state);
         }
-        return tables.computeIfAbsent(table.id(), id -> new TableState());
+        return state;
     }
 
     private void onLocked(RunningStatement statement, TableDef table, LockMode mode) {
@@ -98,6 +103,8 @@ final class LockEscalation {
 
     /** Forgets the table locks that may not be among the transaction's first {@code count} locks. */
     void forgetAfter(int count) {
-        tables.values().removeIf(state -> state.lockCount > count);
+        for (TableState state : tables.values()) {
+state.held = state.lockCount > count ? null : state.held;
+}
     }
 }

@@ -1,5 +1,6 @@
 package org.tarndb.txn.view;
 
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -31,5 +32,10 @@ public interface ReadView {
      */
     default TableView statistics(TableDef table) {
         return table(table);
+    }
+
+    /** Returns the number of rows according to the {@link #statistics}. */
+    default long estimateRows(TableDef table) {
+        return statistics(table).estimate(KeyRange.all());
     }
 }

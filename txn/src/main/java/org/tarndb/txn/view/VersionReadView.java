@@ -119,6 +119,11 @@ public final class VersionReadView implements ReadView {
         return viewOf(table, version);
     }
 
+    @Override
+    public long estimateRows(TableDef table) {
+        return copies.isEmpty() ? writeSet.baseIn(version, table.id()).rows().size() : ReadView.super.estimateRows(table);
+    }
+
     private VersionTableView viewOf(TableDef table, DatabaseVersion source) {
         Function<DatabaseVersion, TableVersion> copy = copies.isEmpty() ? null : copies.get(table.id());
         return new VersionTableView(

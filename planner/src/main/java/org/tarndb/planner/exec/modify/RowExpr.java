@@ -77,11 +77,10 @@ public final class RowExpr {
         if (source instanceof ColumnRef column) {
             return input.get(column.index());
         }
-        ColumnVector[] vectors = new ColumnVector[columns.size()];
-        for (int i = 0; i < vectors.length; i++) {
-            ColumnRef column = columns.get(i);
-            vectors[i] = ColumnVector.constant(column.type().representation(), input.get(column.index()), 1);
+        @Nullable Object[] row = new @Nullable Object[columns.size()];
+        for (int i = 0; i < row.length; i++) {
+            row[i] = input.get(columns.get(i).index());
         }
-        return compiled.evaluate(Batch.of(vectors, 1), context).get(0);
+        return compiled.value(row, context);
     }
 }

@@ -48,7 +48,7 @@ public record TableModify(
         List<ResultColumn> columns,
         List<SqlType> parameterTypes)
         implements DmlPlan {
-    private static final Object[] NO_COLUMNS = {};
+    static final Object[] NO_COLUMNS = {};
 
     /** The kind of statement. */
     public enum Operation {

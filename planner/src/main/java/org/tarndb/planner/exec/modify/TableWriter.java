@@ -204,7 +204,13 @@ public final class TableWriter {
             Action action = actions.get(i);
             context.cancellation().throwIfCancelled();
             if (action.condition().test(current, context)) {
-                perform(action);
+                current.kind = action.kind();
+                current.newValues = null;
+                if (action.kind() == Action.Kind.INSERT) {
+                    insertRow(assign(action, new @Nullable Object[table.columns().size()]));
+                } else if (action.kind() != Action.Kind.NOTHING) {
+                    updateOrDelete(action);
+                }
                 if (plan.operation() == Operation.MERGE) {
                     return;
                 }
@@ -237,15 +243,11 @@ public final class TableWriter {
         }
     }
 
-    private void perform(Action action) {
-        current.kind = action.kind();
-        current.newValues = null;
-        if (action.kind() == Action.Kind.INSERT) {
-            insertRow(assign(action, new @Nullable Object[table.columns().size()]));
-        } else if (action.kind() != Action.Kind.NOTHING && view != null) {
+    private void updateOrDelete(Action action) {
+        if (view != null) {
             @Nullable Object[] old = Objects.requireNonNull(current.viewRow);
             fireInstead(action.kind(), old, action.kind() == Action.Kind.DELETE ? null : assign(action, old.clone()));
-        } else if (action.kind() != Action.Kind.NOTHING) {
+        } else {
             change(
                     action,
                     (byte[]) Objects.requireNonNull(current.source[KEY]),
@@ -447,8 +449,7 @@ public final class TableWriter {
     private static final class CurrentRow implements RowExpr.Input {
         private final TableDef table;
         private final RowWriter rows;
-        private final ModifyLayout layout;
-        private @Nullable Object[] source = {};
+        private @Nullable Object[] source = TableModify.NO_COLUMNS;
         private Action.Kind kind = Action.Kind.INSERT;
         private byte @Nullable [] oldRow;
         private byte @Nullable [] oldKey;
@@ -462,11 +463,11 @@ public final class TableWriter {
         CurrentRow(TableDef table, RowWriter rows) {
             this.table = table;
             this.rows = rows;
-            this.layout = new ModifyLayout(table.columns().size());
         }
 
         @Override
         public @Nullable Object get(int column) {
+            ModifyLayout layout = new ModifyLayout(table.columns().size());
             if (column == layout.returnedAddress()) {
                 return address();
             }
