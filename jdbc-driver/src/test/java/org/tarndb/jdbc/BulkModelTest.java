@@ -21,8 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.testkit.Sweep;
 
 /**
- * Runs random bulk statements on a database that spills and escalates after a few dozen rows, and stores most strings
- * outside their rows. The model is an in-memory database, which does none of this
+ * Runs random bulk statements on a database that spills and escalates after a few dozen rows, and for every other seed
+ * stores most strings outside their rows. The model is an in-memory database, which does none of this
  * and runs DELETE in place of TRUNCATE.
  */
 class BulkModelTest {
@@ -95,7 +95,7 @@ class BulkModelTest {
         for (int seed = 0; seed < Sweep.count(1, 2); seed++) {
             try (Connection model = DriverManager.getConnection("jdbc:tarn:mem:;default_engine=memory");
                     Connection actual = DriverManager.getConnection("jdbc:tarn:" + directory.resolve("db" + seed)
-                            + ";sync=off;default_engine=lsm;memtable_size=32KB;memory_limit=1MB;large_value_size=4B")) {
+                            + ";sync=off;default_engine=lsm;memtable_size=32KB;memory_limit=1MB;large_value_size=" + (seed % 2 == 0 ? "2KB" : "4B"))) {
                 assertEquals("0", run(model, SCHEMA));
                 run(actual, SCHEMA);
                 Random random = new Random(seed);

@@ -1,5 +1,13 @@
 package org.tarndb.txn;
 
+import java.util.Collections;
+import java.util.Objects;
+import java.util.HashSet;
+import java.util.Set;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.storage.run.Run;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedClass;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -28,6 +36,8 @@ import org.tarndb.txn.job.JobSettings;
 
 /** Tests truncation, lock escalation and spilled write sets, with thresholds of a few dozen rows. */
 @Tag("slow")
+@ParameterizedClass
+@ValueSource(booleans = {false, true})
 class BulkTransactionsTest {
     private static final DatabaseOptions OPTIONS = DatabaseOptions.defaults()
             .withMemoryLimitBytes(1 << 20)
@@ -36,14 +46,22 @@ class BulkTransactionsTest {
     private static final int SEEDS = 10 * Sweep.BUDGET;
 
     private SimulatedFileSystem files = new SimulatedFileSystem();
-    private TestDatabase db = open(files, 1);
+    /** Without large values, a table adopts the runs of a write set. */
+    private final boolean hasLargeValues;
+
+    private TestDatabase db;
     private int clients;
 
-    private static TestDatabase open(SimulatedFileSystem image, long seed) {
+    BulkTransactionsTest(boolean hasLargeValues) {
+        this.hasLargeValues = hasLargeValues;
+        this.db = open(files, 1);
+    }
+
+    private TestDatabase open(SimulatedFileSystem image, long seed) {
         return TestDatabase.onYieldingFiles(
                 seed,
                 image,
-                TestDatabase.withLargeValues(OPTIONS),
+                hasLargeValues ? TestDatabase.withLargeValues(OPTIONS) : OPTIONS,
                 JobOptions.DEFAULT.withStepRows(10),
                 name -> false,
                 TestDatabase.WITH_LARGE_VALUES);
@@ -125,6 +143,18 @@ class BulkTransactionsTest {
         db.checkInvariants();
         db.checkNoLeaks();
         assertFalse(files.allFiles().toString().contains(".sort"), "temporary files remain");
+    }
+
+    @Test
+    void tableAdoptsRunsOfWriteSetUnlessRowsHaveLargeValues() {
+        Set<Run> spilled = new HashSet<>();
+        run(() -> commit(transaction -> {
+            insert(transaction, 0, 3000);
+            spilled.addAll(transaction.state().changes().writeSet().changes(0).runs());
+        }));
+        TableVersion table = Objects.requireNonNull(db.database.confirmedVersion().table(db.table().id()));
+        assertEquals(hasLargeValues, Collections.disjoint(spilled, table.rows().runs()));
+        assertRows(rows(0, 3000));
     }
 
     @Test

@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import java.util.Random;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -90,9 +91,11 @@ class ReplicationTest {
     }
 
     private static Commit insertBlobs(Node node, TableDef table, int rows, int bytes) {
+        // The records of a large transaction are compressed.
+        String text = new String(new Random(1).ints(bytes, 'A', 'z').toArray(), 0, bytes);
         return node.prepare((db, transaction) -> transaction.execute("INSERT", Cancellation.never(), scope -> {
             for (int i = 0; i < rows; i++) {
-                scope.rows().insert(table, table.layout().encode(new Object[] {"x".repeat(bytes)}));
+                scope.rows().insert(table, table.layout().encode(new Object[] {text}));
             }
             return 0;
         }));

@@ -25,12 +25,6 @@ record Memtable(Tree<byte[]> tree, long heapBytes) implements Layer {
         return entries * (ENTRY_BYTES + VALUE_BYTES) + contentBytes;
     }
 
-    Memtable put(byte[] key, byte[] value) {
-        Tree<byte[]> changed = tree.put(key, value);
-        long replacedBytes = changed.size() > tree.size() ? 0 : entryBytes(key.length, tree.get(key));
-        return new Memtable(changed, heapBytes + entryBytes(key.length, value) - replacedBytes);
-    }
-
     boolean isEmpty() {
         return tree.isEmpty();
     }

@@ -181,18 +181,10 @@ public final class SortedStore {
     }
 
     public SortedStore put(byte[] key, byte[] value) {
-        Representation current = representation;
-        if (!current.stack().layered && current.stack().successor() == null) {
-            Memtable changed = current.memtable().put(key, value);
-            return changed.tree() == current.memtable().tree()
-                    ? this
-                    : new SortedStore(
-                            this == EMPTY
-                                    ? Representation.onHeap(changed)
-                                    : new Representation(changed, current.stack()),
-                            changed.tree().size());
+        if (this == EMPTY) {
+            Memtable first = new Memtable(Memtable.EMPTY.tree().put(key, value), Memtable.entryBytes(key.length, value));
+            return new SortedStore(Representation.onHeap(first), 1);
         }
-
         StoreEditor editor = edit();
         editor.put(key, value);
         return editor.build();

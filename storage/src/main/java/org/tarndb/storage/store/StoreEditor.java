@@ -11,7 +11,7 @@ import org.tarndb.storage.tree.TreeEditor;
  */
 public final class StoreEditor {
     private final Representation base;
-    /** The memtable while there is no {@link #editor}, which a single replacement does not need. */
+    /** The memtable while there is no {@link #editor}, which a single change does not need. */
     private Tree<byte[]> tree;
 
     private @Nullable TreeEditor<byte[]> editor;
@@ -82,9 +82,10 @@ public final class StoreEditor {
     /** Sets a key, or deletes it if the value is null, and returns its previous entry in the memtable. */
     byte @Nullable [] write(byte[] key, byte @Nullable [] value) {
         byte[] entry = value == null && base.stack().mayContain(key) ? Run.TOMBSTONE : value;
-        byte[] previous = editor == null && tree == base.memtable().tree() ? tree.get(key) : null;
-        if (previous != null && entry != null) {
-            tree = previous == entry ? tree : tree.replace(key, entry);
+        byte[] previous;
+        if (entry != null && editor == null && tree == base.memtable().tree()) {
+            previous = tree.get(key);
+            tree = tree.put(key, previous, entry);
         } else {
             if (editor == null) {
                 editor = tree.edit();

@@ -71,10 +71,18 @@ final class InnerNode extends Node {
     }
 
     @Override
-    InnerNode withValue(byte[] key, Object value) {
-        InnerNode copy = new InnerNode(null, this);
+    @Nullable Node with(byte[] key, Object value, boolean isNew, Fanout fanout) {
         int child = childIndex(key);
-        copy.children[child] = children[child].withValue(key, value);
+        Node changed = children[child].with(key, value, isNew, fanout);
+        if (changed == null) {
+            return null;
+        }
+        InnerNode copy = new InnerNode(null, this);
+        copy.children[child] = changed;
+        if (isNew) {
+            copy.counts = Arrays.copyOf(counts, size());
+            copy.counts[child] = Math.incrementExact(counts[child]);
+        }
         return copy;
     }
 

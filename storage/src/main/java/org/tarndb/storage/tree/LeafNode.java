@@ -25,12 +25,6 @@ final class LeafNode extends Node {
         shareCommonValue();
     }
 
-    LeafNode(byte[] key, Object value) {
-        super(null, new byte[][] {key}, 1);
-        this.commonValue = value;
-        this.values = NONE;
-    }
-
     /** Takes ownership of the value array. */
     LeafNode(PackedKeys keys, Object[] values, int size) {
         super(keys, size);
@@ -41,7 +35,7 @@ final class LeafNode extends Node {
     private LeafNode(@Nullable Owner owner, LeafNode original, int capacity) {
         super(owner, original);
         commonValue = original.commonValue;
-        values = commonValue == null ? Arrays.copyOf(original.values, capacity) : NONE;
+        values = commonValue == null && keyCount > 0 ? Arrays.copyOf(original.values, capacity) : NONE;
     }
 
     private LeafNode(LeafNode original, int from) {
@@ -136,9 +130,17 @@ final class LeafNode extends Node {
     }
 
     @Override
-    LeafNode withValue(byte[] key, Object value) {
-        LeafNode copy = new LeafNode(null, this, keyCount);
-        copy.setValue(findExact(key), value);
+    @Nullable Node with(byte[] key, Object value, boolean isNew, Fanout fanout) {
+        int size = isNew ? keyCount + 1 : keyCount;
+        if (size > fanout.leaf()) {
+            return null;
+        }
+        LeafNode copy = new LeafNode(null, this, size);
+        if (isNew) {
+            copy.insert(~find(key), key, value, size);
+        } else {
+            copy.setValue(findExact(key), value);
+        }
         return copy;
     }
 

@@ -196,7 +196,7 @@ abstract class SortedKeys {
 
     /** Inserts a key, growing the arrays to {@code capacity} if they are full. */
     final void insertKey(int index, byte[] key, int capacity) {
-        ensureWritable(keyCount < prefixes.length ? prefixes.length : capacity);
+        ensureWritable(!shared && keyCount < prefixes.length ? prefixes.length : capacity);
         setPacked(packed == null ? null : packed.with(keyCount, index, key));
         if (packed == null) {
             System.arraycopy(keys, index, keys, index + 1, keyCount - index);

@@ -73,17 +73,21 @@ public final class Tree<V> {
 
     /** Returns a tree that maps the key to the value, or this tree if the key already maps to the same object. */
     public Tree<V> put(byte[] key, V value) {
-        if (size == 0) {
-            return new Tree<>(new LeafNode(key, value), 1, fanout);
-        }
-        TreeEditor<V> editor = new TreeEditor<>(this);
-        editor.put(key, value);
-        return editor.root() == root ? this : editor.build();
+        return put(key, get(key), value);
     }
 
-    /** Returns a tree in which an existing key has another value. Copies less than {@link #put}. */
-    public Tree<V> replace(byte[] key, V value) {
-        return new Tree<>(root.withValue(key, value), size, fanout);
+    /** Behaves like {@link #put(byte[], Object)}, given the result of {@link #get} for the key. */
+    public Tree<V> put(byte[] key, @Nullable V previous, V value) {
+        if (previous == value) {
+            return this;
+        }
+        Node changed = root.with(key, value, previous == null, fanout);
+        if (changed != null) {
+            return new Tree<>(changed, previous == null ? size + 1 : size, fanout);
+        }
+        TreeEditor<V> editor = edit();
+        editor.put(key, value);
+        return editor.build();
     }
 
     /** Returns a tree without the key, or this tree if the key is absent. */

@@ -98,10 +98,6 @@ public final class TreeEditor<V> {
         return new Tree<>(root, size, fanout);
     }
 
-    Node root() {
-        return root;
-    }
-
     private void makePathEditable(int leafCapacity) {
         if (owner == null) {
             owner = new Owner();

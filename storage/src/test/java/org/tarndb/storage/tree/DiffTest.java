@@ -143,7 +143,7 @@ class DiffTest {
     void skipsSharedNodesWhenHeightsDiffer() {
         TreeEditor<Object> editor = LARGE.edit();
         int added = 0;
-        while (editor.root().level() == LARGE.root().level()) {
+        while (editor.build().root().level() == LARGE.root().level()) {
             editor.put(id(2L * ENTRIES + added++), "new");
         }
         Tree<Object> higher = editor.build();

@@ -86,6 +86,8 @@ class HeapBytesTest {
             return array.length == 0 ? 0 : aligned(16 + array.length);
         } else if (object instanceof long[] array) {
             return aligned(16 + 8L * array.length);
+        } else if (object instanceof int[] array) {
+            return aligned(16 + 4L * array.length);
         } else if (object instanceof Object[] array) {
             return aligned(16 + 4L * array.length);
         }

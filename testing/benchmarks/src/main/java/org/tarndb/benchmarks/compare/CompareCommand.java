@@ -22,8 +22,8 @@ public final class CompareCommand extends BaseCommand {
             names = "--suite",
             split = ",",
             paramLabel = "NAME",
-            description = "Any of ${COMPLETION-CANDIDATES} (default: all but ROUTINES and SEARCH).")
-    List<Suite> suites = List.copyOf(EnumSet.complementOf(EnumSet.of(Suite.ROUTINES, Suite.SEARCH)));
+            description = "Any of ${COMPLETION-CANDIDATES} (default: all but ROUTINES, SEARCH and BULK).")
+    List<Suite> suites = List.copyOf(EnumSet.complementOf(EnumSet.of(Suite.ROUTINES, Suite.SEARCH, Suite.BULK)));
 
     @Option(
             names = "--engine",

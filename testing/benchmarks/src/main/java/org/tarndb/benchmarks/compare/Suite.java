@@ -30,18 +30,20 @@ enum Suite {
     /** PL/pgSQL loops, calls and triggers on unsynced files. */
     ROUTINES,
     /** Online builds of inverted indexes, and text and JSON searches, on unsynced files with default caches. */
-    SEARCH;
+    SEARCH,
+    /** Statements that process a whole table, each run once on synced files with default caches. */
+    BULK;
 
     Engine.Storage storage() {
         return switch (this) {
             case MEMORY, PLANNING -> Engine.Storage.MEMORY;
             case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH -> Engine.Storage.FILE;
-            case SYNC, TPCC_SYNC -> Engine.Storage.SYNCED_FILE;
+            case SYNC, TPCC_SYNC, BULK -> Engine.Storage.SYNCED_FILE;
         };
     }
 
     int cacheMegabytes(int rows) {
-        if (this == SEARCH) {
+        if (this == SEARCH || this == BULK) {
             return 0;
         }
         return Math.max(this == PATTERNS ? 250 : 1, Math.min(2000, rows / (this == UNCACHED ? 62_500 : 4_000)));
@@ -52,7 +54,7 @@ enum Suite {
         return switch (this) {
             case SYNC -> engine != Engine.H2 && engine != Engine.POSTGRESQL;
             case TPCC -> engine == Engine.H2 || TPCC_SYNC.includes(engine);
-            case TPCC_SYNC, SEARCH -> engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL;
+            case TPCC_SYNC, SEARCH, BULK -> engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL;
             case ROUTINES -> engine.isTarn() || engine == Engine.POSTGRESQL;
             case UNCACHED, PATTERNS -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             default -> engine != Engine.POSTGRESQL;
@@ -71,6 +73,7 @@ enum Suite {
                 case STARTUP -> workloads.startup();
                 case ROUTINES -> workloads.routines();
                 case SEARCH -> new Search(trial, connection).run();
+                case BULK -> new LargeStatements(trial, connection).run();
                 case PATTERNS -> Patterns.run(trial);
                 case TPCH -> new Tpch(trial, connection).run();
                 case TPCC -> new Tpcc(trial).run(connection, "file");
