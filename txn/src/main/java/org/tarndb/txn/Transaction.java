@@ -831,6 +831,7 @@ public final class Transaction {
         if (!writing) {
             context.pipeline.requireWritable();
             register(); // Register first, so that a cascading rollback can abort this writer.
+            state.markWriting();
             writing = true;
         }
     }

@@ -48,6 +48,7 @@ import org.tarndb.txn.ddl.TableSpec;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.JobOptions;
+import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.replica.Proposal;
 import org.tarndb.txn.status.TransactionStatus;
 
@@ -245,6 +246,20 @@ class ReplicationTest {
                 0,
                 reader.queryView(Cancellation.never()).table(first.db.table()).count());
         reader.commit();
+    }
+
+    @Test
+    void stepDownAbortsWriterThatWaitsForItsFirstLock() {
+        Transaction holder = first.db.begin();
+        holder.execute("LOCK TABLE", Cancellation.never(), scope -> {
+            scope.schema().lock(first.db.table(), LockMode.ACCESS_EXCLUSIVE);
+            return true;
+        });
+        Commit waiting = first.insert(1, 1);
+        assertTrue(waiting.call().isBlocked());
+        first.stepDown();
+        assertEquals(ErrorCode.DEPENDENCY_ROLLED_BACK, waiting.error());
+        holder.rollback();
     }
 
     @Test

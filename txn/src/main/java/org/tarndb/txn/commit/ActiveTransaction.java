@@ -51,7 +51,7 @@ public class ActiveTransaction {
         return abortSignal;
     }
 
-    /** Returns the CSN of the newest tip that the transaction read, or -1. */
+    /** Returns the CSN of the newest tip that the transaction read. If none, returns 0 for a writer, else -1. */
     public final long newestCsn() {
         return newestCsn;
     }
@@ -80,6 +80,11 @@ public class ActiveTransaction {
         if (newestCsn >= fromCsn) {
             abortSignal.cancel(dependencyError(cause));
         }
+    }
+
+    /** Lets a step-down abort the transaction before it has read the tip, as while it waits for its first lock. */
+    public final void markWriting() {
+        dependOn(0);
     }
 
     void abortIfWriting() {
