@@ -110,6 +110,7 @@ final class RaftNode implements AutoCloseable {
         peers.poll(others());
         service.endTransfers(peers);
         truncate(checkpointed);
+        machine.tick();
         disk.tick(division.getInfo().isLeader(), !roleUpdate.isDone());
         boolean yielding = !disk.problem().isEmpty() && successor().isPresent();
         if (roleUpdate.isDone()) {

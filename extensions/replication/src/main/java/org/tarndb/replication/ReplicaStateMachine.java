@@ -4,15 +4,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.proto.RaftProtos.RaftConfigurationProto;
+import org.apache.ratis.proto.RaftProtos.RaftPeerRole;
 import org.apache.ratis.proto.RaftProtos.RoleInfoProto;
 import org.apache.ratis.protocol.Message;
 import org.apache.ratis.protocol.RaftGroupMemberId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.protocol.exceptions.StateMachineException;
+import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.protocol.TermIndex;
 import org.apache.ratis.statemachine.SnapshotInfo;
 import org.apache.ratis.statemachine.TransactionContext;
@@ -51,6 +54,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
     private volatile long configurationTerm;
     private volatile @Nullable Victory victory;
     private volatile @Nullable Throwable logFailure;
+    private volatile @Nullable LogCache cache;
     private volatile boolean behind;
     private volatile boolean closed;
 
@@ -83,6 +87,13 @@ final class ReplicaStateMachine extends BaseStateMachine {
                 entry.hasStateMachineLogEntry()
                         ? entry.getStateMachineLogEntry().getLogData().toByteArray()
                         : null);
+    }
+
+    void tick() {
+        LogCache current = cache;
+        if (current != null) {
+            current.tick();
+        }
     }
 
     void setCheckpoint(LogPosition position) {
@@ -127,15 +138,15 @@ final class ReplicaStateMachine extends BaseStateMachine {
         return watermark;
     }
 
-    /** Records the term. Ratis calls this before it sends or accepts the leader's first entry. */
+    /** Records the term and limits the cache. Ratis calls this before it sends or accepts the leader's first entry. */
     @Override
     public void notifyLeaderChanged(RaftGroupMemberId member, RaftPeerId leader) {
         try {
-            watermark.raiseTerm(getServer()
-                    .join()
-                    .getDivision(member.getGroupId())
-                    .getInfo()
-                    .getCurrentTerm());
+            RaftServer.Division division = getServer().join().getDivision(member.getGroupId());
+            if (cache == null) {
+                cache = new LogCache(division);
+            }
+            watermark.raiseTerm(division.getInfo().getCurrentTerm());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -144,6 +155,12 @@ final class ReplicaStateMachine extends BaseStateMachine {
     @Override
     public SnapshotInfo getLatestSnapshot() {
         return checkpoint;
+    }
+
+    @Override
+    public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
+        Objects.requireNonNull(cache).trim();
+        return super.startTransaction(entry, role);
     }
 
     @Override
@@ -157,6 +174,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
+        Objects.requireNonNull(cache).trim();
         LogEntryProto entry = transaction.getLogEntry();
         apply(replica, entry);
         afterApply(entry.getTerm(), entry.getIndex());

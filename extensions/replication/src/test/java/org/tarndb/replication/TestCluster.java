@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.function.Executable;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.testkit.ExternalPrograms;
+import org.tarndb.txn.replica.Replica;
 
 /** Nodes in this JVM that communicate over loopback. Each stays open through one connection. */
 final class TestCluster {
@@ -57,6 +58,10 @@ final class TestCluster {
 
     String url(String name) {
         return "jdbc:tarn:" + directory.resolve(name);
+    }
+
+    Replica replica(String node) {
+        return Objects.requireNonNull(TestDisk.REPLICAS.get(directory.resolve(node)));
     }
 
     /** Returns the properties of a node, given the one-letter names of its peers. */

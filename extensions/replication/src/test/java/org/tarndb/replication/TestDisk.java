@@ -7,10 +7,12 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.cluster.ClusterOptions;
+import org.tarndb.txn.replica.Replica;
 import org.tarndb.txn.replica.ReplicatedLog;
 
 /** The provider that tests load. Its nodes run a hook before they overwrite a file, such as their watermark. */
@@ -20,6 +22,9 @@ public final class TestDisk implements ReplicatedLog.Provider {
 
     /** The hooks that run under a leader's commit latch when it queues a record, by database directory. */
     static final Map<Path, Runnable> ON_QUEUED = new ConcurrentHashMap<>();
+
+    /** The replicas of the running nodes, by database directory. */
+    static final Map<Path, Replica> REPLICAS = new ConcurrentHashMap<>();
 
     /** A disk whose writes block until it is closed. */
     record Hang(Path database, CompletableFuture<Void> reached, CompletableFuture<Boolean> succeeds)
@@ -36,8 +41,16 @@ public final class TestDisk implements ReplicatedLog.Provider {
     }
 
     static Hang hang(Path database) {
+        return hang(database, () -> true);
+    }
+
+    /** Blocks the writes that start while a condition holds. */
+    static Hang hang(Path database, BooleanSupplier condition) {
         Hang hang = new Hang(database, new CompletableFuture<>(), new CompletableFuture<>());
         BEFORE_WRITE.put(database, () -> {
+            if (!condition.getAsBoolean()) {
+                return;
+            }
             hang.reached.complete(null);
             if (!hang.succeeds.join()) {
                 throw new TarnException(ErrorCode.IO_ERROR, "injected failure");
@@ -56,8 +69,12 @@ public final class TestDisk implements ReplicatedLog.Provider {
         });
         return intercept(
                 ReplicatedLog.class, new RatisLog(new NodeConfig(files, database, options)), (method, arguments) -> {
-                    if (method.equals("onQueued")) {
-                        ON_QUEUED.getOrDefault(database, () -> {}).run();
+                    switch (method) {
+                        case "onQueued" ->
+                            ON_QUEUED.getOrDefault(database, () -> {}).run();
+                        case "start" -> REPLICAS.put(database, (Replica) arguments[0]);
+                        case "close" -> REPLICAS.remove(database);
+                        default -> {}
                     }
                 });
     }

@@ -16,10 +16,10 @@ class LargeTransactionTest {
     @Test
     void replicatesTransactionLargerThanTheHeap(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
+        // The leader must outlast the restart of its followers. A new term would make Ratis evict their log caches.
         try (LocalCluster cluster =
-                new LocalCluster(directory, LocalCluster.QUICK_START, ";election_timeout=4s;limbo_timeout=60s")) {
-            String heap = System.getProperty("node.heap", "128m");
-            cluster.nodes().forEach(node -> node.addJvmOptions("-Xmx" + heap));
+                new LocalCluster(directory, LocalCluster.QUICK_START, ";election_timeout=30s;limbo_timeout=60s")) {
+            cluster.nodes().forEach(node -> node.addJvmOptions("-Xmx128m"));
             LocalNode absent = cluster.except(cluster.start()).get(0);
             cluster.runIdempotent("CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, u int UNIQUE, v text)");
             absent.kill();
