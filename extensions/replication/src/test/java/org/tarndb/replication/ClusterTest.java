@@ -153,6 +153,56 @@ class ClusterTest {
 
     @Test
     @Tag("slow")
+    void dataMigrationsSurviveHandover() throws Exception {
+        interruptDataMigrations((leader, followers, disks) -> {
+            disks.forEach(TestDisk.Hang::close);
+            cluster.run(leader, "SELECT tarn_cluster_transfer('" + followers.get(0) + "')");
+        });
+    }
+
+    @Test
+    @Tag("slow")
+    void dataMigrationsSurviveStoppedLeader() throws Exception {
+        interruptDataMigrations(
+                (leader, followers, disks) -> cluster.replica(leader).fail(new IOException("injected failure")));
+    }
+
+    @Test
+    @Tag("slow")
+    void dataMigrationsSurviveLostQuorum() throws Exception {
+        interruptDataMigrations((leader, followers, disks) -> disks.forEach(TestDisk.Hang::failWrites));
+    }
+
+    /** A fault that ends a leadership while the followers' disks hang. */
+    private interface Fault {
+        void inject(String leader, List<String> followers, List<TestDisk.Hang> disks) throws SQLException;
+    }
+
+    private void interruptDataMigrations(Fault fault) throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        List<String> followers = cluster.followers();
+        try (DataMigrations migrations = new DataMigrations(cluster)) {
+            migrations.pauseAfterEachStatement();
+            try (TestDisk.Hang first = TestDisk.hang(directory.resolve(followers.get(0)));
+                    TestDisk.Hang second = TestDisk.hang(directory.resolve(followers.get(1)))) {
+                migrations.startCommits();
+                fault.inject(leader, followers, List.of(first, second));
+                cluster.await(cluster::hasLostLeader);
+            }
+            cluster.leader(); // From here on, only another election repeats the test.
+            migrations.endInterrupted();
+            if (cluster.replica(leader).failure() != null) {
+                cluster.stop(leader);
+                cluster.start(leader, "abc", PATIENT);
+            }
+            migrations.verify();
+            migrations.runToEnd();
+            migrations.verify();
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void convertedDatabaseSurvivesRollingRestart() throws Exception {
         once(
                 cluster.url("a"),
