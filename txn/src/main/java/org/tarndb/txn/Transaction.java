@@ -850,6 +850,7 @@ public final class Transaction {
             context.pipeline.requireWritable();
             register(); // Register first, so that a cascading rollback can abort this writer.
             state.markWriting();
+            context.pipeline.requireWritable(); // A step-down may have missed the mark.
             writing = true;
         }
     }

@@ -92,7 +92,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
     void tick() {
         LogCache current = cache;
         if (current != null) {
-            current.tick();
+            current.tick(executor);
         }
     }
 
@@ -159,7 +159,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
 
     @Override
     public TransactionContext startTransaction(LogEntryProto entry, RaftPeerRole role) {
-        Objects.requireNonNull(cache).trim();
+        Objects.requireNonNull(cache).trim(entry);
         return super.startTransaction(entry, role);
     }
 
@@ -174,7 +174,7 @@ final class ReplicaStateMachine extends BaseStateMachine {
 
     @Override
     public CompletableFuture<Message> applyTransaction(TransactionContext transaction) {
-        Objects.requireNonNull(cache).trim();
+        Objects.requireNonNull(cache).trim(transaction.getLogEntry());
         LogEntryProto entry = transaction.getLogEntry();
         apply(replica, entry);
         afterApply(entry.getTerm(), entry.getIndex());

@@ -22,6 +22,10 @@ import org.tarndb.txn.replica.Replica;
 @Timeout(240)
 @Isolated("counts the objects of the whole JVM")
 class LogCacheTest {
+    /** 10,000 characters that LZ4 cannot compress. */
+    private static final String TEXT =
+            "(SELECT left(string_agg(md5(i::text), ''), 10000) FROM generate_series(1, 313) i)";
+
     private static final String PATIENT = ";limbo_timeout=120s";
 
     /** The number of entries, of 1 MB each, that the follower has to apply. */
@@ -50,7 +54,7 @@ class LogCacheTest {
         Replica source = cluster.replica(leader);
         long lastIndex = source.appliedIndex() + BACKLOG;
         FutureTask<String> insert = new FutureTask<>(
-                () -> cluster.run(leader, "INSERT INTO t SELECT repeat('x', 10000) FROM generate_series(1, 8000)"));
+                () -> cluster.run(leader, "INSERT INTO t SELECT " + TEXT + " FROM generate_series(1, 8000)"));
         CommitPipeline pipeline = (CommitPipeline) ReflectionSupport.tryToReadFieldValue(
                         Replica.class.getDeclaredField("pipeline"), cluster.replica(follower))
                 .get();

@@ -82,7 +82,7 @@ public class ActiveTransaction {
         }
     }
 
-    /** Lets a step-down abort the transaction before it has read the tip, as while it waits for its first lock. */
+    /** Marks the transaction as a writer, so that a step-down aborts it even before it reads the tip. */
     public final void markWriting() {
         dependOn(0);
     }

@@ -13,6 +13,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("nightly")
 @Timeout(600)
 class LargeTransactionTest {
+    /** 10,000 characters that LZ4 cannot compress. */
+    private static final String TEXT =
+            "(SELECT left(string_agg(md5(i::text), ''), 10000) FROM generate_series(1, 313) i)";
+
     @Test
     void replicatesTransactionLargerThanTheHeap(@TempDir(cleanup = CleanupMode.ON_SUCCESS) Path directory)
             throws Exception {
@@ -23,7 +27,7 @@ class LargeTransactionTest {
             LocalNode absent = cluster.except(cluster.start()).get(0);
             cluster.runIdempotent("CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, u int UNIQUE, v text)");
             absent.kill();
-            cluster.run("INSERT INTO t SELECT n, -n, repeat('x', 10000) FROM generate_series(1, 20000) n");
+            cluster.run("INSERT INTO t SELECT n, -n, " + TEXT + " FROM generate_series(1, 20000) n");
 
             // The followers must now read the transaction from a log: one from its own, and one from the leader's.
             cluster.except(cluster.leader()).forEach(LocalNode::kill);
