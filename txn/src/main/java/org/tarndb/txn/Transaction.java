@@ -849,6 +849,8 @@ public final class Transaction {
         if (!writing) {
             context.pipeline.requireWritable();
             register(); // Register first, so that a cascading rollback can abort this writer.
+            state.markWriting();
+            context.pipeline.requireWritable(); // A step-down may have missed the mark.
             writing = true;
         }
     }
