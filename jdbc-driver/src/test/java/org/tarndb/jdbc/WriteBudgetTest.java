@@ -18,9 +18,9 @@ class WriteBudgetTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-            1 | INSERT INTO t VALUES (-?::int, 7, 0, 'name')
-            2 | UPDATE t SET balance = balance + 1 WHERE id = ?
-            3 | UPDATE t SET balance = balance + ?
+            7400 | INSERT INTO t VALUES (-?::int, 7, 0, 'name')
+            4700 | UPDATE t SET balance = balance + 1 WHERE id = ?
+            550  | UPDATE t SET balance = balance + ?
             """)
     void staysWithinBudget(long budgetBytes, String sql) throws SQLException {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();

@@ -1,5 +1,9 @@
 package org.tarndb.txn;
 
+import org.tarndb.txn.index.EntryChangeSorter;
+import org.tarndb.txn.index.EntryChange;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -39,6 +43,7 @@ final class UniqueChecks {
     private final ReadView view;
     private final RunningStatement statement;
     private @Nullable SpillQueue<IndexEntries> addedKeys;
+    private long addedCount;
 
     /** The deferrable keys in immediate mode, which are not checked before a nested statement. */
     private @Nullable SpillQueue<IndexEntries> deferrableKeys;
@@ -54,6 +59,7 @@ final class UniqueChecks {
             addedKeys = statement.newQueue();
         }
         addedKeys.add(index, key, rowKey);
+        addedCount++;
     }
 
     void addDeferrable(IndexEntries index, byte[] key, byte[] rowKey) {
@@ -112,8 +118,40 @@ final class UniqueChecks {
 
     /** Checks all added keys. Throws UNIQUE_VIOLATION. */
     void run() {
-        if (addedKeys != null) {
-            addedKeys.drain(item -> check(item.tag(), item.get(0), item.get(1)));
+        if (addedKeys == null) {
+            return;
+        }
+        long count = addedCount;
+        addedCount = 0;
+        Map<IndexEntries, Boolean> distinct = new HashMap<>();
+        addedKeys.drain(item -> {
+            AddedKey added = new AddedKey(item.tag().table(), item.tag(), item.get(0), item.get(1));
+            SortedStore own = transaction.changes().writeSet().changesOf(added.table.id());
+            // One sort is cheaper than indexing a spilled write set and searching it for most of its keys.
+            if (own.hasRuns() && count > own.size() / 2
+                    && distinct.computeIfAbsent(added.index, index -> hasDistinctKeys(index, own))) {
+                statement.throwIfCancelled();
+                DatabaseVersion tip = statement.tip();
+                if (findConflict(tip, added, own) == null) {
+                    advanceIfFreed(tip, added, own);
+                    return;
+                }
+            }
+            check(added.index, added.key, added.rowKey);
+        });
+    }
+
+    private boolean hasDistinctKeys(IndexEntries index, SortedStore own) {
+        try (EntryChangeSorter sorter =
+                new EntryChangeSorter(index, own.size(), transaction.sorts(), statement::throwIfCancelled)) {
+            for (Cursor<byte[]> rows = own.uncachedCursor(KeyRange.all()); rows.next(); ) {
+                statement.throwIfCancelled();
+                byte[] key = keyOf(index, rows.value());
+                if (key != null && index.mustBeUnique(key)) {
+                    sorter.add(rows.key(), new EntryChange(null, key, IndexEntries.NO_VALUE, false));
+                }
+            }
+            return !sorter.hasDuplicateKey();
         }
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.codec.LargeValue;
 import java.time.ZoneOffset;
 import java.util.Arrays;
@@ -244,6 +245,9 @@ public sealed class IndexEntries permits TaskEntries {
     public boolean keepsEntries(byte @Nullable [] before, byte @Nullable [] after) {
         return !isComputed
                 && index.isActive()
+                && after != null
+                // An index of the same transaction may not have checked the length of the old row's entry.
+                && after.length <= StoreSpace.MAX_KEY_BYTES / 4
                 && !LargeValue.isReferencedBy(after)
                 && haveSameInputs(before, after);
     }

@@ -1,30 +1,34 @@
 package org.tarndb.storage.store;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.run.Run;
 import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
 
-/** A reader for keys in ascending order, which reads each block at most once and bypasses the cache. Not thread-safe. */
-public final class AscendingLookup {
-    private final SortedStore store;
-    private @Nullable Cursor<byte[]> cursor;
-    private boolean hasEntry;
+    /** A lookup of ascending keys, which scans over small gaps and seeks over large ones. Not thread-safe. */
+    public final class AscendingLookup {
+        private static final int MAX_SCANNED = 8;
 
-    public AscendingLookup(SortedStore store) {
-        this.store = store;
-    }
+        private final Cursor<byte[]> cursor;
+        private boolean started;
+        private boolean positioned = true;
 
-    /** Returns the value of a key that is not less than the previous one, or null. */
-    public byte @Nullable [] get(byte[] key) {
-        if (cursor == null) {
-            cursor = store.uncachedCursor(new KeyRange(key, true, null, false));
-            hasEntry = cursor.next();
-        } else if (hasEntry && cursor.isBefore(key, false)) {
-            hasEntry = cursor.skipTo(key, false);
+public AscendingLookup(Cursor<byte[]> cursor) {
+            this.cursor = cursor;
         }
-        return hasEntry && Arrays.equals(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd(), key, 0, key.length)
-                ? cursor.value()
-                : null;
+
+/** Returns the value for the current key of another cursor, or null. */
+public byte @Nullable [] find(Cursor<byte[]> target) {
+            for (int scanned = 0; positioned; scanned++) {
+                int order = started ? cursor.compareKey(target) : -1;
+                if (order >= 0) {
+                    return order > 0 || cursor.value() == Run.TOMBSTONE ? null : cursor.value();
+                }
+                if (!started || scanned == MAX_SCANNED) {
+                    cursor.seek(target.key());
+                    started = true;
+                }
+                positioned = cursor.next();
+            }
+            return null;
+        }
     }
-}

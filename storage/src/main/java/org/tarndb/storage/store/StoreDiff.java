@@ -140,32 +140,4 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
             return candidates.key();
         }
     }
-
-    /** A lookup of ascending keys, which scans over small gaps and seeks over large ones. */
-    private static final class AscendingLookup {
-        private static final int MAX_SCANNED = 8;
-
-        private final Cursor<byte[]> cursor;
-        private boolean started;
-        private boolean positioned = true;
-
-        AscendingLookup(Cursor<byte[]> cursor) {
-            this.cursor = cursor;
-        }
-
-        byte @Nullable [] find(Cursor<byte[]> target) {
-            for (int scanned = 0; positioned; scanned++) {
-                int order = started ? cursor.compareKey(target) : -1;
-                if (order >= 0) {
-                    return order > 0 || cursor.value() == Run.TOMBSTONE ? null : cursor.value();
-                }
-                if (!started || scanned == MAX_SCANNED) {
-                    cursor.seek(target.key());
-                    started = true;
-                }
-                positioned = cursor.next();
-            }
-            return null;
-        }
-    }
 }

@@ -108,7 +108,7 @@ final class RowChangeApplier {
     private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
         for (int i = 0; i < indexes.length; i++) {
             IndexEntries index = table.entries().get(i);
-            if (!builtIndexIds.isEmpty() || !index.keepsEntries(oldRow, newRow)) {
+            if (!index.keepsEntries(oldRow, newRow)) {
                 IndexUpdate update = indexes[i];
                 if (update == null) {
                     update = new IndexUpdate(index);

@@ -1,5 +1,7 @@
 package org.tarndb.txn.commit;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.tarndb.storage.store.AscendingLookup;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -108,6 +110,7 @@ final class SpilledRows {
         if (rowLayer == null) {
             writeRows(table, before.rows());
             checkedRows = before.rows();
+            skipUnchangedIndexes(table, before);
         }
         for (IndexEntries index : table.entries()) {
             IndexVersion entries = indexIn(before, index);
@@ -175,7 +178,7 @@ final class SpilledRows {
     /** Returns a reader for the rows that the changes replace. */
     private AscendingLookup oldRows(SortedStore before) {
         boolean onlyInserts = writeSet.isStoredForm(tableId) && writeSet.addedRows(tableId) == changes.size();
-        return new AscendingLookup(onlyInserts ? SortedStore.empty() : before);
+        return new AscendingLookup((onlyInserts ? SortedStore.empty() : before).cursor(KeyRange.all()));
     }
 
     private void writeRows(TableDef table, SortedStore before) {
@@ -190,7 +193,7 @@ final class SpilledRows {
             for (Cursor<byte[]> rows = changes.uncachedCursor(KeyRange.all()); rows.next(); ) {
                 cancellationCheck.run();
                 byte[] row = rows.value();
-                byte[] oldRow = oldRows.get(rows.key());
+                byte[] oldRow = oldRows.find(rows);
                 if (oldRow != null && row == WriteSet.DELETED) {
                     layer.delete(rows.key());
                 } else if (oldRow != null) {
@@ -202,6 +205,22 @@ final class SpilledRows {
             }
             valueLayers = values.buildLayers();
             rowLayer = layer.buildLayer();
+        }
+    }
+
+    /** Finds, in at most one pass, the complete indexes that no row affects. */
+    private void skipUnchangedIndexes(TableDef table, TableVersion before) {
+        List<IndexEntries> unchanged = new ArrayList<>(table.entries());
+        unchanged.removeIf(index -> !indexIn(before, index).isComplete());
+        AscendingLookup oldRows = oldRows(before.rows());
+        for (Cursor<byte[]> rows = changes.uncachedCursor(KeyRange.all()); !unchanged.isEmpty() && rows.next(); ) {
+            cancellationCheck.run();
+            byte[] oldRow = oldRows.find(rows);
+            byte[] row = rows.value() == WriteSet.DELETED ? null : rows.value();
+            unchanged.removeIf(index -> !index.keepsEntries(oldRow, row));
+        }
+        for (IndexEntries index : unchanged) {
+            indexLayers.put(index.index().id(), new IndexLayer(BuildCursor.END, UnaryOperator.identity(), 1));
         }
     }
 
@@ -239,7 +258,7 @@ final class SpilledRows {
                         index,
                         before.largeValues(),
                         rows.key(),
-                        oldRows.get(rows.key()),
+                        oldRows.find(rows),
                         row == WriteSet.DELETED ? null : row,
                         false,
                         !checksUniqueness,

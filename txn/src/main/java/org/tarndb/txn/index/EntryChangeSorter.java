@@ -98,6 +98,20 @@ public final class EntryChangeSorter implements AutoCloseable {
         }
     }
 
+    /** Ends the input, and returns whether two entries have the same index key. */
+    public boolean hasDuplicateKey() {
+        byte[] previous = null;
+        for (SortedEntries sorted = sorter.sort(); sorted.next(); ) {
+            cancellationCheck.run();
+            byte[] entry = Arrays.copyOfRange(sorted.bytes(), sorted.start(), sorted.end());
+            if (previous != null && IndexLoader.haveSameKey(index, previous, entry)) {
+                return true;
+            }
+            previous = entry;
+        }
+        return false;
+    }
+
     @Override
     public void close() {
         sorter.close();
