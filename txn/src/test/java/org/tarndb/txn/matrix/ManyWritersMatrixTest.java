@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.testkit.Sweep;
@@ -21,6 +23,43 @@ class ManyWritersMatrixTest {
         for (int i = 0; i < SEEDS; i++) {
             play(part + (long) PARTS * i);
         }
+    }
+
+    /** Covers rule S6: a writer waits behind another one for a row that is deleted. */
+    @ParameterizedTest
+    @ValueSource(longs = {176, 182, 332, 347, 405})
+    void deletedRowDoesNotStayLocked(long seed) {
+        play(seed);
+    }
+
+    /** T2 follows the row to key 5, so T3 can reuse key 2 but must wait for the row. */
+    @Test
+    void movedRowIsLockedOnlyUnderNewKey() {
+        List<Event> schedule = Stream.of(
+                        Script.builder("T1").statement(new Op.Move(2, 5)),
+                        Script.builder("T2").statement(new Op.Touch(2)),
+                        Script.builder("T1").prepare(),
+                        Script.builder("T3").statement(new Op.Insert(2, 100L)).statement(new Op.Touch(5)))
+                .flatMap(script -> script.build().events().stream())
+                .toList();
+        new ScheduleRunner("moved row")
+                .run(
+                        new TableSetup(Change.ROWS, KeyKind.PLAIN, false, 1),
+                        schedule,
+                        "",
+                        simulation -> List.of("T1", "T2", "T3").forEach(name -> simulation.begin(name, false)),
+                        simulation -> {});
+    }
+
+    @Test
+    void buildWaitsOnlyForCommitOfDuplicate() {
+        play(231);
+    }
+
+    /** Covers a key to which cases D4 and D8 both apply. */
+    @Test
+    void writerSearchesWrittenKeysBeforeHints() {
+        play(3079);
     }
 
     private static void play(long seed) {

@@ -1,5 +1,7 @@
 package org.tarndb.txn.matrix;
 
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.NavigableMap;
@@ -222,17 +224,14 @@ final class ModelBuild {
         attempted = true;
         pipeline.collectHints(kind);
         Step step = beginStep();
-        Set<Outcome> outcomes = outcomesOf(step);
-        Outcome outcome = outcomes.contains(Outcome.DUPLICATE)
-                ? Outcome.DUPLICATE
-                : outcomes.iterator().next();
-        switch (outcome) {
+        switch (outcomeOf(step)) {
             case PREPARED -> install(Objects.requireNonNull(step));
             case COMPLETE -> {
                 activate();
                 awaited = activation;
             }
             case DUPLICATE -> pendingPhase = JobPhase.FAILED;
+            case WAIT -> awaited = firstVersionWith(firstDuplicate(Objects.requireNonNull(step)));
             case DROPPED -> {
                 if (pipeline.limbo().isEmpty()) {
                     pendingPhase = JobPhase.CANCELED;
@@ -243,6 +242,29 @@ final class ModelBuild {
             default -> awaited = pipeline.tip();
         }
         return true;
+    }
+
+    /** Returns the outcome of a step during which the tip does not change. */
+    private Outcome outcomeOf(@Nullable Step step) {
+        Set<Outcome> outcomes = outcomesOf(step);
+        if (step != null && outcomes.size() > 1) {
+            outcomes = classifyDuplicates(List.<Row[]>of(firstDuplicate(step)));
+        }
+        return outcomes.iterator().next();
+    }
+
+    /** Returns the duplicate that a step finds first, because it checks its entries in index order. */
+    private Row[] firstDuplicate(Step step) {
+        return Collections.min(
+                step.from.duplicates(kind, step.end), Comparator.comparing(pair -> pair[1], kind.order()));
+    }
+
+    /** Returns the commit that created a duplicate. The build does not wait for any later one. */
+    private ModelVersion firstVersionWith(Row[] pair) {
+        return pipeline.limbo().stream()
+                .filter(version -> hasBoth(version.rows, pair))
+                .findFirst()
+                .orElseThrow();
     }
 
     private boolean remove() {

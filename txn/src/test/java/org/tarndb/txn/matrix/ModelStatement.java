@@ -22,6 +22,10 @@ final class ModelStatement {
     /** Whether the current row is locked and validated, leaving only its unique keys to be locked. */
     private boolean rowLocked;
 
+    private List<Object> locksBeforeRow = List.of();
+    /** The new primary key of the current row, if another transaction has changed it. */
+    private @Nullable Long movedTo;
+
     private @Nullable ModelVersion indexVersion;
     private final List<Row> insertions = new ArrayList<>();
     private final ModelKeyChecks checks;
@@ -51,7 +55,6 @@ final class ModelStatement {
             while (true) {
                 try {
                     runRemaining();
-                    writer.dependOn(version);
                     return true;
                 } catch (StatementSignal.Restart e) {
                     restart();
@@ -92,6 +95,8 @@ final class ModelStatement {
         if (!rowStarted) {
             rowStarted = true;
             rowLocked = false;
+            locksBeforeRow = writer.locks.keysOf(writer);
+            movedTo = null;
             indexVersion = writer.tip();
             commitWait.clear();
         }
@@ -103,12 +108,12 @@ final class ModelStatement {
         } else if (op instanceof Op.Update update) {
             Row old = lockUnchanged(update.a());
             if (old != null) {
-                put(old, new Row(old.a, update.b(), old.c));
+                put(old, old.update(old.a, update.b(), old.c));
             }
         } else if (op instanceof Op.Touch touch) {
             Row old = lockUnchanged(touch.a());
             if (old != null) {
-                put(old, new Row(old.a, old.b, old.c + 1));
+                put(old, old.update(old.a, old.b, old.c + 1));
             }
         } else if (op instanceof Op.Delete delete) {
             Row old = lockUnchanged(delete.a());
@@ -119,7 +124,7 @@ final class ModelStatement {
             Row old = lockUnchanged(move.a());
             if (old != null) {
                 remove(old);
-                insertions.add(new Row(move.to(), old.b, old.c));
+                insertions.add(old.update(move.to(), old.b, old.c));
             }
         }
     }
@@ -134,6 +139,9 @@ final class ModelStatement {
         if (rowLocked) {
             return read;
         }
+        if (movedTo != null) {
+            throw lockNewestVersion(read, movedTo);
+        }
         lock(a);
         NavigableMap<Long, @Nullable Row> writeSet = writer.writeSet();
         if (writeSet.containsKey(a) != writeSetBefore.containsKey(a) || writeSet.get(a) != writeSetBefore.get(a)) {
@@ -144,11 +152,30 @@ final class ModelStatement {
         if (current != read) {
             throw writer.repeatableRead
                     ? new StatementSignal.Failure(ErrorCode.SERIALIZATION_FAILURE)
-                    : StatementSignal.Restart.INSTANCE;
+                    : lockNewestVersion(read, a);
         }
         rowLocked = true;
         indexVersion = writer.tip();
         return read;
+    }
+
+    /**
+     * Follows a changed row from the key {@code a}, and keeps a lock only on its newest version, if any (rule S6).
+     * Returns the restart with which {@link org.tarndb.txn.TestRows} replaces the recheck.
+     */
+    private StatementSignal lockNewestVersion(Row read, long a) {
+        lock(a);
+        ModelVersion tip = writer.tip();
+        writer.dependOn(tip);
+        Row newest = tip.find(read);
+        if (newest == null || newest.a != a) {
+            writer.locks.releaseAllExcept(writer, locksBeforeRow);
+            if (newest != null) {
+                movedTo = newest.a;
+                return lockNewestVersion(read, newest.a);
+            }
+        }
+        return StatementSignal.Restart.INSTANCE;
     }
 
     private void put(@Nullable Row old, Row row) {

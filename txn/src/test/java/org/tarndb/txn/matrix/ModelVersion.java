@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** The model of one table version and the commit that created it. The mutable fields track the commit's outcome. */
 final class ModelVersion {
@@ -94,6 +95,12 @@ final class ModelVersion {
 
     boolean hasIndex() {
         return index != IndexState.ABSENT;
+    }
+
+    /** Returns this version of a row, under any primary key, or null if the row has been deleted. */
+    @Nullable
+    Row find(Row row) {
+        return rows.values().stream().filter(row::isVersionOf).findAny().orElse(null);
     }
 
     /** Returns the number of rows up to the build cursor. */

@@ -1,6 +1,7 @@
 package org.tarndb.txn.matrix;
 
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
@@ -270,7 +271,10 @@ final class ModelWriter {
         return own != null && key.equals(uniqueKey(own));
     }
 
-    /** Returns another row with this key that an incomplete index finds without an entry, or null. */
+    /**
+     * Returns another row with this key that an incomplete index finds without an entry, or null. The written keys are
+     * searched before the hints.
+     */
     @Nullable
     Row unindexedHolder(ModelVersion version, Object key, long a, Predicate<Row> counts) {
         if (!version.hasIndex() || version.cursor.isEnd()) {
@@ -279,7 +283,7 @@ final class ModelWriter {
         return version.rows.values().stream()
                 .filter(row -> row.a != a && key.equals(uniqueKey(row)) && counts.test(row))
                 .filter(row -> version.writtenKeys.contains(row.a) || pipeline.isHinted(key, row.a))
-                .findFirst()
+                .min(Comparator.comparing(row -> !version.writtenKeys.contains(row.a)))
                 .orElse(null);
     }
 
