@@ -38,6 +38,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     private static final long NO_UPDATE_COUNT = -1;
     private static final Parameters NO_PARAMETERS = new Parameters(0);
     private static final JobListener IGNORE_PROGRESS = progress -> {};
+    private static final Outcome ONE_ROW = new Outcome(null, 1);
 
     private final List<String> batch = new ArrayList<>();
 
@@ -71,6 +72,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     private boolean poolable = this instanceof PreparedStatement;
 
     private final Warnings warnings = new Warnings();
+    private final JobListener progressListener = this::onJobProgress;
     private volatile @Nullable JobListener jobListener;
 
     TarnStatement(TarnConnection connection, boolean scrollable, int holdability) {
@@ -127,7 +129,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
             moreResults = Collections.emptyIterator();
             Cancellation current = cancellation;
             warnings.clear();
-            connection.session().setJobListener(this::onJobProgress);
+            connection.session().setJobListener(progressListener);
             connection.session().setNoticeListener(warnings); // It stays set while the rows are fetched.
             connection.session().setMaxRows(maxRows);
             PreparedSql statement =
@@ -143,7 +145,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
                 }
                 storeResult(result, current);
             }
-            return new Outcome(resultSet, updateCount);
+            return resultSet == null && updateCount == 1 ? ONE_ROW : new Outcome(resultSet, updateCount);
         } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
             throw tookEffect ? lostResult(SqlErrors.of(e)) : SqlErrors.of(e);
         } finally {

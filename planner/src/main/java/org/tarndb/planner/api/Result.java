@@ -17,6 +17,7 @@ public record Result(
         List<Result> following,
         @Nullable String tag) {
     private static final Result ZERO_COUNT = new Result(null, 0, List.of());
+    private static final Result ONE_COUNT = new Result(null, 1, List.of());
 
     public Result(@Nullable Rows rows, long updateCount, List<Result> following) {
         this(rows, updateCount, following, null);
@@ -31,7 +32,7 @@ public record Result(
     }
 
     public static Result ofCount(long updateCount) {
-        return updateCount == 0 ? ZERO_COUNT : new Result(null, updateCount, List.of());
+        return updateCount == 0 ? ZERO_COUNT : updateCount == 1 ? ONE_COUNT : new Result(null, updateCount, List.of());
     }
 
     /** Closes the rows, if there are any, without affecting the following results. */

@@ -165,7 +165,8 @@ public record PlannedStatement(
         if (!isBoundTo(view.catalog())) {
             return false;
         }
-        for (TableSize size : sizes) {
+        for (int i = 0; i < sizes.size(); i++) {
+            TableSize size = sizes.get(i);
             long rows = rowCount(view, size.table);
             long larger = Math.max(rows, size.rows);
             if (larger > SMALL_TABLE_ROWS && larger / REPLAN_FACTOR > Math.min(rows, size.rows)) {
@@ -183,6 +184,9 @@ public record PlannedStatement(
     public boolean isValidFor(ReadView view, StatementContext context) {
         if (!isValidFor(view)) {
             return false;
+        }
+        if (asOfNodes.isEmpty() && snapshotSources.isEmpty() && snapshotScans.isEmpty()) {
+            return true; // The common case allocates no iterators.
         }
         for (AsOf asOf : asOfNodes) {
             if (context.at(asOf.point(), view).catalog() != asOf.catalog()) {

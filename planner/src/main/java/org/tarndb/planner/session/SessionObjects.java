@@ -247,6 +247,9 @@ final class SessionObjects {
 
     /** Computes the remaining rows of the new cursors WITH HOLD, and returns whether there were any. */
     boolean bufferHeldCursors(UnaryOperator<Rows> materialize, Cancellation cancellation) {
+        if (portals.isEmpty()) {
+            return false;
+        }
         boolean found = false;
         for (DefaultPortal portal : List.copyOf(portals.values())) { // A query can open and close cursors.
             if (portal.lifetime() == Lifetime.UNTIL_ROLLBACK && !portal.isBuffered()) {

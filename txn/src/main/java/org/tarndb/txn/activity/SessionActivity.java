@@ -1,6 +1,7 @@
 package org.tarndb.txn.activity;
 
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -13,6 +14,7 @@ public final class SessionActivity {
     public static final SessionActivity NONE = new SessionActivity(null);
 
     private static final long MAX_TIME_AGE_NANOS = 1_000_000;
+    private static final int MAX_REUSED_TABLES = 12;
 
     private final @Nullable DatabaseActivity database;
     private boolean inTransaction;
@@ -20,8 +22,10 @@ public final class SessionActivity {
     private @Nullable Instant time;
 
     private long timeNanos;
-    /** The counts of the current transaction by table ID, or null in auto-commit mode. */
-    private @Nullable Map<Long, long[]> own;
+    /** Whether {@link #own} is maintained, which is unnecessary in auto-commit mode. */
+    private boolean countsOwn;
+    /** The counts of the current transaction by table ID. The next transaction reuses the arrays. */
+    private Map<Long, long[]> own = new HashMap<>();
 
     public SessionActivity(@Nullable DatabaseActivity database) {
         this.database = database;
@@ -30,9 +34,7 @@ public final class SessionActivity {
     /** Notes the start of a statement, which is also the start of a transaction unless one is open. */
     public void beginStatement(boolean autoCommits) {
         inTransaction = true;
-        if (!autoCommits && own == null) {
-            own = new HashMap<>();
-        }
+        countsOwn |= !autoCommits;
     }
 
     /** Counts the outcome, unless no statement has begun since the last call. */
@@ -41,12 +43,17 @@ public final class SessionActivity {
             database.add(committed ? Counter.COMMITS : Counter.ROLLBACKS, 1);
         }
         inTransaction = false;
-        own = null;
+        if (own.size() > MAX_REUSED_TABLES) {
+            own = new HashMap<>();
+        } else if (countsOwn) {
+            own.forEach((id, counts) -> Arrays.fill(counts, 0));
+        }
+        countsOwn = false;
     }
 
     /** Returns the current transaction's count for a table and its indexes. */
     public long inTransaction(TableDef table, Counter counter) {
-        long[] counts = own == null ? null : own.get(table.id());
+        long[] counts = own.get(table.id());
         return counts == null ? 0 : counts[counter.ordinal()];
     }
 
@@ -96,7 +103,7 @@ public final class SessionActivity {
 
     private void add(Counters counters, Counter counter, long amount) {
         counters.add(counter, amount);
-        if (own != null && amount != 0) {
+        if (countsOwn && amount != 0) {
             own.computeIfAbsent(counters.tableId, id -> new long[Counter.PER_RELATION])[counter.ordinal()] += amount;
         }
     }
