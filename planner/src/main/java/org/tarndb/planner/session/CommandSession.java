@@ -20,6 +20,7 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.planner.session.StatementExecutor.TransactionCall;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.UserDef;
@@ -118,16 +119,23 @@ final class CommandSession implements SessionControl {
 
     @Override
     public void write(Consumer<StatementScope> body) {
-        StatementBody<Boolean> attempt = session.sentNotices().withoutRepeats(authorized(body));
-        session.executor().write(prepared, false, cancellation(), transaction -> {
+        int notices = session.sentNotices().position();
+        write(false, body, (transaction, sql, cancellation, attempt) -> {
             // An auto-commit statement reads one version, and no later statement depends on its reads.
             transaction.setOnlineDdl(
                     onlineDdl() != OnlineDdl.OFF && !session.transaction().commitsEachStatement());
             if (prepared.planned().plan() instanceof DdlCommand) {
-                transaction.cutOver(cancellation()); // Blocking DDL reads rows without opening their tables.
+                transaction.cutOver(cancellation); // Blocking DDL reads rows without opening their tables.
             }
-            return transaction.execute(description(), cancellation(), attempt);
+            return transaction.execute(sql, cancellation, scope -> {
+                session.sentNotices().rewind(notices);
+                return attempt.run(scope);
+            });
         });
+    }
+
+    private <R> R write(boolean alone, Consumer<StatementScope> body, TransactionCall<Boolean, R> call) {
+        return session.executor().inTransaction(prepared, alone, description(), cancellation(), authorized(body), call);
     }
 
     /** Runs a statement that PostgreSQL excludes from transaction blocks, and commits it durably. */
@@ -136,34 +144,29 @@ final class CommandSession implements SessionControl {
         if (!runsAlone()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, statement + " cannot run inside a transaction block");
         }
-        session.executor().write(prepared, true, cancellation(), transaction -> {
+        write(true, body, (transaction, sql, cancellation, attempt) -> {
             transaction.setDurability(Durability.SYNC);
-            return transaction.execute(description(), cancellation(), authorized(body));
+            return transaction.execute(sql, cancellation, attempt);
         });
     }
 
     @Override
     public void writeProvisionally(JobSettings settings, Consumer<StatementScope> ddl) {
-        session.executor().write(prepared, false, cancellation(), transaction -> {
+        write(false, ddl, (transaction, sql, cancellation, attempt) -> {
             Consumer<JobStatus> listener = status -> {
                 session.transaction().migrationRules().requireNoWaitingWriter(transaction);
                 reportProgress(status);
             };
-            transaction.executeProvisional(description(), cancellation(), settings, listener, authorized(ddl));
+            transaction.executeProvisional(sql, cancellation, settings, listener, attempt);
             return true;
         });
     }
 
     @Override
     public @Nullable Job startJob(JobSettings settings, Consumer<StatementScope> ddl) {
-        return session.executor()
-                .write(
-                        prepared,
-                        true,
-                        cancellation(),
-                        transaction -> Optional.ofNullable(
-                                transaction.startJob(description(), cancellation(), settings, authorized(ddl))))
-                .orElse(null);
+        TransactionCall<Boolean, Optional<Job>> start = (transaction, sql, cancellation, attempt) ->
+                Optional.ofNullable(transaction.startJob(sql, cancellation, settings, attempt));
+        return write(true, ddl, start).orElse(null);
     }
 
     @Override
@@ -195,11 +198,9 @@ final class CommandSession implements SessionControl {
 
     @Override
     public DdlPlan explain(boolean plansJobs, boolean alone, Consumer<StatementScope> ddl) {
-        return session.executor()
-                .inTransaction(
-                        alone,
-                        cancellation(),
-                        transaction -> transaction.explain(description(), cancellation(), plansJobs, authorized(ddl)));
+        TransactionCall<Boolean, DdlPlan> explain =
+                (transaction, sql, cancellation, attempt) -> transaction.explain(sql, cancellation, plansJobs, attempt);
+        return session.executor().inTransaction(null, alone, description(), cancellation(), authorized(ddl), explain);
     }
 
     @Override

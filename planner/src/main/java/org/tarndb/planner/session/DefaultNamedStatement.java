@@ -116,9 +116,10 @@ final class DefaultNamedStatement implements NamedStatement {
         } else {
             customPlans++;
         }
+        StatementExecutor.Mode mode = StatementExecutor.Mode.of(false, onDemand);
         return prepared.session()
                 .executor()
-                .execute(prepared, arguments, StatementExecutor.NO_TIMEOUT, cancellation, onDemand);
+                .execute(prepared, arguments, StatementExecutor.NO_TIMEOUT, cancellation, mode, null, 0);
     }
 
     /** Returns the command tag without its row count. */

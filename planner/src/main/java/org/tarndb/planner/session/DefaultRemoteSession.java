@@ -26,6 +26,7 @@ import org.tarndb.planner.api.Session;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.planner.session.SessionTransaction.CommitUnit;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -270,7 +271,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     @Override
     public void beginStatementList() {
-        transaction.beginStatementList();
+        transaction.beginUnit(CommitUnit.QUERY_MESSAGE);
     }
 
     @Override
@@ -283,7 +284,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         if (!last
                 || portal.statement().mayWriteAndReturnRows()
                 || (partial && portal.statement().hasSideEffects())) {
-            transaction.beginScript();
+            transaction.beginUnit(CommitUnit.SCRIPT);
         }
         boolean endsBlock =
                 statement instanceof Commit || (statement instanceof Rollback rollback && rollback.savepoint() == null);
@@ -350,7 +351,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
                 cancellation = session.newCancellation();
                 running = cancellation; // A cancel request must reach the triggers.
             }
-            session.endScript(true, cancellation);
+            session.commitUnit(cancellation);
         } finally {
             becomeIdle();
         }
@@ -364,7 +365,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         if (inBlock) {
             transaction.failBlock(error);
         }
-        session.endScript(false);
+        session.rollBackUnit();
         becomeIdle();
     }
 
@@ -425,7 +426,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
 
     @Override
     public void setBinaryCopy(@Nullable BinaryCopyStream stream) {
-        session.executor().binaryCopy = stream;
+        session.executor().copyStreams.binary = stream;
     }
 
     @Override

@@ -42,6 +42,7 @@ import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.session.SessionTransaction.TransactionSavepoint;
+import org.tarndb.planner.session.StatementExecutor.Mode;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.ObjectName;
@@ -172,10 +173,10 @@ public final class DefaultSession implements Session {
     @Override
     public Result execute(PreparedSql statement, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
         if (statement instanceof PreparedScript script) {
-            return executor.execute(script, parameters, timeoutNanos, cancellation);
+            return script.execute(this, parameters, timeoutNanos, cancellation);
         }
         if (statement instanceof DefaultPreparedSql prepared && prepared.session() == this) {
-            return executor.execute(prepared, parameters, timeoutNanos, cancellation, false);
+            return executor.execute(prepared, parameters, timeoutNanos, cancellation, Mode.NORMAL, null, 0);
         }
         throw new IllegalArgumentException("the statement was prepared by another session");
     }
@@ -202,20 +203,16 @@ public final class DefaultSession implements Session {
         return memory;
     }
 
-    /** Ends the implicit transaction of a script, unless the client controls the transaction. */
-    void endScript(boolean succeeded) {
-        endScript(succeeded, Cancellation.never());
+    /** Ends the commit unit, and commits unless the client controls the transaction. */
+    void commitUnit(Cancellation cancellation) {
+        if (transaction.endUnit()) {
+            endTransaction(() -> transaction.commit(cancellation));
+        }
     }
 
-    /** Ends a script. The cancellation applies to deferred triggers and to the wait for a cut-over. */
-    void endScript(boolean succeeded, Cancellation cancellation) {
-        transaction.endScript();
-        if (!transaction.commitsEachStatement()) {
-            return;
-        }
-        if (succeeded) {
-            endTransaction(() -> transaction.commit(cancellation));
-        } else {
+    /** Ends the commit unit, and rolls back unless the client controls the transaction. */
+    void rollBackUnit() {
+        if (transaction.endUnit()) {
             transaction.rollback();
             afterTransaction(false);
         }
@@ -267,12 +264,12 @@ public final class DefaultSession implements Session {
 
     @Override
     public void setCopyInput(@Nullable Reader input) {
-        executor.copyInput = input;
+        executor.copyStreams.input = input;
     }
 
     @Override
     public void setCopyOutput(@Nullable Writer output) {
-        executor.copyOutput = output;
+        executor.copyStreams.output = output;
     }
 
     void warn(String message) {

@@ -23,6 +23,7 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.activity.DatabaseActivity;
 import org.tarndb.txn.cluster.Cluster;
+import org.tarndb.txn.status.TransactionId;
 
 /** The adapter through which SQL functions access their session. Not thread-safe. */
 final class FunctionServices implements SessionServices {
@@ -148,7 +149,10 @@ final class FunctionServices implements SessionServices {
 
     @Override
     public String transactionStatus(String id) {
-        return session.transaction().status(id);
+        return session.engine()
+                .database()
+                .status(TransactionId.parse(id.trim()))
+                .text();
     }
 
     @Override

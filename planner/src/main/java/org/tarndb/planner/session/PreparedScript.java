@@ -72,15 +72,19 @@ record PreparedScript(
     }
 
     /** Runs the statements until one fails. */
-    Result execute(DefaultSession session, Parameters parameters, Cancellation cancellation) {
+    Result execute(DefaultSession session, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
+        session.requireOpen();
+        cancellation.throwIfCancelled();
         List<Result> results = new ArrayList<>();
-
-        session.transaction().beginScript();
-        try {
-            executeAll(session, parameters, cancellation, results);
-            session.endScript(true, cancellation);
+        Cancellation timed = cancellation.newChild();
+        Cancellation.Registration timer =
+                timeoutNanos == 0 ? null : session.engine().timer().schedule(timed, timeoutNanos);
+        session.transaction().beginUnit(SessionTransaction.CommitUnit.SCRIPT);
+        try (timer) {
+            executeAll(session, parameters, timed, results);
+            session.commitUnit(timed);
         } catch (RuntimeException | Error e) {
-            session.endScript(false);
+            session.rollBackUnit();
             results.forEach(Result::discard);
             throw e;
         }

@@ -3,7 +3,6 @@ package org.tarndb.planner.session;
 import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.planner.api.Notice;
-import org.tarndb.txn.StatementBody;
 
 /** The notices that a session's running statements have sent, which a restart must not send again. Not thread-safe. */
 final class SentNotices {
@@ -33,13 +32,13 @@ final class SentNotices {
         }
     }
 
-    /** Returns a body each of whose attempts continues from the current notice. */
-    <R> StatementBody<R> withoutRepeats(StatementBody<R> body) {
-        int start = position;
-        return scope -> {
-            position = start;
-            return body.run(scope);
-        };
+    int position() {
+        return position;
+    }
+
+    /** Starts an attempt of a statement, given the {@link #position} before its first attempt. */
+    void rewind(int start) {
+        position = start;
     }
 
     /** Records a notice, and returns false if an earlier attempt has sent it at the same point. */

@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -44,19 +43,37 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
 import org.tarndb.txn.statement.RowEvaluator;
-import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.ReadView;
 
 /**
  * A session's transaction state: the open transaction, its savepoints, and the modes of the next transaction. API calls
  * and SQL statements share this state. Not thread-safe.
  *
- * <p>When auto-commit is off, or inside a <em>transaction block</em> opened by BEGIN, the first statement that needs a
- * transaction starts one. An error of SQLSTATE class 40 ends it. Outside a block, the next statement starts a new
- * transaction (ISO/IEC 9075-2, subclause 4.41.3). A block instead rejects statements until COMMIT or ROLLBACK, so that
- * the rest of a script does not run outside its intended transaction.
+ * <p>The state is a {@link Block} and a {@link CommitUnit}, which {@code docs/internals/sessions.md} draws. In every
+ * state, the first statement that needs a {@link Transaction} starts it. An error of SQLSTATE class 40 ends it. Outside
+ * a block, the next statement then starts a new one (ISO/IEC 9075-2, subclause 4.41.3).
  */
 final class SessionTransaction {
+    /** The state of the client's transaction block, like PostgreSQL's {@code TBlockState}. */
+    private enum Block {
+        NONE,
+        /** BEGIN has run, and only the client ends the transaction. */
+        OPEN,
+        /** Statements are rejected, so that the rest of a script does not run outside its intended transaction. */
+        FAILED
+    }
+
+    /** The statements that auto-commit puts in one transaction. A unit can contain the start and end of a block. */
+    enum CommitUnit {
+        STATEMENT,
+        /** A statement together with the statements that its routines and triggers run. */
+        NESTED,
+        /** The statements of a JDBC string, of the protocol messages up to Sync, or of a commit's triggers. */
+        SCRIPT,
+        /** The statements of one query message. Unlike in a script, a procedure cannot end their transaction. */
+        QUERY_MESSAGE
+    }
+
     private static final long MAX_SAVEPOINT_BYTES = Runtime.getRuntime().maxMemory() / 8;
     private static final long BYTES_PER_SAVEPOINT = 128;
 
@@ -69,47 +86,40 @@ final class SessionTransaction {
     private final SessionActivity activity;
     private final NewestDefinitions newestDefinitions = new NewestDefinitions();
     private final List<TransactionSavepoint> savepoints = new ArrayList<>();
+    private final MigrationRules migrationRules = new MigrationRules(this);
+    /** The ON COMMIT actions of temporary tables, by table ID. */
+    private final Map<Long, OnCommit> onCommit = new LinkedHashMap<>();
 
-    private ReadConsistency consistency = ReadConsistency.LINEARIZABLE;
+    private Block block = Block.NONE;
+    private CommitUnit unit = CommitUnit.STATEMENT;
+    /** The cause of the state {@link Block#FAILED}. */
+    private @Nullable TarnException blockFailure;
+
+    /** The transaction that several statements share. */
+    private @Nullable Transaction open;
+    /** The transaction of the auto-commit statement that is currently running, if it writes. */
+    private @Nullable Transaction implicit;
+    /** The transaction that holds the read snapshot of an auto-commit query, in case it runs nested statements. */
+    private @Nullable Transaction reader;
+    /** The level that was requested for {@link #open}, which runs READ UNCOMMITTED as READ COMMITTED. */
+    private IsolationLevel openIsolation = IsolationLevel.READ_COMMITTED;
+
+    private @Nullable Instant startTime;
+
+    // The settings of the session, and those that override them for the next transaction
     private boolean autoCommit = true;
+    private ReadConsistency consistency = ReadConsistency.LINEARIZABLE;
+    private long lockTimeoutNanos;
     private IsolationLevel sessionIsolation = IsolationLevel.READ_COMMITTED;
     private boolean sessionReadOnly;
-
     private Durability sessionDurability = Durability.DEFAULT;
     private @Nullable IsolationLevel nextIsolation;
     private @Nullable Boolean nextReadOnly;
-
     private @Nullable Durability nextDurability;
 
-    private @Nullable Transaction open;
-
-    private final MigrationRules migrationRules = new MigrationRules(this);
-
     private long rowsRead;
-    /** The level that was requested for {@link #open}, which runs READ UNCOMMITTED as READ COMMITTED. */
-    private IsolationLevel openIsolation = IsolationLevel.READ_COMMITTED;
-    /** The transaction of the auto-commit statement that is currently running, if it writes. */
-    private @Nullable Transaction implicit;
-
     private long effectCount;
-    /** The transaction that holds the read snapshot of an auto-commit query, in case it runs nested statements. */
-    private @Nullable Transaction reader;
-
-    private @Nullable Instant startTime;
-    /** Whether auto-commit is suspended for a string of several statements, or a statement with nested ones. */
-    private boolean inScript;
-
-    /** Whether the statements of one query message are running, none of which may end their common transaction. */
-    private boolean inStatementList;
-
-    private boolean inBlock;
-    /** The error that aborted the current transaction block, or null. */
-    private @Nullable TarnException blockFailure;
-
     private int lastSavepointId;
-    private long lockTimeoutNanos;
-    /** The ON COMMIT actions of temporary tables, by table ID. */
-    private final Map<Long, OnCommit> onCommit = new LinkedHashMap<>();
 
     /**
      * Creates the state.
@@ -133,36 +143,166 @@ final class SessionTransaction {
         this.activity = new SessionActivity(database.activity());
     }
 
-    SessionActivity activity() {
-        return activity;
+    // Transitions
+
+    private void moveTo(Block next, @Nullable TarnException cause) {
+        assert (next == Block.FAILED) == (cause != null);
+        block = next;
+        blockFailure = cause;
     }
 
-    ReadConsistency consistency() {
-        return consistency;
+    /** Starts a unit of several statements. One that has already started continues, or becomes a query message. */
+    void beginUnit(CommitUnit next) {
+        if (unit == CommitUnit.STATEMENT || next == CommitUnit.QUERY_MESSAGE) {
+            unit = next;
+        }
     }
 
-    void setConsistency(ReadConsistency consistency) {
-        this.consistency = consistency;
+    /** Keeps the transaction of an auto-commit statement open for its nested statements. */
+    void beginNested(StatementContext caller) {
+        if (commitsEachStatement()) {
+            beginUnit(CommitUnit.NESTED);
+            open = implicit != null ? implicit : reader;
+            beforeStatement(caller);
+        }
+    }
+
+    /** Ends the unit, and returns whether its transaction must end too. */
+    boolean endUnit() {
+        unit = CommitUnit.STATEMENT;
+        return commitsEachStatement();
+    }
+
+    /** Opens a transaction block. */
+    void begin(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
+        // In a script, the block takes over the implicit transaction.
+        if (block != Block.NONE || (open != null && !autoCommit)) {
+            throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
+        }
+        setModes(isolation, readOnly);
+        moveTo(Block.OPEN, null);
+        recordStart();
     }
 
     /**
-     * Brings a cluster node up to date, unless the next statement would read an existing snapshot or accepts stale
-     * data.
+     * Aborts the block, as PostgreSQL does after any error. Rolls back to the newest savepoint, or entirely if there is
+     * none, which releases the locks.
      */
-    void awaitCurrent(Cancellation cancellation) {
-        if (consistency == ReadConsistency.LINEARIZABLE && (open == null || !usesSnapshot())) {
-            database.awaitCurrent(cancellation);
+    void failBlock(TarnException error) {
+        moveTo(Block.FAILED, hasFailed() ? blockFailure : error);
+        if (savepoints.isEmpty()) {
+            abort();
+        } else {
+            undoTo(savepoints.get(savepoints.size() - 1));
         }
     }
 
-    boolean autoCommit() {
-        return autoCommit;
+    /** Updates the state if an error has ended the transaction. Must be called after every failed statement. */
+    void afterError(TarnException error) {
+        Transaction transaction = open;
+        // These errors can arise outside the transaction, from an explicit lock or planning, but must still end it.
+        boolean fatal = error.code() == ErrorCode.DEADLOCK_DETECTED
+                || error.code() == ErrorCode.MIGRATION_CONFLICT
+                || (error.code() == ErrorCode.DEPENDENCY_ROLLED_BACK && transaction != null);
+        if (!fatal && (transaction == null || transaction.isActive())) {
+            return;
+        }
+        abort();
+        if (block != Block.NONE) {
+            moveTo(Block.FAILED, error);
+        } else {
+            onAbort.run();
+        }
+    }
+
+    /** Commits and leaves the block. Fails with {@code TRANSACTION_ABORTED} if the block was already aborted. */
+    void commit(Cancellation cancellation) {
+        if (!savepoints.isEmpty()) {
+            restoreAccessMode(savepoints.get(0).becameReadOnly()); // Deferred triggers run outside the savepoints.
+        }
+        if (!hasFailed()) {
+            runDeferredWork(cancellation);
+        }
+        TarnException failure = blockFailure;
+        Transaction transaction = detach();
+        endBlock();
+        if (failure != null) {
+            throw abortedError(failure);
+        }
+        try {
+            if (transaction != null) {
+                commit(transaction, cancellation);
+            }
+        } finally {
+            locks.releaseTransactionLocksAfter(0);
+        }
+    }
+
+    /** Runs the work while the transaction is still open for its statements. Rolls back if it fails. */
+    private void runDeferredWork(Cancellation cancellation) {
+        CommitUnit before = unit;
+        beginUnit(CommitUnit.SCRIPT);
+        try {
+            deferredWork.accept(cancellation);
+        } catch (RuntimeException | Error e) {
+            rollback();
+            throw e;
+        } finally {
+            unit = before;
+        }
+    }
+
+    /**
+     * Cuts over, runs the ON COMMIT actions and commits. The transaction ends even on failure.
+     *
+     * @param cancellation ends the wait for the cut-over; the commit itself cannot be canceled
+     */
+    void commit(Transaction transaction, Cancellation cancellation) {
+        boolean runsActions = !onCommit.isEmpty() && transaction.hasChanges();
+        try {
+            transaction.cutOver(cancellation);
+            if (runsActions) {
+                transaction.execute("COMMIT", Cancellation.never(), scope -> {
+                    TableCommands.runOnCommit(onCommit, scope);
+                    return true;
+                });
+            }
+            transaction.commit();
+        } finally {
+            transaction.rollback();
+        }
+        if (runsActions) {
+            onCommit.keySet().removeIf(id -> database.confirmedVersion().table(id) == null);
+        }
+    }
+
+    void rollback() {
+        endBlock();
+        abort();
+    }
+
+    private void abort() {
+        Transaction transaction = detach();
+        if (transaction != null) {
+            transaction.rollback();
+        }
+        locks.releaseTransactionLocksAfter(0);
+    }
+
+    private @Nullable Transaction detach() {
+        Transaction transaction = open;
+        open = null;
+        startTime = null;
+        keepSavepoints(0);
+        return transaction;
+    }
+
+    private void endBlock() {
+        moveTo(Block.NONE, null);
+        clearNextModes();
     }
 
     void setAutoCommit(boolean on) {
-        if (on == autoCommit) {
-            return;
-        }
         try {
             if (isOpen()) {
                 commit(Cancellation.never());
@@ -173,61 +313,53 @@ final class SessionTransaction {
         }
     }
 
+    // State
+
+    boolean autoCommit() {
+        return autoCommit;
+    }
+
     /** Returns whether the next statement would run in its own transaction. */
     boolean commitsEachStatement() {
-        return autoCommit && !inBlock && !inScript;
+        return autoCommit && block == Block.NONE && unit == CommitUnit.STATEMENT;
     }
 
-    void beginScript() {
-        inScript = true;
-    }
-
-    /** Suspends auto-commit like {@link #beginScript}, and keeps the transaction of the running statement open. */
-    void beginScriptInStatement() {
-        inScript = true;
-        open = implicit != null ? implicit : reader;
-    }
-
-    void beginStatementList() {
-        inStatementList = true;
+    /** Returns whether the outermost statement must commit for its nested statements. */
+    boolean commitsAfterNested() {
+        return unit == CommitUnit.NESTED;
     }
 
     /** Returns whether the next statement starts its own transaction, which a procedure may end. */
     boolean isOwnedByNextStatement() {
-        return autoCommit && startTime == null && !inStatementList;
+        return isAlone() && startTime == null;
     }
 
     /** Returns whether the running statement is in auto-commit mode and the only one of its query message. */
     boolean isAlone() {
-        return autoCommit && !inStatementList;
-    }
-
-    void endScript() {
-        inStatementList = false;
-        inScript = false;
+        return autoCommit && unit != CommitUnit.QUERY_MESSAGE;
     }
 
     boolean isOpen() {
-        return inBlock || open != null || locks.transactionLockCount() > 0;
+        return block != Block.NONE || open != null || locks.transactionLockCount() > 0;
     }
 
     /** Returns whether the client must end the current transaction. */
     boolean isInBlock() {
-        return inBlock || (!autoCommit && isOpen());
+        return block != Block.NONE || (!autoCommit && isOpen());
     }
 
     /** Returns whether a commit would fire triggers. */
     boolean hasDeferredTriggers() {
-        return open != null && blockFailure == null && open.hasDeferredTriggers();
+        return open != null && !hasFailed() && open.hasDeferredTriggers();
     }
 
     boolean hasFailed() {
-        return blockFailure != null;
+        return block == Block.FAILED;
     }
 
     /** Returns whether the block has failed, and no savepoint can revive it. */
     boolean isAborted() {
-        return blockFailure != null && savepoints.isEmpty();
+        return hasFailed() && savepoints.isEmpty();
     }
 
     void requireNotFailed() {
@@ -236,29 +368,16 @@ final class SessionTransaction {
         }
     }
 
-    /**
-     * Aborts the block, as PostgreSQL does after any error. Rolls back to the newest savepoint, or entirely if there is
-     * none, which releases the locks.
-     */
-    void failBlock(TarnException error) {
-        inBlock = true;
-        if (blockFailure == null) {
-            blockFailure = error;
-        }
-        if (savepoints.isEmpty()) {
-            abort();
-        } else {
-            undoTo(savepoints.get(savepoints.size() - 1));
-        }
+    private static TarnException abortedError(TarnException failure) {
+        return new TarnException(
+                        ErrorCode.TRANSACTION_ABORTED,
+                        "current transaction is aborted, commands ignored until end of transaction block",
+                        failure)
+                .withDetail("The transaction failed with: " + failure.primaryMessage() + ".")
+                .withHint("Issue ROLLBACK and retry the transaction.");
     }
 
-    IsolationLevel sessionIsolation() {
-        return sessionIsolation;
-    }
-
-    boolean sessionReadOnly() {
-        return sessionReadOnly;
-    }
+    // Locks
 
     SessionLocks locks() {
         return locks;
@@ -353,13 +472,19 @@ final class SessionTransaction {
         }
     }
 
+    // Reads and effects of statements
+
+    SessionActivity activity() {
+        return activity;
+    }
+
     void setOnCommit(long tableId, OnCommit action) {
         onCommit.put(tableId, action);
     }
 
     /** Returns the newest committed catalog with the changes of the running transaction. */
     Catalog latestCatalog() {
-        Transaction transaction = open != null ? open : implicit;
+        Transaction transaction = writing();
         return transaction == null ? database.confirmedVersion().catalog() : transaction.catalog();
     }
 
@@ -374,7 +499,7 @@ final class SessionTransaction {
 
     void onSideEffect(boolean onlyGaps) {
         countEffect();
-        Transaction transaction = open != null ? open : implicit;
+        Transaction transaction = writing();
         if (transaction != null) {
             transaction.onSideEffect(onlyGaps);
         }
@@ -382,7 +507,7 @@ final class SessionTransaction {
 
     /** Returns the transaction that a statement's reads belong to, or null if no DDL can follow them in it. */
     private @Nullable Transaction readingTransaction() {
-        return open != null ? open : implicit != null ? implicit : reader;
+        return writing() != null ? writing() : reader;
     }
 
     /** See {@link Transaction#open(SequenceDef, boolean, Cancellation)}. */
@@ -462,8 +587,25 @@ final class SessionTransaction {
     }
 
     boolean hasChanges() {
-        Transaction transaction = open;
-        return transaction != null && transaction.hasChanges();
+        return open != null && open.hasChanges();
+    }
+
+    // Modes
+
+    ReadConsistency consistency() {
+        return consistency;
+    }
+
+    void setConsistency(ReadConsistency consistency) {
+        this.consistency = consistency;
+    }
+
+    IsolationLevel sessionIsolation() {
+        return sessionIsolation;
+    }
+
+    boolean sessionReadOnly() {
+        return sessionReadOnly;
     }
 
     IsolationLevel isolation() {
@@ -476,18 +618,14 @@ final class SessionTransaction {
     }
 
     boolean readOnly() {
-        Transaction transaction = open;
-        return transaction != null
-                ? transaction.isReadOnly() || transaction.becameReadOnly()
+        return open != null
+                ? open.isReadOnly() || open.becameReadOnly()
                 : nextReadOnly != null ? nextReadOnly : sessionReadOnly;
     }
 
     /** Returns the durability mode of the open transaction, or else of the next one. */
     Durability durability() {
-        Transaction transaction = open;
-        return transaction != null
-                ? transaction.durability()
-                : nextDurability != null ? nextDurability : sessionDurability;
+        return open != null ? open.durability() : nextDurability != null ? nextDurability : sessionDurability;
     }
 
     void setSessionDurability(Durability durability) {
@@ -501,14 +639,14 @@ final class SessionTransaction {
     }
 
     void setSessionIsolation(IsolationLevel isolation) {
-        if (inBlock) {
+        if (block != Block.NONE) {
             nextIsolation = isolation(); // The block keeps its level, even before its first statement.
         }
         sessionIsolation = isolation;
     }
 
     void setSessionReadOnly(boolean readOnly) {
-        if (inBlock) {
+        if (block != Block.NONE) {
             nextReadOnly = readOnly();
         }
         sessionReadOnly = readOnly;
@@ -552,17 +690,16 @@ final class SessionTransaction {
         }
     }
 
-    /** Opens a transaction block. */
-    void begin(@Nullable IsolationLevel isolation, @Nullable Boolean readOnly) {
-        // In a script, the block takes over the implicit transaction.
-        if (inBlock || (open != null && !autoCommit)) {
-            throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "there is already a transaction in progress");
+    // Views and transactions
+
+    /**
+     * Brings a cluster node up to date, unless the next statement would read an existing snapshot or accepts stale
+     * data.
+     */
+    void awaitCurrent(Cancellation cancellation) {
+        if (consistency == ReadConsistency.LINEARIZABLE && (open == null || !usesSnapshot())) {
+            database.awaitCurrent(cancellation);
         }
-        if (isolation != null || readOnly != null) {
-            setModes(isolation, readOnly);
-        }
-        inBlock = true;
-        recordStart();
     }
 
     /** Returns the open transaction's view, or else the newest confirmed version. Never starts a transaction. */
@@ -571,8 +708,7 @@ final class SessionTransaction {
             // A statement that has waited for DDL reads a prepared version, and so must its triggers and functions.
             return implicit != null && implicit.isActive() ? implicit.view() : database.confirmed();
         }
-        Transaction transaction = open;
-        return transaction == null ? database.confirmed() : transaction.view();
+        return open == null ? database.confirmed() : open.view();
     }
 
     /** Returns the view with which to plan a statement that reads another one. See {@link NewestDefinitions}. */
@@ -582,9 +718,8 @@ final class SessionTransaction {
 
     /** Waits until the catalog of {@link #view} is confirmed, and throws DEPENDENCY_ROLLED_BACK if it never will be. */
     void awaitDependencies(Cancellation cancellation) {
-        Transaction transaction = open;
-        if (transaction != null && transaction.isActive()) {
-            transaction.awaitDependencies(cancellation);
+        if (open != null && open.isActive()) {
+            open.awaitDependencies(cancellation);
         }
     }
 
@@ -629,7 +764,7 @@ final class SessionTransaction {
 
     /** Rejects a nested statement that would see the incomplete rows of a table that its caller is rewriting. */
     void requireNoRewrite(PlannedStatement statement) {
-        Transaction transaction = open != null ? open : implicit;
+        Transaction transaction = writing();
         TableDef table = transaction == null ? null : transaction.rewrittenTable();
         if (table != null && statement.usesTable(table.id())) {
             throw new TarnException(
@@ -639,24 +774,30 @@ final class SessionTransaction {
         }
     }
 
-    /** Starts the transaction of an auto-commit statement. The caller must end it and call {@link #endStatement}. */
-    Transaction beginForStatement() {
-        Transaction transaction = beginNew();
-        implicit = transaction;
-        return transaction;
+    /**
+     * Starts the transaction of an auto-commit statement. The caller must end it and call {@link #endImplicit}.
+     *
+     * @param failed the previous attempt, whose modes are kept, or null
+     */
+    Transaction beginImplicit(@Nullable Transaction failed) {
+        implicit = failed == null
+                ? beginNew()
+                : attach(database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator), failed.durability());
+        return implicit;
     }
 
-    /** Returns the transaction of the writing statement that is running. */
-    Transaction running() {
-        return Objects.requireNonNull(open != null ? open : implicit);
+    void endImplicit() {
+        implicit = null;
+    }
+
+    /** Returns the transaction that the running statement would write in, if it has started. */
+    @Nullable
+    Transaction writing() {
+        return open != null ? open : implicit;
     }
 
     boolean hasImplicitTransaction() {
         return implicit != null || reader != null;
-    }
-
-    void endStatement() {
-        implicit = null;
     }
 
     private Transaction beginNew() {
@@ -670,31 +811,23 @@ final class SessionTransaction {
                 },
                 readOnly(),
                 rowEvaluator);
-        locks.attach(transaction);
-        transaction.setActivity(activity);
-        transaction.setWriteListener(migrationRules.writeListener());
-        transaction.setLockTimeoutNanos(lockTimeoutNanos);
-        transaction.setDurability(durability());
+        attach(transaction, durability());
         clearNextModes();
         return transaction;
     }
 
-    /** Starts a transaction for retrying an auto-commit statement, with the modes of the failed attempt. */
-    Transaction beginRetry(Transaction failed) {
-        Transaction transaction = database.begin(failed.isolation(), failed.isReadOnly(), rowEvaluator);
+    private Transaction attach(Transaction transaction, Durability durability) {
         locks.attach(transaction);
         transaction.setActivity(activity);
         transaction.setWriteListener(migrationRules.writeListener());
         transaction.setLockTimeoutNanos(lockTimeoutNanos);
-        transaction.setDurability(failed.durability());
-        implicit = transaction;
+        transaction.setDurability(durability);
         return transaction;
     }
 
     private void clearNextModes() {
         nextIsolation = null;
         nextReadOnly = null;
-
         nextDurability = null;
     }
 
@@ -720,11 +853,8 @@ final class SessionTransaction {
 
     @Nullable
     String currentId() {
-        Transaction transaction = open != null ? open : implicit;
-        if (transaction == null) {
-            return null;
-        }
-        return transaction.discloseId().toString();
+        Transaction transaction = writing();
+        return transaction == null ? null : transaction.discloseId().toString();
     }
 
     String requireId() {
@@ -737,118 +867,7 @@ final class SessionTransaction {
         return id;
     }
 
-    String status(String id) {
-        return database.status(TransactionId.parse(id.trim())).text();
-    }
-
-    private static TarnException abortedError(TarnException failure) {
-        return new TarnException(
-                        ErrorCode.TRANSACTION_ABORTED,
-                        "current transaction is aborted, commands ignored until end of transaction block",
-                        failure)
-                .withDetail("The transaction failed with: " + failure.primaryMessage() + ".")
-                .withHint("Issue ROLLBACK and retry the transaction.");
-    }
-
-    /** Updates the state if an error has ended the transaction. Must be called after every failed statement. */
-    void afterError(TarnException error) {
-        Transaction transaction = open;
-        // These errors can arise outside the transaction, from an explicit lock or planning, but must still end it.
-        boolean fatal = error.code() == ErrorCode.DEADLOCK_DETECTED
-                || error.code() == ErrorCode.MIGRATION_CONFLICT
-                || (error.code() == ErrorCode.DEPENDENCY_ROLLED_BACK && transaction != null);
-        if (!fatal && (transaction == null || transaction.isActive())) {
-            return;
-        }
-        abort();
-        if (inBlock) {
-            blockFailure = error;
-        } else {
-            onAbort.run();
-        }
-    }
-
-    /** Commits and leaves the block. Fails with {@code TRANSACTION_ABORTED} if the block was already aborted. */
-    void commit(Cancellation cancellation) {
-        if (!savepoints.isEmpty()) {
-            restoreAccessMode(savepoints.get(0).becameReadOnly()); // Deferred triggers run outside the savepoints.
-        }
-        if (blockFailure == null) {
-            runDeferredWork(cancellation);
-        }
-        Transaction transaction = open;
-        TarnException failure = blockFailure;
-        end();
-        endBlock();
-        if (failure != null) {
-            throw abortedError(failure);
-        }
-        try {
-            if (transaction != null) {
-                commit(transaction, cancellation);
-            }
-        } finally {
-            locks.releaseTransactionLocksAfter(0);
-        }
-    }
-
-    /** Runs the work while the transaction is still open for its statements. Rolls back if it fails. */
-    private void runDeferredWork(Cancellation cancellation) {
-        boolean wasInScript = inScript;
-        inScript = true;
-        try {
-            deferredWork.accept(cancellation);
-        } catch (RuntimeException | Error e) {
-            rollback();
-            throw e;
-        } finally {
-            inScript = wasInScript;
-        }
-    }
-
-    /**
-     * Cuts over, runs the ON COMMIT actions and commits. The transaction ends even on failure.
-     *
-     * @param cancellation ends the wait for the cut-over; the commit itself cannot be canceled
-     */
-    void commit(Transaction transaction, Cancellation cancellation) {
-        boolean runsActions = !onCommit.isEmpty() && transaction.hasChanges();
-        try {
-            transaction.cutOver(cancellation);
-            if (runsActions) {
-                transaction.execute("COMMIT", Cancellation.never(), scope -> {
-                    TableCommands.runOnCommit(onCommit, scope);
-                    return true;
-                });
-            }
-            transaction.commit();
-        } finally {
-            transaction.rollback();
-        }
-        if (runsActions) {
-            onCommit.keySet().removeIf(id -> database.confirmedVersion().table(id) == null);
-        }
-    }
-
-    void rollback() {
-        endBlock();
-        abort();
-    }
-
-    private void abort() {
-        Transaction transaction = open;
-        end();
-        if (transaction != null) {
-            transaction.rollback();
-        }
-        locks.releaseTransactionLocksAfter(0);
-    }
-
-    private void end() {
-        open = null;
-        startTime = null;
-        keepSavepoints(0);
-    }
+    // Savepoints
 
     /** Discards all but the oldest {@code count} savepoints. */
     private void keepSavepoints(int count) {
@@ -863,14 +882,8 @@ final class SessionTransaction {
         return savepoints.isEmpty() ? 0 : savepoints.get(savepoints.size() - 1).totalBytes();
     }
 
-    private void endBlock() {
-        inBlock = false;
-        blockFailure = null;
-        clearNextModes();
-    }
-
     private void requireBlock() {
-        if (autoCommit && !inBlock) {
+        if (autoCommit && block == Block.NONE) {
             throw new TarnException(
                             ErrorCode.NO_ACTIVE_TRANSACTION, "savepoints can only be used in transaction blocks")
                     .withHint("Use BEGIN or disable auto-commit.");
@@ -924,7 +937,7 @@ final class SessionTransaction {
         undoTo(savepoints.get(index));
         restoreAccessMode(savepoints.get(index).becameReadOnly());
         keepSavepoints(index + 1);
-        blockFailure = null;
+        moveTo(hasFailed() ? Block.OPEN : block, null);
     }
 
     private void undoTo(TransactionSavepoint savepoint) {

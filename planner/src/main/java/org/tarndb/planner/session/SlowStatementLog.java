@@ -1,14 +1,12 @@
 package org.tarndb.planner.session;
 
 import java.util.Locale;
-import java.util.function.Supplier;
 import org.tarndb.parser.script.Highlighter;
-import org.tarndb.planner.api.Result;
-import org.tarndb.planner.api.Rows;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.Database;
 
 /** The measurement of one execution for {@code log_min_duration_statement}. Not thread-safe. */
-final class SlowStatementLog {
+final class SlowStatementLog implements Cancellation.Registration {
     static final String SETTING = "log_min_duration_statement";
 
     private static final System.Logger LOGGER = System.getLogger("org.tarndb.statement");
@@ -20,29 +18,16 @@ final class SlowStatementLog {
     private final long startNanos;
     private boolean finished;
 
-    private SlowStatementLog(Database database, String sql, long thresholdNanos) {
+    SlowStatementLog(Database database, String sql, long thresholdNanos) {
         this.database = database;
         this.sql = sql;
         this.thresholdNanos = thresholdNanos;
         this.startNanos = database.env().clock().nanoTime();
     }
 
-    /** Runs a statement and logs it if it is slow, even if it fails. A query runs until its rows are read or closed. */
-    static Result measure(Database database, String sql, long thresholdNanos, Supplier<Result> execution) {
-        SlowStatementLog log = new SlowStatementLog(database, sql, thresholdNanos);
-        Rows rows = null;
-        try {
-            Result result = execution.get();
-            rows = result.rows();
-            return rows == null ? result : Result.ofRows(new RowsWithCleanup(rows, log::finish, false));
-        } finally {
-            if (rows == null) {
-                log.finish();
-            }
-        }
-    }
-
-    private void finish() {
+    /** Logs the statement if it was slow. Idempotent. */
+    @Override
+    public void close() {
         long nanos = database.env().clock().nanoTime() - startNanos;
         if (!finished && nanos >= thresholdNanos) {
             LOGGER.log(

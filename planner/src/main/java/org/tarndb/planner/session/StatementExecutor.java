@@ -1,7 +1,5 @@
 package org.tarndb.planner.session;
 
-import java.io.Reader;
-import java.io.Writer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashSet;
@@ -23,7 +21,6 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.SessionLiterals;
-import org.tarndb.planner.api.BinaryCopyStream;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -68,9 +65,9 @@ import org.tarndb.txn.statement.StackDepth;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * The part of a session that runs prepared statements. It applies timeouts and auto-commit, and dispatches each
- * statement by the kind of its plan. Running statements form a stack of {@link StatementContext}s, of which only the
- * outermost ends the transaction. Not thread-safe.
+ * The part of a session that runs prepared statements. {@link #execute} shows the life of a statement. Running
+ * statements form a stack of {@link StatementContext}s, of which only the outermost ends the transaction. Not
+ * thread-safe.
  */
 final class StatementExecutor {
     /** The timeout that also disables {@code statement_timeout}, for callers that apply it themselves. */
@@ -79,18 +76,35 @@ final class StatementExecutor {
     /** The maximum number of attempts for an auto-commit statement that conflicts with concurrent schema changes. */
     private static final int MAX_ATTEMPTS = 10;
 
-    private enum Mode {
+    /** The state of the client's statement. */
+    private enum Phase {
+        /** None is running, but fetching the rows of a streaming query can run read-only nested statements. */
+        IDLE,
+        /** It runs in a transaction that it cannot end. */
+        ATOMIC,
+        /** It has started its transaction, so a procedure may end it. */
+        NON_ATOMIC
+    }
+
+    /** A method of {@link Transaction} that runs a statement, such as {@link Transaction#execute}. */
+    interface TransactionCall<B, R> {
+        R run(Transaction transaction, String description, Cancellation cancellation, StatementBody<B> body);
+    }
+
+    enum Mode {
         NORMAL,
         /** A query whose locks and side effects occur only for the fetched rows. */
         CURSOR,
-        /** A protocol cursor, which may precompute values that do not depend on the session. */
-        PORTAL,
         /** A query that reads its caller's read snapshot. */
         READ_ONLY,
         READ_ONLY_CURSOR;
 
+        static Mode of(boolean readOnly, boolean cursor) {
+            return readOnly ? (cursor ? READ_ONLY_CURSOR : READ_ONLY) : (cursor ? CURSOR : NORMAL);
+        }
+
         boolean isCursor() {
-            return this == CURSOR || this == PORTAL || this == READ_ONLY_CURSOR;
+            return this == CURSOR || this == READ_ONLY_CURSOR;
         }
 
         boolean isReadOnly() {
@@ -108,34 +122,17 @@ final class StatementExecutor {
     private final StatementContext.Host host;
 
     // The client's options for its next statements.
+    final StatementContext.CopyStreams copyStreams = new StatementContext.CopyStreams();
     long maxRows;
-
-    @Nullable
-    Reader copyInput;
-
-    @Nullable
-    Writer copyOutput;
-
-    @Nullable
-    BinaryCopyStream binaryCopy;
 
     /** Whether the client reports the end of each auto-commit statement, which can still fail while it sends rows. */
     boolean endsAtSync;
 
+    private Phase phase = Phase.IDLE;
     /** The innermost running statement, or null. */
     private @Nullable StatementContext running;
-    /** The client's running statement. It is null while the client fetches the rows of a streaming query. */
-    private @Nullable StatementContext outermost;
     /** The number of running statements that a function or a DO block has started. */
     private int calls;
-
-    /** The row limit of the nested statement that is about to run. */
-    private long nestedMaxRows;
-
-    private boolean autoCommitSuspended;
-
-    /** Whether the outermost statement has started its transaction, so that a procedure may end it. */
-    private boolean ownsTransaction;
 
     private int subtransactions;
 
@@ -159,79 +156,177 @@ final class StatementExecutor {
         this.readOnlyAccess = access.asReadOnly();
         this.host = new StatementContext.Host(
                 engine.database(),
+                settings::info,
                 session.memory(),
                 session::warn,
                 transaction::onRowsRead,
                 transaction.activity(),
+                copyStreams,
                 Nested::new);
     }
 
-    Result execute(PreparedScript script, Parameters parameters, long timeoutNanos, Cancellation cancellation) {
-        session.requireOpen();
-        cancellation.throwIfCancelled();
-        Cancellation timed = cancellation.newChild();
-        try (Cancellation.Registration timer =
-                timeoutNanos == 0 ? null : engine.timer().schedule(timed, timeoutNanos)) {
-            return script.execute(session, parameters, timed);
-        }
-    }
-
     /**
-     * Executes a client's statement, or the one that EXECUTE or a cursor stands for.
+     * Executes a statement. Every statement passes through these steps, whether a client or a routine has sent it.
      *
-     * @param onDemand whether locks and side effects occur only for the rows that are fetched
+     * @param routine the statement whose function or DO block runs this one, or null
+     * @param routineMaxRows the number of rows that the routine reads, or 0 for all
      */
     Result execute(
-            DefaultPreparedSql prepared,
+            DefaultPreparedSql statement,
             Parameters parameters,
             long timeoutNanos,
             Cancellation cancellation,
-            boolean onDemand) {
-        session.requireOpen();
-        cancellation.throwIfCancelled();
-        Mode mode = !onDemand ? Mode.NORMAL : running == null ? Mode.PORTAL : Mode.CURSOR;
-        if (running != null && transaction.hasImplicitTransaction()) {
-            suspendAutoCommit(running); // A listener or a COPY stream is using the connection.
-        }
-        long thresholdNanos = running == null ? settings.slowStatementNanos() : -1;
-        return thresholdNanos < 0
-                ? execute(prepared, parameters, limitNanos(timeoutNanos), cancellation, running, mode)
-                : SlowStatementLog.measure(
-                        engine.database(),
-                        prepared.sql(),
-                        thresholdNanos,
-                        () -> execute(prepared, parameters, limitNanos(timeoutNanos), cancellation, null, mode));
-    }
-
-    private Result execute(
-            DefaultPreparedSql prepared,
-            Parameters parameters,
-            long limitNanos,
-            Cancellation cancellation,
-            @Nullable StatementContext caller,
-            Mode mode) {
+            Mode mode,
+            @Nullable StatementContext routine,
+            long routineMaxRows) {
+        StatementContext caller = routine != null ? routine : admit(cancellation);
+        SlowStatementLog log = caller == null && settings.slowStatementNanos() >= 0
+                ? new SlowStatementLog(engine.database(), statement.sql(), settings.slowStatementNanos())
+                : null;
         Cancellation.Registration timer = null;
-        Rows rows = null;
+        Result result = null;
         try {
-            prepared.followSearchPath(cancellation);
-            requireParameters(prepared, parameters);
-            if (limitNanos == 0 || isInstant(prepared)) {
-                return executeInFrame(prepared, parameters, cancellation, caller, mode);
+            // 1. Bind the parameters and start the timeout.
+            statement.followSearchPath(cancellation);
+            requireParameters(statement, parameters);
+            long limitNanos = limitNanos(timeoutNanos);
+            if (limitNanos != 0 && !isInstant(statement)) {
+                // The timer may fire late, when the caller is already reusing its cancellation for the next execution.
+                cancellation = cancellation.newChild();
+                timer = engine.timer().schedule(cancellation, limitNanos);
             }
-            // The timer may fire late, when the caller is already reusing its cancellation for the next execution.
-            Cancellation timed = cancellation.newChild();
-            timer = engine.timer().schedule(timed, limitNanos);
-            Result result = executeInFrame(prepared, parameters, timed, caller, mode);
-            rows = result.rows();
-            return rows == null ? result : Result.ofRows(new RowsWithCleanup(rows, timer::close, false));
+            DefaultPreparedSql prepared =
+                    statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
+
+            // 2. Push the statement.
+            StatementContext context = newContext(prepared.planArguments(parameters), cancellation);
+            context.enter(caller, mode.isReadOnly());
+            StatementContext outer = running;
+            SessionSettings.Snapshot settingsBefore = settings.snapshot();
+            Pin pin = pinFor(prepared);
+            boolean succeeded = false;
+            Result outcome;
+            try {
+                running = context;
+                if (caller == null) {
+                    phase = transaction.isOwnedByNextStatement() ? Phase.NON_ATOMIC : Phase.ATOMIC;
+                }
+                transaction.beforeStatement(context);
+
+                // 3. Run the plan. Each branch validates it against the data that it reads.
+                StatementPlan plan = beforeRun(prepared, context, mode);
+                boolean exports = prepared.planned().plan() instanceof ExportPlan;
+                long limit = exports ? 0 : caller == null ? maxRows : routineMaxRows;
+                if (plan instanceof QueryPlan) {
+                    outcome = query(prepared, context, mode, limit);
+                } else if (plan instanceof CommandPlan) {
+                    outcome = command(prepared, context);
+                } else {
+                    StatementBody<Result> body = writeBody(prepared, context, mode, limit);
+                    outcome = inTransaction(prepared, false, prepared.sql(), cancellation, body, Transaction::execute);
+                }
+                if (prepared.planned().plan() instanceof ExportPlan export) {
+                    try (Rows rows = Objects.requireNonNull(outcome.rows())) {
+                        outcome = Result.ofCount(export.export(rows, context));
+                    }
+                }
+
+                // 4. Commit, if nested statements have postponed the auto-commit.
+                if (caller == null && transaction.commitsAfterNested()) {
+                    session.commitUnit(cancellation);
+                }
+                succeeded = true;
+            } finally {
+                // 5. Pop the statement, and undo it if it has failed.
+                running = outer;
+                if (!mode.isCursor()) {
+                    context.freezeSession(); // A cursor computes each row with the user and settings of its FETCH.
+                }
+                if (caller == null) {
+                    endOutermost(succeeded);
+                }
+                if (!succeeded) {
+                    if (caller != null || !transaction.commitsEachStatement()) {
+                        settings.rollbackTo(settingsBefore);
+                    }
+                    release(Result.ofCount(0), context, pin);
+                }
+            }
+
+            // 6. Release the resources, now or after the last row.
+            result = release(outcome, context, pin);
         } catch (TarnException e) {
             afterError(e);
-            throw session.identity().redact(e, prepared);
+            throw session.identity().redact(e, statement);
         } finally {
-            if (timer != null && rows == null) {
-                timer.close();
-            }
+            result = closeAfter(closeAfter(result, timer), log);
         }
+        return Objects.requireNonNull(result);
+    }
+
+    /** Accepts a statement that no routine has sent, and returns its caller, such as EXECUTE, if it has one. */
+    private @Nullable StatementContext admit(Cancellation cancellation) {
+        session.requireOpen();
+        cancellation.throwIfCancelled();
+        if (running != null && transaction.hasImplicitTransaction()) {
+            transaction.beginNested(running); // A listener or a COPY stream is using the connection.
+        }
+        return running;
+    }
+
+    private void endOutermost(boolean succeeded) {
+        Runnable undo = undoNested;
+        phase = Phase.IDLE;
+        undoNested = null;
+        if (!statementCursors.isEmpty()) {
+            statementCursors.forEach(session.objects()::closePortal);
+            statementCursors.clear();
+        }
+        if (transaction.commitsAfterNested()) {
+            session.rollBackUnit();
+        } else if (!succeeded && undo != null) {
+            undo.run();
+        }
+        if (transaction.commitsEachStatement()) {
+            if (!endsAtSync) {
+                transaction.activity().endTransaction(succeeded);
+            }
+            settings.endTransaction(succeeded);
+            transaction.locks().releaseTransactionLocksAfter(0);
+        }
+    }
+
+    /** Releases the resources that a result does not need, and returns a result that releases the others. */
+    private Result release(Result result, StatementContext context, Pin pin) {
+        Rows rows = result.rows();
+        if (rows == null || !rows.isStreaming()) {
+            pin.close();
+            context.setView(null);
+        } else if (pin != Pin.NONE) {
+            context.memory().hold(pin);
+            Rows pinned = new RowsWithCleanup(rows, context::close, true);
+            // If older readers already retain too much heap, reading to the end releases the read snapshot.
+            long retainedBytes = engine.database().stores().directory().retainedHeapBytes();
+            return Result.ofRows(
+                    retainedBytes > engine.database().memory().limitBytes() ? session.materialize(pinned, 0) : pinned);
+        }
+        if (rows == null) {
+            context.close();
+            return result;
+        }
+        // Validating the plan has already opened every table snapshot that the rows will read.
+        return context.holdsResources() ? Result.ofRows(new RowsWithCleanup(rows, context::close, true)) : result;
+    }
+
+    /** Stops a timer after the last row of a result, or now if there are no rows. */
+    private static @Nullable Result closeAfter(@Nullable Result result, Cancellation.@Nullable Registration timer) {
+        if (timer != null) {
+            if (result != null && result.rows() != null) {
+                return Result.ofRows(new RowsWithCleanup(result.rows(), timer::close, false));
+            }
+            timer.close();
+        }
+        return result;
     }
 
     /** Ends the transaction if an error requires it. A nested statement leaves that to the outermost one. */
@@ -278,97 +373,6 @@ final class StatementExecutor {
                 && planned.isValidFor(transaction.view());
     }
 
-    private Result executeInFrame(
-            DefaultPreparedSql statement,
-            Parameters parameters,
-            Cancellation cancellation,
-            @Nullable StatementContext caller,
-            Mode mode) {
-        DefaultPreparedSql prepared =
-                statement.accepts(parameters) ? statement : statement.forValues(parameters, cancellation);
-        StatementContext context = newContext(prepared.planArguments(parameters), cancellation);
-        context.enter(caller, mode.isReadOnly());
-        if (caller == null) {
-            context.setCopyStreams(copyInput, copyOutput, binaryCopy);
-            ownsTransaction = transaction.isOwnedByNextStatement();
-        }
-        transaction.beforeStatement(context);
-        SessionSettings.Snapshot settingsBefore = settings.snapshot();
-        Pin pin = pinFor(prepared);
-        StatementContext outer = running;
-        Result result = null;
-        try {
-            running = context;
-            outermost = caller == null ? context : outermost;
-            Result completed =
-                    export(run(prepared, context, mode), prepared.planned().plan(), context);
-            if (caller == null && autoCommitSuspended) {
-                autoCommitSuspended = false;
-                session.endScript(true, cancellation);
-            }
-            result = completed;
-        } finally {
-            running = outer;
-            if (!mode.isCursor()) {
-                context.freezeSession(); // A cursor computes each row with the user and settings of its FETCH.
-            }
-            if (caller == null) {
-                endOutermost(result != null);
-            }
-            if (result == null && (caller != null || !transaction.commitsEachStatement())) {
-                settings.rollbackTo(settingsBefore);
-            }
-            if (result == null || result.rows() == null || !result.rows().isStreaming()) {
-                pin.close();
-                context.setView(null);
-            }
-            if (result == null || result.rows() == null) {
-                context.close();
-            }
-        }
-        Rows rows = result.rows();
-        if (rows != null && pin != Pin.NONE && rows.isStreaming()) {
-            context.memory().hold(pin);
-            return Result.ofRows(limitRetainedMemtables(new RowsWithCleanup(rows, context::close, true)));
-        }
-        // Validating the plan has already opened every table snapshot that the rows will read.
-        return rows != null && context.holdsResources()
-                ? Result.ofRows(new RowsWithCleanup(rows, context::close, true))
-                : result;
-    }
-
-    private void endOutermost(boolean succeeded) {
-        Runnable undo = undoNested;
-        outermost = null;
-        undoNested = null;
-        if (!statementCursors.isEmpty()) {
-            statementCursors.forEach(session.objects()::closePortal);
-            statementCursors.clear();
-        }
-        if (autoCommitSuspended) {
-            autoCommitSuspended = false;
-            session.endScript(false);
-        } else if (!succeeded && undo != null) {
-            undo.run();
-        }
-        if (transaction.commitsEachStatement()) {
-            if (!endsAtSync) {
-                transaction.activity().endTransaction(succeeded);
-            }
-            settings.endTransaction(succeeded);
-            transaction.locks().releaseTransactionLocksAfter(0);
-        }
-    }
-
-    /** Reads a result to its end, which releases its read snapshot, if older readers already retain too much heap. */
-    private Rows limitRetainedMemtables(Rows rows) {
-        Database database = engine.database();
-        return database.stores().directory().retainedHeapBytes()
-                        > database.memory().limitBytes()
-                ? session.materialize(rows, 0)
-                : rows;
-    }
-
     /**
      * Pins the runs that a statement and its result may read. A command without a result reads only in
      * transactions, which have their own pins. It must not hold disk space while it waits for a build or a compaction.
@@ -379,17 +383,8 @@ final class StatementExecutor {
                 : engine.database().stores().pin();
     }
 
-    /** Passes the rows of COPY TO to their destination. Returns the result of any other statement unchanged. */
-    private static Result export(Result result, StatementPlan plan, StatementContext context) {
-        if (!(plan instanceof ExportPlan export)) {
-            return result;
-        }
-        try (Rows rows = Objects.requireNonNull(result.rows())) {
-            return Result.ofCount(export.export(rows, context));
-        }
-    }
-
-    private Result run(DefaultPreparedSql prepared, StatementContext context, Mode mode) {
+    /** Takes the steps that must precede the choice of a read snapshot, and returns the plan to dispatch on. */
+    private StatementPlan beforeRun(DefaultPreparedSql prepared, StatementContext context, Mode mode) {
         StatementPlan plan = prepared.planned().executable();
         boolean exports = plan != prepared.planned().plan();
         if (mode.isReadOnly() && (exports || !(plan instanceof QueryPlan))) {
@@ -402,25 +397,12 @@ final class StatementExecutor {
         if (fixed != null && !fixed.accepts(context.parameters())) {
             fixed.convert(preparer.planningView(prepared.parsed()).catalog(), context);
         }
-        applyMigrationRules(prepared, context);
-        long limit = exports ? 0 : context == outermost ? maxRows : nestedMaxRows;
-        nestedMaxRows = 0;
-        if (plan instanceof QueryPlan) {
-            return query(prepared, context, mode, limit);
-        }
-        if (plan instanceof LockingPlan) {
-            return lock(prepared, context, mode, limit);
-        }
-        return plan instanceof CommandPlan ? command(prepared, context) : write(prepared, context);
-    }
-
-    private void applyMigrationRules(DefaultPreparedSql prepared, StatementContext context) {
         MigrationRules rules = transaction.migrationRules();
         Statement statement = prepared.parsed().statement();
-        rules.beforeStatement(statement, settings.onlineDdl(), context == outermost);
+        rules.beforeStatement(statement, settings.onlineDdl(), context.isOutermost());
         if (settings.onlineDdl() != OnlineDdl.OFF
                 && (statement instanceof DoBlock || statement instanceof CallProcedure)) {
-            suspendAutoCommit(context); // The reads before its first DDL must belong to the transaction.
+            transaction.beginNested(context); // The reads before its first DDL must belong to the transaction.
         }
         if (rules.appliesTo(prepared)) {
             try (Pin pin = engine.database().stores().pin()) {
@@ -428,6 +410,7 @@ final class StatementExecutor {
                 rules.openTables(prepared.planned(), context.cancellation());
             }
         }
+        return plan;
     }
 
     private static TarnException notReadOnly(DefaultPreparedSql prepared) {
@@ -455,27 +438,30 @@ final class StatementExecutor {
                 : database.isLeader();
     }
 
+    /** Chooses the read snapshot of a query and runs it. */
     private Result query(DefaultPreparedSql prepared, StatementContext context, Mode mode, long limit) {
-        ReadView view = context.view();
+        if (context.view() != null) {
+            return query(prepared, context.view(), context, mode, limit);
+        }
         // The result of a query with side effects, or of a query in a DO block or volatile function, can be stored.
-        if (view == null && (calls > 0 || prepared.planned().executable() instanceof EagerQueryPlan)) {
+        if (calls > 0 || prepared.planned().executable() instanceof EagerQueryPlan) {
             while (transaction.lockSources(prepared.planned().sources(), context.cancellation())) {
                 preparer.revalidate(prepared, transaction.view(), context);
             }
         }
-        if (view == null
-                && prepared.planned().executable() instanceof EagerQueryPlan
+        if (prepared.planned().executable() instanceof EagerQueryPlan
                 && transaction.commitsEachStatement()
                 && (transaction.usesSnapshot() || settings.onlineDdl() != OnlineDdl.OFF)) {
             return transaction.withSnapshot(context.cancellation(), own -> query(prepared, own, context, mode, limit));
         }
-        return query(
-                prepared, view != null ? view : transaction.viewForQuery(context.cancellation()), context, mode, limit);
+        return query(prepared, transaction.viewForQuery(context.cancellation()), context, mode, limit);
     }
 
     private Result query(DefaultPreparedSql prepared, ReadView view, StatementContext context, Mode mode, long limit) {
         if (!(preparer.currentPlan(prepared, view, context) instanceof QueryPlan plan)) {
-            return lock(prepared, context, mode, limit); // A view has been replaced with one that locks rows.
+            // A view has been replaced with one that locks rows.
+            StatementBody<Result> body = writeBody(prepared, context, mode, limit);
+            return inTransaction(prepared, false, prepared.sql(), context.cancellation(), body, Transaction::execute);
         }
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
         context.setView(view);
@@ -485,44 +471,47 @@ final class StatementExecutor {
         }
         boolean eager = plan instanceof EagerQueryPlan;
         Plan operators = plan.operators();
-        if ((mode.isCursor() || limit > 0) && operators != null && (eager || calls > 0 || mode == Mode.CURSOR)) {
+        if ((mode.isCursor() || limit > 0) && operators != null && (eager || !context.isOutermost())) {
             Rows rows = PlanRows.onDemand(operators, plan.columns(), context.execution(view));
             return Result.ofRows(eager && !mode.isCursor() ? session.materialize(rows, limit) : rows);
         }
-        if (mode == Mode.PORTAL && operators != null) {
+        if (mode.isCursor() && operators != null) {
+            // A protocol cursor may precompute values that do not depend on the session.
             return Result.ofRows(PlanRows.followingSession(operators, plan.columns(), context.execution(view)));
         }
         return Result.ofRows(plan.open(view, context));
     }
 
-    /**
-     * Executes a query with a locking clause. It runs as a writing statement and then, like any query, waits until
-     * the data that it read is confirmed.
-     */
-    private Result lock(DefaultPreparedSql prepared, StatementContext context, Mode mode, long limit) {
+    /** Returns the work of DML or of a query with a locking clause, which the transaction may restart. */
+    private StatementBody<Result> writeBody(
+            DefaultPreparedSql prepared, StatementContext context, Mode mode, long limit) {
         if (mode.isReadOnly()) {
             throw notReadOnly(prepared);
         }
-        Rows rows = write(prepared, context.cancellation(), scope -> {
+        int notices = session.sentNotices().position();
+        return scope -> {
+            session.sentNotices().rewind(notices);
             StatementPlan plan = lockedPlan(prepared, scope, context);
-            RowTracker tracker = prepared.tracker();
-            if (tracker != null) {
-                tracker.setView(scope.view(), CursorKeys.locks(prepared.parsed().statement()));
+            Result result = plan instanceof DmlPlan dml
+                    ? dml.run(scope, context)
+                    : Result.ofRows(lockRows(prepared, scope, context, mode, limit));
+            if (result.rows() != null && !transaction.commitsEachStatement()) {
+                scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes.
             }
-            Rows locked = plan instanceof LockingPlan locking
-                    ? open(locking, prepared.sql(), scope, context, mode, limit)
-                    : ((QueryPlan) plan).open(scope.view(), context);
-            if (!transaction.commitsEachStatement()) {
-                scope.awaitReadsConfirmed(); // A failed wait must still be able to undo the changes of a WITH clause.
-            }
-            return locked;
-        });
-        return Result.ofRows(rows);
+            return result;
+        };
     }
 
     /** Locks only the rows that the client reads, unless the query also writes. */
-    private Rows open(
-            LockingPlan plan, String sql, StatementScope scope, StatementContext context, Mode mode, long limit) {
+    private Rows lockRows(
+            DefaultPreparedSql prepared, StatementScope scope, StatementContext context, Mode mode, long limit) {
+        RowTracker tracker = prepared.tracker();
+        if (tracker != null) {
+            tracker.setView(scope.view(), CursorKeys.locks(prepared.parsed().statement()));
+        }
+        if (!(prepared.planned().executable() instanceof LockingPlan plan)) {
+            return ((QueryPlan) prepared.planned().executable()).open(scope.view(), context);
+        }
         boolean onDemand = mode.isCursor();
         if ((!onDemand && limit == 0) || plan.writes()) {
             return plan.open(scope, context);
@@ -535,7 +524,7 @@ final class StatementExecutor {
         return new ForwardingRows(rows) {
             @Override
             public boolean next() {
-                return current.resume(sql, scope, rows::next);
+                return current.resume(prepared.sql(), scope, rows::next);
             }
 
             @Override
@@ -543,17 +532,6 @@ final class StatementExecutor {
                 rows.close();
             }
         };
-    }
-
-    private Result write(DefaultPreparedSql prepared, StatementContext context) {
-        return write(prepared, context.cancellation(), scope -> {
-            DmlPlan plan = (DmlPlan) lockedPlan(prepared, scope, context);
-            Result result = plan.run(scope, context);
-            if (result.rows() != null && !transaction.commitsEachStatement()) {
-                scope.awaitReadsConfirmed();
-            }
-            return result;
-        });
     }
 
     /** Returns whether a command changes the session in a way that affects statements of other users. */
@@ -568,12 +546,11 @@ final class StatementExecutor {
     }
 
     private Result command(DefaultPreparedSql prepared, StatementContext context) {
-        if (outlastsStatement(prepared.parsed().statement())) {
-            session.identity()
-                    .requireUnrestricted(
-                            "execute " + StatementTable.name(prepared.parsed().statement()));
+        Statement statement = prepared.parsed().statement();
+        if (outlastsStatement(statement)) {
+            session.identity().requireUnrestricted("execute " + StatementTable.name(statement));
         }
-        if (context != outermost && !(prepared.planned().plan() instanceof CallPlan)) {
+        if (!context.isOutermost() && !(prepared.planned().plan() instanceof CallPlan)) {
             transaction.onSideEffect(false); // A restart of the caller would not undo a change to the session.
         }
         CommandPlan plan;
@@ -583,56 +560,52 @@ final class StatementExecutor {
         return plan.execute(new CommandSession(session, prepared, context));
     }
 
-    private <R> R write(DefaultPreparedSql prepared, Cancellation cancellation, StatementBody<R> body) {
-        StatementBody<R> attempt = session.sentNotices().withoutRepeats(body);
-        return write(prepared, false, cancellation, current -> current.execute(prepared.sql(), cancellation, attempt));
-    }
-
-    /** Runs a writing statement like {@link #inTransaction}. */
-    <R> R write(
-            DefaultPreparedSql prepared, boolean alone, Cancellation cancellation, Function<Transaction, R> statement) {
-        transaction.countEffect();
+    /**
+     * Runs a statement in the open transaction or, if {@code alone} or in auto-commit mode, in one of its own. That one
+     * is committed, and retried after a concurrent schema change.
+     *
+     * @param writer the statement, or null if it changes nothing
+     */
+    <B, R> R inTransaction(
+            @Nullable DefaultPreparedSql writer,
+            boolean alone,
+            String description,
+            Cancellation cancellation,
+            StatementBody<B> body,
+            TransactionCall<B, R> call) {
+        boolean isImplicit = alone || transaction.commitsEachStatement();
+        Transaction current = isImplicit ? transaction.beginImplicit(null) : transaction.current();
         session.sentNotices().enter();
         try {
-            return inTransaction(alone, cancellation, current -> statement.apply(requireWritable(current, prepared)));
+            for (int attempt = 1; ; attempt++) {
+                try {
+                    if (writer != null) {
+                        transaction.countEffect();
+                        requireWritable(current, writer);
+                    }
+                    R result = call.run(current, description, cancellation, body);
+                    if (isImplicit && current.hasDeferredTriggers()) {
+                        transaction.beginNested(currentContext()); // Their statements need an open transaction.
+                    }
+                    if (isImplicit && !transaction.commitsAfterNested()) {
+                        transaction.commit(current, cancellation);
+                    }
+                    return result;
+                } catch (RuntimeException | Error e) {
+                    if (isImplicit) {
+                        current.rollback();
+                    }
+                    boolean conflicts = e instanceof TarnException error && error.code() == ErrorCode.SCHEMA_CHANGED;
+                    if (!isImplicit || !conflicts || attempt == MAX_ATTEMPTS || transaction.commitsAfterNested()) {
+                        throw e;
+                    }
+                    current = transaction.beginImplicit(current);
+                }
+            }
         } finally {
             session.sentNotices().exit();
-        }
-    }
-
-    /** Runs a statement in the open transaction or, if {@code alone} or in auto-commit mode, in one of its own. */
-    <R> R inTransaction(boolean alone, Cancellation cancellation, Function<Transaction, R> statement) {
-        if (!alone && !transaction.commitsEachStatement()) {
-            return statement.apply(transaction.current());
-        }
-        try {
-            return runAndCommit(cancellation, statement);
-        } finally {
-            transaction.endStatement();
-        }
-    }
-
-    private <R> R runAndCommit(Cancellation cancellation, Function<Transaction, R> statement) {
-        Transaction implicit = transaction.beginForStatement();
-        for (int attempt = 1; ; attempt++) {
-            try {
-                R result = statement.apply(implicit);
-                if (implicit.hasDeferredTriggers()) {
-                    suspendAutoCommit(currentContext()); // Their statements need an open transaction.
-                }
-                if (!autoCommitSuspended) {
-                    transaction.commit(implicit, cancellation);
-                }
-                return result;
-            } catch (TarnException e) {
-                implicit.rollback();
-                if (e.code() != ErrorCode.SCHEMA_CHANGED || attempt == MAX_ATTEMPTS || autoCommitSuspended) {
-                    throw e;
-                }
-                implicit = transaction.beginRetry(implicit);
-            } catch (RuntimeException | Error e) {
-                implicit.rollback();
-                throw e;
+            if (isImplicit) {
+                transaction.endImplicit();
             }
         }
     }
@@ -643,11 +616,11 @@ final class StatementExecutor {
         Cancellation cancellation = session.newCancellation();
         long limitNanos = running == null ? limitNanos(0) : 0;
         StatementContext outer = running;
-        StatementContext first = outermost;
+        Phase before = phase;
         StatementContext context = newContext(new Parameters(0), cancellation);
         context.enter(outer, false);
         running = context;
-        outermost = first == null ? context : first;
+        phase = before == Phase.IDLE ? Phase.ATOMIC : before;
         try (Cancellation.Registration link = cancellation.follow(commit);
                 Cancellation.Registration timer =
                         limitNanos == 0 ? null : engine.timer().schedule(cancellation, limitNanos)) {
@@ -658,14 +631,14 @@ final class StatementExecutor {
             });
         } finally {
             running = outer;
-            outermost = first;
+            phase = before;
             context.close();
         }
     }
 
-    private Transaction requireWritable(Transaction current, DefaultPreparedSql prepared) {
+    private void requireWritable(Transaction current, DefaultPreparedSql prepared) {
         if (!current.isReadOnly() && !transaction.becameReadOnly()) {
-            return current;
+            return;
         }
         if (!prepared.planned().writesOnlyTemporaryTables()
                 && !session.ignoresAccessMode(prepared.parsed().statement())) {
@@ -678,7 +651,6 @@ final class StatementExecutor {
                     .withHint("Use a read-write connection and a READ WRITE transaction.");
         }
         current.allowPrivateWrites();
-        return current;
     }
 
     /** Returns a writing statement's plan after locking its tables, which may restart it (rule S3). */
@@ -693,7 +665,8 @@ final class StatementExecutor {
             }
             throw e;
         }
-        requireWritable(transaction.running(), prepared); // The new plan may have other targets.
+        requireWritable(
+                Objects.requireNonNull(transaction.writing()), prepared); // The new plan may have other targets.
         // The plan may have newer domains than the rows that it copies, so the locks verify the view's definitions.
         Catalog read = scope.view().catalog();
         boolean isSame = read == prepared.planned().catalog();
@@ -741,7 +714,7 @@ final class StatementExecutor {
     }
 
     StatementContext newContext(Parameters parameters, Cancellation cancellation) {
-        return new StatementContext(host, settings::info, parameters, cancellation, externalAccess());
+        return new StatementContext(host, parameters, cancellation, externalAccess());
     }
 
     ExternalAccess access() {
@@ -773,39 +746,25 @@ final class StatementExecutor {
         return transaction.current();
     }
 
-    /** Leaves the commit to the outermost statement. */
-    private void suspendAutoCommit(StatementContext caller) {
-        if (transaction.commitsEachStatement()) {
-            transaction.beginScriptInStatement();
-            transaction.beforeStatement(caller);
-            autoCommitSuspended = true;
-        }
-    }
-
-    /** Returns an action that undoes the changes, locks, cursors and settings from now on. */
-    private Runnable undoPoint() {
-        Transaction current = transaction.current();
-        Savepoint start = current.savepoint();
+    /**
+     * Returns an action that undoes the changes, locks, cursors and settings from now on. For a read-only caller, it
+     * needs no transaction, but fails if a volatile statement has run.
+     */
+    private Runnable undoPoint(boolean readOnly) {
+        Transaction current = readOnly ? null : transaction.current();
+        Savepoint start = current == null ? null : current.savepoint();
+        long joinsBefore = joins;
         int lockCount = transaction.locks().transactionLockCount();
         long lastPortal = session.objects().lastPortalNumber();
         SessionSettings.Snapshot settingsBefore = settings.snapshot();
         return () -> {
-            if (current.isActive()) {
-                current.rollbackTo(start);
+            if (current != null) {
+                if (!current.isActive()) {
+                    return;
+                }
+                current.rollbackTo(Objects.requireNonNull(start));
                 transaction.locks().releaseTransactionLocksAfter(lockCount);
-                session.objects().closePortalsAfter(lastPortal);
-                settings.rollbackTo(settingsBefore);
-            }
-        };
-    }
-
-    /** Returns an action like {@link #undoPoint} that fails if a volatile statement has run. */
-    private Runnable readOnlyUndoPoint() {
-        long joinsBefore = joins;
-        long lastPortal = session.objects().lastPortalNumber();
-        SessionSettings.Snapshot settingsBefore = settings.snapshot();
-        return () -> {
-            if (joins != joinsBefore) {
+            } else if (joins != joinsBefore) {
                 throw new TarnException(
                         ErrorCode.FEATURE_NOT_SUPPORTED,
                         "a non-volatile function cannot undo the statements of a volatile one");
@@ -824,12 +783,12 @@ final class StatementExecutor {
 
         @Override
         public Result execute(String sql, Parameters parameters) {
-            return call(() -> engine.prepare(session, sql, caller.cancellation()), parameters, false, 0);
+            return joinAndRun(() -> engine.prepare(session, sql, caller.cancellation()), parameters, false, 0);
         }
 
         @Override
         public Result executeReadOnly(String sql, Parameters parameters) {
-            return call(() -> engine.prepare(session, sql, caller.cancellation()), parameters, true, 0);
+            return joinAndRun(() -> engine.prepare(session, sql, caller.cancellation()), parameters, true, 0);
         }
 
         @Override
@@ -846,10 +805,11 @@ final class StatementExecutor {
         public Result execute(PreparedSql statement, Parameters values, boolean readOnly, long maxRows) {
             DefaultPreparedSql prepared = (DefaultPreparedSql) statement;
             if (!readOnly && prepared.parsed().statement() instanceof SetTransaction) {
-                suspendAutoCommit(caller);
-                return call(() -> prepared, values, Mode.NORMAL, 0); // It must precede the start of the transaction.
+                transaction.beginNested(caller);
+                // It must precede the start of the transaction.
+                return run(() -> prepared, values, Mode.NORMAL, 0, caller.cancellation());
             }
-            Result result = call(() -> prepared, values, readOnly, maxRows);
+            Result result = joinAndRun(() -> prepared, values, readOnly, maxRows);
             Rows rows = result.rows();
             return maxRows == ON_DEMAND && rows != null && prepared.isSelect()
                     ? Result.ofRows(session.objects().asLoop(rows, prepared.planned()))
@@ -873,7 +833,7 @@ final class StatementExecutor {
 
         @Override
         public boolean canEndTransaction() {
-            return ownsTransaction
+            return phase == Phase.NON_ATOMIC
                     && subtransactions == 0
                     && !session.routines().isAtomic();
         }
@@ -887,7 +847,7 @@ final class StatementExecutor {
                                         ? "A block with an exception handler is running."
                                         : "Only CALL and DO can end a transaction, and only outside a transaction block.");
             }
-            suspendAutoCommit(caller);
+            transaction.beginNested(caller);
             List.copyOf(activations).forEach(Activation::beforeTransactionEnd);
             IsolationLevel isolation = transaction.isolation();
             boolean readOnly = transaction.readOnly();
@@ -920,21 +880,16 @@ final class StatementExecutor {
             return settings.info();
         }
 
-        private Result call(Supplier<DefaultPreparedSql> statement, Parameters values, boolean readOnly, long maxRows) {
-            boolean onDemand = maxRows == ON_DEMAND;
-            long limit = onDemand ? 0 : maxRows;
-            if (readOnly) {
-                return call(statement, values, onDemand ? Mode.READ_ONLY_CURSOR : Mode.READ_ONLY, limit);
+        private Result joinAndRun(
+                Supplier<DefaultPreparedSql> statement, Parameters values, boolean readOnly, long maxRows) {
+            if (!readOnly) {
+                joinTransaction();
             }
-            joinTransaction();
-            return call(statement, values, onDemand ? Mode.CURSOR : Mode.NORMAL, limit);
+            Mode mode = Mode.of(readOnly, maxRows == ON_DEMAND);
+            return run(statement, values, mode, mode.isCursor() ? 0 : maxRows, caller.cancellation());
         }
 
-        private Result call(Supplier<DefaultPreparedSql> statement, Parameters values, Mode mode, long limit) {
-            return call(statement, values, mode, limit, caller.cancellation());
-        }
-
-        private Result call(
+        private Result run(
                 Supplier<DefaultPreparedSql> statement,
                 Parameters values,
                 Mode mode,
@@ -947,12 +902,10 @@ final class StatementExecutor {
             calls++;
             try {
                 DefaultPreparedSql prepared = statement.get();
-                nestedMaxRows = limit;
-                return StatementExecutor.this.execute(prepared, values, 0, cancellation, caller, mode);
+                return StatementExecutor.this.execute(prepared, values, NO_TIMEOUT, cancellation, mode, caller, limit);
             } catch (StackOverflowError e) {
                 throw StackDepth.exceeded(); // A deep expression can need more than the checked reserve.
             } finally {
-                nestedMaxRows = 0;
                 calls--;
             }
         }
@@ -988,13 +941,8 @@ final class StatementExecutor {
             String key = name == null || name.isEmpty() ? session.objects().newPortalName() : name;
             session.objects().add(key, portal, prepared.sql(), true);
             try (Cancellation.Registration link = portal.cancellation().follow(caller.cancellation())) {
-                Rows rows = Objects.requireNonNull(call(
-                                () -> prepared,
-                                values,
-                                readOnly ? Mode.READ_ONLY_CURSOR : Mode.CURSOR,
-                                0,
-                                portal.cancellation())
-                        .rows());
+                Result result = run(() -> prepared, values, Mode.of(readOnly, true), 0, portal.cancellation());
+                Rows rows = Objects.requireNonNull(result.rows());
                 portal.start(rows, scroll ? session.newBuffer(rows.columns()) : null);
                 if (!Objects.requireNonNull(prepared.parsed().variables())
                         .tables()
@@ -1026,7 +974,7 @@ final class StatementExecutor {
             if (!readOnly) {
                 joinTransaction();
             }
-            Runnable undo = readOnly ? readOnlyUndoPoint() : undoPoint();
+            Runnable undo = undoPoint(readOnly);
             TarnException error;
             boolean becameReadOnly = transaction.becameReadOnly();
             subtransactions++;
@@ -1045,19 +993,19 @@ final class StatementExecutor {
 
         private void joinTransaction() {
             joins++;
-            if (outermost == null && (caller.isInReadOnlyCall() || transaction.commitsEachStatement())) {
+            if (phase == Phase.IDLE && (caller.isInReadOnlyCall() || transaction.commitsEachStatement())) {
                 // The query is streaming, so it could neither commit the changes nor undo them.
                 throw new TarnException(
                         ErrorCode.FEATURE_NOT_SUPPORTED,
                         "a query without volatile functions cannot run volatile statements");
             }
-            suspendAutoCommit(caller);
+            transaction.beginNested(caller);
             // A writing statement undoes its nested statements itself.
             if (!transaction.current().isRunningStatement()
                     && undoNested == null
-                    && outermost != null
-                    && !autoCommitSuspended) {
-                undoNested = undoPoint();
+                    && phase != Phase.IDLE
+                    && !transaction.commitsAfterNested()) {
+                undoNested = undoPoint(false);
             }
         }
     }

@@ -54,17 +54,26 @@ public final class StatementContext implements PooledContext, VersionResolver {
     /** The services that all statements of a session share. */
     public record Host(
             Database database,
+            Supplier<SessionInfo> session,
             SessionMemory memory,
             Consumer<String> warnings,
             IntConsumer readListener,
             SessionActivity activity,
+            CopyStreams copyStreams,
             Function<StatementContext, NestedStatements> nesting) {}
 
+    /** The client's STDIN and STDOUT for COPY, which nested statements cannot use. */
+    public static final class CopyStreams {
+        public @Nullable Reader input;
+        public @Nullable Writer output;
+        public @Nullable BinaryCopyStream binary;
+    }
+
     private final Host host;
-    private Supplier<SessionInfo> session;
     private final Parameters parameters;
     private final Cancellation cancellation;
     private final ExternalAccess externalAccess;
+    private @Nullable SessionInfo frozenSession;
     private @Nullable Instant statementTime;
     private @Nullable Profile profile;
     private @Nullable QueryMemory memory;
@@ -72,9 +81,6 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private @Nullable Map<Integer, ColumnDef> parameterTargets;
     private @Nullable Map<PointInTime, ReadView> versions;
     private @Nullable OpenSnapshots snapshots;
-    private @Nullable Reader copyInput;
-    private @Nullable Writer copyOutput;
-    private @Nullable BinaryCopyStream binaryCopy;
     private boolean copyInputTaken;
     private int depth;
     private boolean inReadOnlyCall;
@@ -83,13 +89,8 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private @Nullable ReadView view;
 
     public StatementContext(
-            Host host,
-            Supplier<SessionInfo> session,
-            Parameters parameters,
-            Cancellation cancellation,
-            ExternalAccess externalAccess) {
+            Host host, Parameters parameters, Cancellation cancellation, ExternalAccess externalAccess) {
         this.host = host;
-        this.session = session;
         this.parameters = parameters;
         this.cancellation = cancellation;
         this.externalAccess = externalAccess;
@@ -116,15 +117,14 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     @Override
     public SessionInfo session() {
-        return session.get();
+        return frozenSession != null ? frozenSession : host.session.get();
     }
 
     /**
      * Stops following the session's settings, so that later statements do not affect the rows that are still unread.
      */
     public void freezeSession() {
-        SessionInfo last = session.get();
-        session = () -> last;
+        frozenSession = session();
     }
 
     /** Returns the statement timestamp, which is fixed by the first call. */
@@ -159,6 +159,10 @@ public final class StatementContext implements PooledContext, VersionResolver {
             view = readOnly ? caller.view : null;
             StackDepth.check(depth);
         }
+    }
+
+    public boolean isOutermost() {
+        return caller == null;
     }
 
     public void setTables(LongPredicate ids) {
@@ -262,27 +266,20 @@ public final class StatementContext implements PooledContext, VersionResolver {
         host.warnings.accept(message);
     }
 
-    /** Sets the streams that COPY uses as STDIN and STDOUT. */
-    public void setCopyStreams(@Nullable Reader input, @Nullable Writer output, @Nullable BinaryCopyStream binary) {
-        binaryCopy = binary;
-        copyInput = input;
-        copyOutput = output;
-    }
-
     /** Returns STDIN. Fails if the statement has been restarted, because the data cannot be read again. */
     public Reader takeCopyInput() {
         requireFirstCopyAttempt();
-        return requireStream(copyInput, "FROM STDIN");
+        return requireStream(host.copyStreams.input, "FROM STDIN");
     }
 
     /** Returns the binary STDIN or STDOUT. Fails like {@link #takeCopyInput}. */
     public BinaryCopyStream takeBinaryCopy() {
         requireFirstCopyAttempt();
-        if (binaryCopy == null) {
+        if (host.copyStreams.binary == null || !isOutermost()) {
             throw new TarnException(
                     ErrorCode.FEATURE_NOT_SUPPORTED, "COPY format binary is supported only on network connections");
         }
-        return binaryCopy;
+        return host.copyStreams.binary;
     }
 
     private void requireFirstCopyAttempt() {
@@ -295,11 +292,11 @@ public final class StatementContext implements PooledContext, VersionResolver {
     }
 
     public Writer copyOutput() {
-        return requireStream(copyOutput, "TO STDOUT");
+        return requireStream(host.copyStreams.output, "TO STDOUT");
     }
 
-    private static <T> T requireStream(@Nullable T stream, String direction) {
-        if (stream == null) {
+    private <T> T requireStream(@Nullable T stream, String direction) {
+        if (stream == null || !isOutermost()) {
             throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "no stream is set for COPY " + direction)
                     .withHint("Set one with connection.unwrap(CopyStreams.class).");
         }
