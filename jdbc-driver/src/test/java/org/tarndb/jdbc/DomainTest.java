@@ -19,7 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the uses of domains that the script {@code domains.sql} cannot reach. */
+/** Tests the uses of domains that the script {@code domains/domains.sql} cannot reach. */
 class DomainTest {
     private final Connection connection = DriverManager.getConnection("jdbc:tarn:mem:;allowed_locations=*");
     private final Statement statement = connection.createStatement();

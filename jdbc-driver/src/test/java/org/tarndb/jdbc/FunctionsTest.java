@@ -17,7 +17,7 @@ import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
 
 class FunctionsTest {
-    /** The application functions that {@code tarn-functions.sql} calls. */
+    /** The application functions that {@code functions/tarn-functions.sql} calls. */
     public static final class Library implements FunctionLibrary {
         @Override
         public void declare(Declarations d) {

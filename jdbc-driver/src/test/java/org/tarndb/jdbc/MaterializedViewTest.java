@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests the behavior of materialized views that {@code views-materialized.sql} cannot compare with PostgreSQL. */
+/** Tests the behavior of materialized views that {@code ddl/views-materialized.sql} cannot compare with PostgreSQL. */
 class MaterializedViewTest {
     private static final String JOB = "SELECT kind || ' ' || phase FROM information_schema.tarn_jobs WHERE name = 'm'";
 

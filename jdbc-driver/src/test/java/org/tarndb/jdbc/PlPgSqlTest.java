@@ -20,7 +20,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The messages, cursors and limits of PL/pgSQL. {@code plpgsql.sql} tests the language. */
+/** The messages, cursors and limits of PL/pgSQL. {@code routines/plpgsql.sql} tests the language. */
 class PlPgSqlTest {
     private Connection connection;
     private Statement statement;

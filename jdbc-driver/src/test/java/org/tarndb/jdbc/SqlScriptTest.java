@@ -12,6 +12,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.StringJoiner;
@@ -28,15 +29,16 @@ import org.tarndb.storage.testkit.PostgresServer;
 import org.tarndb.storage.testkit.Sweep;
 
 /**
- * Runs the scripts in {@code src/test/sql} on Tarn and, in the extended tier, on PostgreSQL.
+ * Runs the scripts under {@code src/test/sql} on Tarn and, in the extended tier, on PostgreSQL.
  *
  * <p>A statement ends at a line that ends with a semicolon. The lines after it that start with {@code -->} hold its
  * rows, its nonzero update count or its SQLSTATE. Rows are sorted unless the statement contains {@code ORDER BY}. The
  * line {@code -- @reopen} closes and reopens the database.
  *
- * <p>{@code -Dscripts=REGEX} selects scripts by name, and {@code -Dwork_mem=100B} makes every operator spill. In the
- * extended tier, {@code -Drecord=true} replaces the expected results with PostgreSQL's. Scripts named {@code tarn-*}
- * cover extensions and deliberate differences; they run only on Tarn, and their results are written by hand.
+ * <p>{@code -Dscripts=REGEX} selects scripts by their name, which must be unique, or by their folder.
+ * {@code -Dwork_mem=100B} makes every operator spill. In the extended tier, {@code -Drecord=true} replaces the expected
+ * results with PostgreSQL's. Scripts named {@code tarn-*} cover extensions and deliberate differences; they run only on
+ * Tarn, and their results are written by hand.
  */
 @Tag("both-tiers")
 public class SqlScriptTest {
@@ -46,34 +48,41 @@ public class SqlScriptTest {
     @TempDir
     Path directory;
 
-    static List<String> scripts() throws IOException {
-        return allScripts().stream()
-                .filter(name -> !(ExternalPrograms.ENABLED && name.startsWith("tarn-")))
+    static List<Path> scripts() throws IOException {
+        return find(SCRIPTS).stream()
+                .filter(script -> !(ExternalPrograms.ENABLED && name(script).startsWith("tarn-")))
                 .toList();
     }
 
-    private static List<String> allScripts() throws IOException {
-        try (Stream<Path> files = Files.list(SCRIPTS)) {
-            return files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.matches("(" + System.getProperty("scripts", ".*") + ")\\.sql"))
-                    .sorted()
+    /** Returns the selected scripts in a directory and its folders, sorted by name. */
+    public static List<Path> find(Path root) throws IOException {
+        String selected = System.getProperty("scripts", ".*");
+        try (Stream<Path> files = Files.walk(root)) {
+            return files.filter(file -> name(file).endsWith(".sql"))
+                    .filter(file -> name(file).matches("(" + selected + ")\\.sql")
+                            || name(file.getParent()).matches(selected))
+                    .sorted(Comparator.comparing(SqlScriptTest::name))
                     .toList();
         }
+    }
+
+    private static String name(Path file) {
+        return file.getFileName().toString();
     }
 
     @ParameterizedTest
     @MethodSource("scripts")
     @Tag("shaded-jar-strict")
-    void returnsExpectedResults(String name) throws Exception {
+    void returnsExpectedResults(Path script) throws Exception {
         String url = ExternalPrograms.ENABLED
-                ? createPostgresDatabase(name)
+                ? createPostgresDatabase(name(script))
                 : "jdbc:tarn:" + directory + ";default_engine=memory";
-        run(SCRIPTS.resolve(name), () -> DriverManager.getConnection(url));
+        run(script, () -> DriverManager.getConnection(url));
     }
 
     /** Returns a sample in the first tier, unless scripts are selected. */
-    static List<String> sampledScripts() throws IOException {
-        return System.getProperty("scripts") == null ? Sweep.sample(allScripts(), 16) : allScripts();
+    static List<Path> sampledScripts() throws IOException {
+        return System.getProperty("scripts") == null ? Sweep.sample(find(SCRIPTS), 16) : find(SCRIPTS);
     }
 
     /**
@@ -83,10 +92,10 @@ public class SqlScriptTest {
     @ParameterizedTest
     @MethodSource("sampledScripts")
     @Tag("shaded-jar")
-    void returnsExpectedResultsFromRuns(String name) throws Exception {
+    void returnsExpectedResultsFromRuns(Path script) throws Exception {
         assumeFalse(Boolean.getBoolean("record"));
-        Path script = SCRIPTS.resolve(name);
-        String database = Files.readString(script).contains("-- @reopen") ? directory.toString() : "mem:" + name;
+        String database =
+                Files.readString(script).contains("-- @reopen") ? directory.toString() : "mem:" + name(script);
         run(
                 script,
                 () -> DriverManager.getConnection(
@@ -97,23 +106,24 @@ public class SqlScriptTest {
     @Tag("slow")
     @ParameterizedTest(allowZeroInvocations = true)
     @MethodSource("scriptsWithDdl")
-    void returnsExpectedResultsWithOnlineDdl(String name) throws Exception {
+    void returnsExpectedResultsWithOnlineDdl(Path script) throws Exception {
         assumeFalse(Boolean.getBoolean("record"));
-        String engine = name.length() % 2 == 0 ? "memory" : "lsm";
+        String engine = name(script).length() % 2 == 0 ? "memory" : "lsm";
         run(
-                SCRIPTS.resolve(name),
+                script,
                 () -> DriverManager.getConnection("jdbc:tarn:" + directory
                         + ";sync=off;online_ddl=prefer;large_value_size=3B;default_engine=" + engine));
     }
 
-    static List<String> scriptsWithDdl() throws IOException {
-        List<String> names = new ArrayList<>();
-        for (String name : scripts()) {
-            if (Files.readString(SCRIPTS.resolve(name)).contains("ALTER TABLE") && !name.contains("explain")) {
-                names.add(name);
+    static List<Path> scriptsWithDdl() throws IOException {
+        List<Path> found = new ArrayList<>();
+        for (Path script : scripts()) {
+            if (Files.readString(script).contains("ALTER TABLE")
+                    && !name(script).contains("explain")) {
+                found.add(script);
             }
         }
-        return names;
+        return found;
     }
 
     static List<Arguments> enginesAndForms() {
@@ -131,7 +141,7 @@ public class SqlScriptTest {
     @MethodSource("enginesAndForms")
     void changesSchemaWithoutBlocking(String engine, String form) throws Exception {
         assumeFalse(Boolean.getBoolean("record"));
-        String text = Files.readString(SCRIPTS.resolve("schema-changes.sql"));
+        String text = Files.readString(SCRIPTS.resolve("ddl/schema-changes.sql"));
         if (form.equals("ONLINE")) {
             text = Pattern.compile(
                             "(?ms)^BEGIN;.*?^(?:COMMIT|ROLLBACK);|^((?:ALTER TABLE|CREATE (?:UNIQUE )?INDEX)[^;]*);")

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Tests the uses of text search that the script {@code text-search.sql} cannot reach. */
+/** Tests the uses of text search that the script {@code functions/text-search.sql} cannot reach. */
 class TextSearchTest {
     private static final String URL = "jdbc:tarn:mem:;allowed_locations=*";
 

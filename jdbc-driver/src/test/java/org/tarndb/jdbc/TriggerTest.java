@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests what {@code triggers.sql} cannot: batches, COPY and the memory limit. */
+/** Tests what {@code routines/triggers.sql} cannot: batches, COPY and the memory limit. */
 class TriggerTest {
     private static final String SETUP = """
             CREATE TABLE t (id int PRIMARY KEY, pad text);

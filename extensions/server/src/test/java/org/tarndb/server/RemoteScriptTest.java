@@ -1,10 +1,8 @@
 package org.tarndb.server;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -17,22 +15,17 @@ import org.tarndb.storage.testkit.Sweep;
 class RemoteScriptTest {
     private static final Path SCRIPTS = Path.of("../../jdbc-driver/src/test/sql");
 
-    static List<String> scripts() throws IOException {
-        try (Stream<Path> files = Files.list(SCRIPTS)) {
-            List<String> names = files.map(file -> file.getFileName().toString())
-                    .filter(name -> name.matches("(" + System.getProperty("scripts", ".*") + ")\\.sql"))
-                    .sorted()
-                    .toList();
-            return System.getProperty("scripts") == null ? Sweep.sample(names, 20) : names;
-        }
+    static List<Path> scripts() throws IOException {
+        List<Path> scripts = SqlScriptTest.find(SCRIPTS);
+        return System.getProperty("scripts") == null ? Sweep.sample(scripts, 20) : scripts;
     }
 
     @ParameterizedTest
     @MethodSource("scripts")
     @Tag("both-tiers")
-    void returnsSameResultsAsEmbeddedDriver(String name) throws Exception {
+    void returnsSameResultsAsEmbeddedDriver(Path script) throws Exception {
         try (TestServer server = new TestServer()) {
-            SqlScriptTest.run(SCRIPTS.resolve(name), () -> server.connect(""));
+            SqlScriptTest.run(script, () -> server.connect(""));
         }
     }
 }

@@ -39,7 +39,10 @@ import org.tarndb.planner.api.SessionFactory;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** Tests what a user without privileges can run and see. {@code privileges.sql} compares GRANT with PostgreSQL. */
+/**
+ * Tests what a user without privileges can run and see. {@code privileges/privileges.sql} compares GRANT with
+ * PostgreSQL.
+ */
 class PrivilegeRulesTest {
     /** Statements that need no privilege, in an order in which they succeed. */
     private static final String ALLOWED = """
