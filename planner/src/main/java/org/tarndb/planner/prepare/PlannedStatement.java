@@ -185,6 +185,9 @@ public record PlannedStatement(
         if (!isValidFor(view)) {
             return false;
         }
+        if (asOfNodes.isEmpty() && snapshotSources.isEmpty() && snapshotScans.isEmpty()) {
+            return true; // The common case allocates no iterators.
+        }
         for (AsOf asOf : asOfNodes) {
             if (context.at(asOf.point(), view).catalog() != asOf.catalog()) {
                 return false;
