@@ -20,6 +20,9 @@ final class SystemProcessors implements Processors {
     private volatile long lastSampleNanos = System.nanoTime() - MAX_SAMPLE_NANOS;
     private volatile double load;
 
+    /** Refreshed with each sample, because the JVM reads a container's limit from files. */
+    private volatile int count = Runtime.getRuntime().availableProcessors();
+
     @GuardedBy("this")
     private long cpuTimeNanos;
 
@@ -27,7 +30,7 @@ final class SystemProcessors implements Processors {
 
     @Override
     public int count() {
-        return Runtime.getRuntime().availableProcessors();
+        return count;
     }
 
     @Override
@@ -45,6 +48,7 @@ final class SystemProcessors implements Processors {
             return; // Another thread has just taken a sample.
         }
         lastSampleNanos = now;
+        count = Runtime.getRuntime().availableProcessors();
         OperatingSystemMXBean bean = BeanHolder.BEAN;
         if (bean == null) {
             return;

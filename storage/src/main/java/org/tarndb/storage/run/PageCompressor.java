@@ -1,7 +1,6 @@
 package org.tarndb.storage.run;
 
 import java.nio.ByteBuffer;
-import net.jpountz.lz4.LZ4Factory;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,18 +11,30 @@ final class PageCompressor {
     /** Larger pages are not compressed, to avoid another copy on the heap. */
     private static final int MAX_COMPRESSED_BYTES = 4 << 20;
 
-    private byte[] buffer = new byte[0];
+    /** After this many incompressible pages in a row, as in most indexes, only one in this many is tried. */
+    private static final int MAX_FAILURES = 16;
 
-    /** Returns the compressed page, which is valid until the next call, or null if it saves less than an eighth. */
+    private final Lz4 lz4 = new Lz4();
+    private byte[] buffer = new byte[0];
+    private int failures;
+
+    /** Returns the compressed page, which is valid until the next call, or null if it is unlikely to save an eighth. */
     @Nullable
     ByteBuffer compress(ByteBuffer page) {
         int length = page.limit();
         if (length > MAX_COMPRESSED_BYTES) {
             return null;
         }
-        buffer = BlockBuilder.reserve(buffer, Lz4.FACTORY.fastCompressor().maxCompressedLength(length));
-        int compressed = Lz4.FACTORY.fastCompressor().compress(page.array(), 0, length, buffer, 0);
-        return compressed > length - length / 8 ? null : ByteBuffer.wrap(buffer, 0, compressed);
+        if (++failures > MAX_FAILURES && failures % MAX_FAILURES != 0 && length < 2 * RunFileWriter.BLOCK_BYTES) {
+            return null;
+        }
+        buffer = BlockBuilder.reserve(buffer, Lz4.maxCompressedLength(length));
+        int compressed = lz4.compress(page.array(), length, buffer);
+        if (compressed > length - length / 8) {
+            return null;
+        }
+        failures = 0;
+        return ByteBuffer.wrap(buffer, 0, compressed);
     }
 
     /** Returns the contents of a stored page whose checksum has been verified. */
@@ -34,11 +45,6 @@ final class PageCompressor {
             return ByteBuffer.wrap(stored, 0, length);
         }
         byte[] page = new byte[uncompressed];
-        return ByteBuffer.wrap(page, 0, Lz4.FACTORY.safeDecompressor().decompress(stored, 0, length, page, 0));
-    }
-
-    /** A holder that defers loading the library. */
-    private static final class Lz4 {
-        static final LZ4Factory FACTORY = LZ4Factory.safeInstance();
+        return ByteBuffer.wrap(page, 0, Lz4.decompress(stored, length, page));
     }
 }

@@ -128,7 +128,7 @@ public final class Run {
     public void probe() {
         FailedRead failed = failedRead.get();
         try {
-            readPage(failed == null ? summary.root() : failed.page);
+            readPage(failed == null ? summary.root() : failed.page, null);
             failedRead.compareAndSet(failed, null);
         } catch (TarnException e) {
             FileErrors.requireDamage(e);
@@ -160,7 +160,7 @@ public final class Run {
                 || summary.prefixFilter()
                 || filter(root, partition).mayContain(key, 0, key.length)) {
             Block index = index(root, partition, true);
-            Block data = data(index, index.childFor(key), true);
+            Block data = data(index, index.childFor(key), true, null);
             int entry = data.childFor(key);
             value = data.compare(entry, key) == 0 ? data.value(entry) : null;
         }
@@ -188,7 +188,8 @@ public final class Run {
         Block root = root();
         Block index = index(root, root.childFor(key), true);
         int block = index.childFor(key);
-        return (long) index.entriesBefore(block) + data(index, block, true).countBelow(key, orEqual);
+        return (long) index.entriesBefore(block)
+                + data(index, block, true, null).countBelow(key, orEqual);
     }
 
     /**
@@ -220,13 +221,13 @@ public final class Run {
                 : cache(readFilter(root, partition), root.children, slot, true);
     }
 
-    Block data(Block index, int block, boolean fillCache) {
+    Block data(Block index, int block, boolean fillCache, @Nullable ReadAhead ahead) {
         if (cached(index.children, block) instanceof Block data) {
             directory.cacheHits.increment();
             return data;
         }
         directory.cacheMisses.increment();
-        return cache(readData(index, block), index.children, block, fillCache);
+        return cache(readData(index, block, ahead), index.children, block, fillCache);
     }
 
     private static @Nullable Page cached(@Nullable Page[] slots, int slot) {
@@ -245,31 +246,32 @@ public final class Run {
     }
 
     Block readRoot() {
-        return readBlock(summary.root(), PARTITION_PAGES);
+        return readBlock(summary.root(), PARTITION_PAGES, null);
     }
 
     Block readIndex(Block root, int partition) {
-        return readBlock(root.handle(partition, 0), 1);
+        return readBlock(root.handle(partition, 0), 1, null);
     }
 
-    Block readData(Block index, int block) {
+    Block readData(Block index, int block, @Nullable ReadAhead ahead) {
         directory.blockReads.increment();
-        return readBlock(index.handle(block, 0), 0);
+        return readBlock(index.handle(block, 0), 0, ahead);
     }
 
     private BloomFilter readFilter(Block root, int partition) {
-        ByteBuffer page = readPage(root.handle(partition, 1));
+        ByteBuffer page = readPage(root.handle(partition, 1), null);
         return new BloomFilter(page.array(), page.limit());
     }
 
-    private Block readBlock(PageHandle handle, int handlesPerEntry) {
-        ByteBuffer page = readPage(handle);
+    private Block readBlock(PageHandle handle, int handlesPerEntry, @Nullable ReadAhead ahead) {
+        ByteBuffer page = readPage(handle, ahead);
         return new Block(page.array(), page.limit(), handlesPerEntry);
     }
 
-    private ByteBuffer readPage(PageHandle handle) {
+    private ByteBuffer readPage(PageHandle handle, @Nullable ReadAhead ahead) {
         try {
-            byte[] stored = directory.read(file, handle.offset(), handle.length());
+            byte[] buffered = ahead == null ? null : ahead.read(this, handle);
+            byte[] stored = buffered != null ? buffered : directory.read(file, handle.offset(), handle.length());
             require(
                     Crc32c.of(stored, 0, stored.length) == handle.checksum(),
                     handle.offset(),
@@ -300,7 +302,7 @@ public final class Run {
             BloomFilter filter = readFilter(root, partition);
             for (int block = 0; block < index.size; block++) {
                 cancellationCheck.run();
-                Block data = readData(index, block);
+                Block data = readData(index, block, null);
                 int offset = index.handle(block, 0).offset();
                 require(
                         last == null ? data.compare(0, firstKey()) == 0 : data.compare(0, last) > 0,
@@ -354,7 +356,7 @@ public final class Run {
                 entries.accept(block.key(i), block.value(i));
             } else {
                 salvage(
-                        () -> height == 2 ? readIndex(block, child) : readData(block, child),
+                        () -> height == 2 ? readIndex(block, child) : readData(block, child, null),
                         height - 1,
                         new KeyRange(
                                 i == 0 ? range.from() : block.key(i - 1),

@@ -17,6 +17,7 @@ public final class RunCursor implements Cursor<byte[]> {
     private final boolean descending;
     private final boolean useCache;
     private long loadedBytes;
+    private @Nullable ReadAhead readAhead;
 
     private int runNumber;
     private int partition;
@@ -148,6 +149,9 @@ public final class RunCursor implements Cursor<byte[]> {
     }
 
     private void nextBlock() {
+        if (readAhead == null) {
+            readAhead = new ReadAhead();
+        }
         if (index != null && isValid(blockNumber + step(), index.size)) {
             enterBlock(index, blockNumber + step());
         } else if (root != null && isValid(partition + step(), root.size)) {
@@ -196,7 +200,9 @@ public final class RunCursor implements Cursor<byte[]> {
         Run run = runs.get(runNumber);
         boolean cached = parent.children[number] != null;
         blockNumber = number - step();
-        Block entered = useCache ? run.data(parent, number, fillsCache(run)) : run.readData(parent, number);
+        Block entered = useCache
+                ? run.data(parent, number, fillsCache(run), readAhead)
+                : run.readData(parent, number, readAhead);
         blockNumber = number;
         loadedBytes += cached ? 0 : entered.heapBytes();
         setWindow(entered);

@@ -28,11 +28,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
+import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.StoreFixture;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 
 class RunTest {
@@ -179,6 +181,31 @@ class RunTest {
         } finally {
             local.close(List.of());
         }
+    }
+
+    @Test
+    void scanReadsAheadButReturnsEveryBlockBeforeTruncation() {
+        Run run = evenKeys(50_000, Long.MAX_VALUE).get(0);
+        long before = files.operations();
+        RunCursor all = new RunCursor(List.of(run), KeyRange.all(), false, false);
+        for (int i = 0; i < 50_000; i++) {
+            assertTrue(all.next());
+            assertArrayEquals(key(2 * i), all.key());
+        }
+        assertTrue(files.operations() - before < directory.blockReads() / 4);
+
+        Block index = run.readIndex(run.readRoot(), 0);
+        RunCursor cursor = new RunCursor(List.of(run), KeyRange.all(), false, false);
+        assertTrue(cursor.next());
+        try (FileHandle file = files.open(run.path(), FileSystem.OpenMode.READ_WRITE)) {
+            file.truncate(index.handle(12, 0).offset());
+        }
+        for (int i = 1; i < index.entriesBefore(12); i++) {
+            assertTrue(cursor.next());
+        }
+        assertEquals(
+                ErrorCode.FILE_CORRUPTED,
+                assertThrows(TarnException.class, cursor::next).code());
     }
 
     @Test
