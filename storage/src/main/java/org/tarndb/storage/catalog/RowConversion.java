@@ -6,11 +6,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.env.Env;
@@ -88,23 +90,25 @@ public final class RowConversion {
             ZoneId zone = environment.zone();
             ColumnDef column = ordinal == NO_COLUMN ? null : after.columns().get(ordinal);
             String label = column == null ? "" : after.name() + "." + column.name();
+            SqlType from = valueType != null || column == null
+                    ? valueType
+                    : before.columns().get(ordinal).type();
+            BiFunction<byte[], @Nullable Object, byte[]> copier =
+                    before.layout().copierTo(after.layout(), ordinal);
+            int[] required = checksNulls ? requiredColumns(after) : new int[0];
             return (row, argument) -> {
-                @Nullable Object[] values = before.layout().valuesToCopy(row, after.layout());
-                if (column != null) {
-                    values[ordinal] = Casts.assign(
-                            value == null ? before.layout().get(row, ordinal) : value.apply(argument),
-                            valueType == null ? before.columns().get(ordinal).type() : valueType,
-                            column.type(),
-                            label,
-                            zone,
-                            TextStyle.DEFAULT);
-                }
-                for (int i = 0; checksNulls && i < values.length; i++) {
-                    if (values[i] == null && !after.columns().get(i).nullable()) {
-                        throw nullValueError(after, i);
-                    }
-                }
-                return after.layout().encode(values);
+                Object assigned = column == null
+                        ? null
+                        : Casts.assign(
+                                value == null ? before.layout().get(row, ordinal) : value.apply(argument),
+                                Objects.requireNonNull(from),
+                                column.type(),
+                                label,
+                                zone,
+                                TextStyle.DEFAULT);
+                byte[] converted = copier.apply(row, assigned);
+                requireValues(after, required, converted);
+                return converted;
             };
         }
 
@@ -196,6 +200,7 @@ public final class RowConversion {
     private final List<Step> steps;
     private final boolean hasFills;
     private final TableDef target;
+    private final int[] required;
     private final List<CheckDef> checks;
     private final JobDef.Environment environment;
 
@@ -214,6 +219,7 @@ public final class RowConversion {
         this.steps = List.copyOf(steps);
         this.hasFills = steps.stream().anyMatch(Step::isFill);
         this.target = target;
+        this.required = requiredColumns(target);
         this.checks = List.copyOf(checks);
         this.environment = environment;
     }
@@ -356,15 +362,25 @@ public final class RowConversion {
 
     /** Checks a converted row against the target's NOT NULL and CHECK constraints. */
     void check(byte[] row) {
-        for (int i = 0; i < target.columns().size(); i++) {
-            if (!target.columns().get(i).nullable() && target.layout().isNull(row, i)) {
-                throw nullValueError(target, i);
-            }
-        }
+        requireValues(target, required, row);
         List<RowExpression> conditions = compiled().checks;
         for (int i = 0; i < conditions.size(); i++) {
             if (Boolean.FALSE.equals(conditions.get(i).evaluate(target.layout(), row))) {
                 throw checkError(target, checks.get(i).name());
+            }
+        }
+    }
+
+    private static int[] requiredColumns(TableDef table) {
+        return IntStream.range(0, table.columns().size())
+                .filter(i -> !table.columns().get(i).nullable())
+                .toArray();
+    }
+
+    private static void requireValues(TableDef table, int[] ordinals, byte[] row) {
+        for (int ordinal : ordinals) {
+            if (table.layout().isNull(row, ordinal)) {
+                throw nullValueError(table, ordinal);
             }
         }
     }

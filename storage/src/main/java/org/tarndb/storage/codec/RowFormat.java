@@ -317,6 +317,27 @@ final class RowFormat implements RowReader {
         return result;
     }
 
+    /** Returns whether another format differs at most in the type of one column, which has a fixed width in both. */
+    boolean canSplice(RowFormat source, int column) {
+        return widths[column] > 0
+                && source.widths[column] > 0
+                && Arrays.equals(types, 0, column, source.types, 0, column)
+                && Arrays.equals(types, column + 1, types.length, source.types, column + 1, source.types.length);
+    }
+
+    /** Converts a row without large values by replacing the bytes of one column. Requires {@link #canSplice}. */
+    byte[] splice(int schemaId, RowFormat source, byte[] row, int column, Object value) {
+        int tail = positions[column] + source.widths[column];
+        int tailBytes = source.valuesEnd(row) - tail;
+        byte[] result = Arrays.copyOf(row, positions[column] + widths[column] + tailBytes);
+        System.arraycopy(row, tail, result, result.length - tailBytes, tailBytes);
+        result[SCHEMA_OFFSET] = (byte) (schemaId >> 8);
+        result[SCHEMA_OFFSET + 1] = (byte) schemaId;
+        result[NULLS_OFFSET + (column >> 3)] &= (byte) ~(1 << (column & 7));
+        putFixed(result, column, value);
+        return result;
+    }
+
     /** Encodes a row. See {@link RowLayout#encode}. */
     byte[] encode(int schemaId, @Nullable Object[] values) {
         byte[][] variable = new byte[variableColumns][];

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -330,10 +331,26 @@ public final class RowLayout implements RowReader {
     }
 
     /**
-     * Returns a row's values for {@link #encode} of another layout with the same number of columns. They have no other
-     * use, because a variable-width value that keeps its type is not decoded.
+     * Returns a function that copies a row, without its stamp, to a layout with the same number of columns.
+     *
+     * @param column the column that gets the function's second argument, or -1
      */
-    public @Nullable Object[] valuesToCopy(byte[] row, RowLayout target) {
+    public BiFunction<byte[], @Nullable Object, byte[]> copierTo(RowLayout target, int column) {
+        boolean splices = column >= 0 && target.current.canSplice(current, column);
+        return (row, value) -> {
+            if (splices && value != null && schemaId(row) == schemaId && !LargeValue.isReferencedBy(row)) {
+                return target.current.splice(target.schemaId, current, row, column, value);
+            }
+            @Nullable Object[] values = valuesToCopy(row, target);
+            if (column >= 0) {
+                values[column] = value;
+            }
+            return target.encode(values);
+        };
+    }
+
+    /** Returns values that only {@link #encode} can use, because those of variable width may not be decoded. */
+    private @Nullable Object[] valuesToCopy(byte[] row, RowLayout target) {
         OldSchemaReader old = schemaId(row) == schemaId ? null : oldSchemaReader(row);
         @Nullable Object[] values = new @Nullable Object[columns()];
         for (int i = 0; i < values.length; i++) {
@@ -364,7 +381,7 @@ public final class RowLayout implements RowReader {
 
     /** Returns the ID of the schema in which the row was written. */
     public static int schemaId(byte[] row) {
-        return (short) RowFormat.SHORT.get(row, RowFormat.SCHEMA_OFFSET) & 0xFFFF;
+        return (row[RowFormat.SCHEMA_OFFSET] & 0xFF) << 8 | (row[RowFormat.SCHEMA_OFFSET + 1] & 0xFF);
     }
 
     /**
