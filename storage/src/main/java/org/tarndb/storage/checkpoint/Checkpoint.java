@@ -38,6 +38,9 @@ public final class Checkpoint {
     private final byte[] properties;
     private final List<Run> runs = new ArrayList<>();
 
+    /** The encoded catalog, which the next checkpoint reuses unless there has been DDL. */
+    private volatile byte @Nullable [] catalogBytes;
+
     Checkpoint(long sequence, DatabaseVersion version, byte[] properties) {
         this.sequence = sequence;
         this.version = version;
@@ -50,6 +53,13 @@ public final class Checkpoint {
     /** Creates a checkpoint that belongs to no directory. The version must have no frozen memtables. */
     public static Checkpoint of(DatabaseVersion version, byte[] properties) {
         return new Checkpoint(0, version, properties);
+    }
+
+    /** Creates the checkpoint that follows this one. */
+    Checkpoint next(DatabaseVersion newVersion, byte[] newProperties) {
+        Checkpoint next = new Checkpoint(sequence + 1, newVersion, newProperties);
+        next.catalogBytes = newVersion.catalog() == version.catalog() ? catalogBytes : null;
+        return next;
     }
 
     long sequence() {
@@ -93,7 +103,12 @@ public final class Checkpoint {
     /** Writes the catalog, the memtables and references to the runs. */
     public void write(ByteWriter out) {
         out.putVarint(csn()).putVarint(version.commitMicros());
-        out.putBytes(properties).putBytes(CatalogCodec.encode(version.catalog()));
+        byte[] catalog = catalogBytes;
+        if (catalog == null) {
+            catalog = CatalogCodec.encode(version.catalog());
+            catalogBytes = catalog;
+        }
+        out.putBytes(properties).putBytes(catalog);
         for (TableDef table : version.catalog().tables()) {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
             StoreCodec.write(out.putVarint(table.id()), data.rows());

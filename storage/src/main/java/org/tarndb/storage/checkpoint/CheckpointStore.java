@@ -130,7 +130,8 @@ public final class CheckpointStore {
                     "checkpoint CSN " + version.csn() + " is lower than previous checkpoint CSN " + previous.csn());
         }
         // After a failure the sequence number is reused, so the rename replaces any uncertain manifest.
-        Checkpoint checkpoint = new Checkpoint(previous == null ? 1 : previous.sequence() + 1, version, properties);
+        Checkpoint checkpoint =
+                previous == null ? new Checkpoint(1, version, properties) : previous.next(version, properties);
         Path path = manifest(checkpoint.sequence());
         Path temporary = directory.resolve(nameOf(path) + ".tmp");
         obsolete.add(temporary);

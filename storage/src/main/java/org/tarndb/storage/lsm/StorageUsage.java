@@ -29,13 +29,16 @@ public record StorageUsage(
         long debtBytes = 0;
         boolean dumpDue = false;
         for (NamedStore named : NamedStore.allOf(version)) {
-            StoreStatus status = StoreStatus.of(named.store());
             if (stores.engineOf(named.table()) == TableEngine.MEMORY) {
-                memoryTableBytes += status.heapBytes();
+                memoryTableBytes += named.store().heapBytes();
                 dumpDue |= named.store().hasRuns();
                 continue;
             }
-            memtableBytes += status.heapBytes();
+            memtableBytes += named.store().heapBytes();
+            if (!named.store().hasRuns()) {
+                continue;
+            }
+            StoreStatus status = StoreStatus.of(named.store());
             diskBytes += status.diskBytes();
             runs += status.runs();
             maxLayers = Math.max(maxLayers, status.compactableLayers());

@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -164,6 +165,10 @@ public final class StoreMaintenance implements AutoCloseable {
         return version;
     }
 
+    private boolean isWasteful(NamedStore named) {
+        return !wasteful.isEmpty() && wasteful.contains(named.id());
+    }
+
     private boolean isLsm(NamedStore named) {
         return stores.engineOf(named.table()) == TableEngine.LSM;
     }
@@ -189,13 +194,15 @@ public final class StoreMaintenance implements AutoCloseable {
         long bytesBefore = memtableBytes(confirmed);
         dumpFrozen(confirmed, pacer); // Finish a failed dump first, so that frozen memtables cannot pile up.
         for (NamedStore named : confirmed) {
-            if (isLsm(named) && (named.store().heapBytes() > inlineBytes || wasteful.contains(named.id()))) {
+            if ((named.store().heapBytes() > inlineBytes || isWasteful(named)) && isLsm(named)) {
                 StoreTransitions.freeze(named.store());
             }
         }
         advanceOpenVersions();
         dumpFrozen(confirmed, pacer);
-        confirmed.stream().filter(named -> !isLsm(named)).forEach(named -> StoreTransitions.load(named.store()));
+        confirmed.stream()
+                .filter(named -> named.store().hasRuns() && !isLsm(named))
+                .forEach(named -> StoreTransitions.load(named.store()));
         advanceOpenVersions();
         stores.directory().onDump(bytesBefore - memtableBytes(confirmed));
     }
@@ -209,12 +216,17 @@ public final class StoreMaintenance implements AutoCloseable {
 
     private void dumpFrozen(List<NamedStore> confirmed, Runnable pacer) {
         for (NamedStore named : confirmed) {
-            dumps.add(stores.diskSpace(named.index()).dumpFrozen(named.store(), pacer));
+            if (named.store().hasRuns() && named.store().heapBytes() > 0) {
+                dumps.add(stores.diskSpace(named.index()).dumpFrozen(named.store(), pacer));
+            }
         }
     }
 
     /** Dumps the memtables that only old read snapshots retain, once they exceed the dump threshold together. */
     public void dumpSnapshots(Collection<DatabaseVersion> snapshots, Runnable pacer) {
+        if (snapshots.isEmpty()) {
+            return;
+        }
         Map<NamedStore.Id, SortedStore> current = new HashMap<>();
         NamedStore.allOf(confirmed()).forEach(named -> current.put(named.id(), named.store()));
         List<NamedStore> stale = new ArrayList<>();
@@ -255,14 +267,14 @@ public final class StoreMaintenance implements AutoCloseable {
         long inlineBytes = inlineBytes(confirmed);
         dump(confirmed, inlineBytes, pacer);
         Map<SortedStore, SortedStore> copies = new WeakHashMap<>();
-        DatabaseVersion saved = NamedStore.replaceAll(version, named -> {
+        Function<NamedStore, SortedStore> save = named -> {
             if (named.table().name().isTemporary()) {
                 return SortedStore.empty();
             }
             if (isLsm(named) || named.store().heapBytes() <= inlineBytes) {
                 return StoreTransitions.fork(named.store());
             }
-            SortedStore unchanged = wasteful.contains(named.id()) ? null : savedCopies.get(named.store());
+            SortedStore unchanged = isWasteful(named) ? null : savedCopies.get(named.store());
             UnaryOperator<byte[]> trim =
                     hasDroppedColumns(named) ? named.table().layout()::trim : UnaryOperator.identity();
             SortedStore copy = unchanged != null
@@ -270,7 +282,12 @@ public final class StoreMaintenance implements AutoCloseable {
                     : stores.diskSpace(named.index()).copy(named.store(), trim, pacer);
             copies.put(named.store(), copy);
             return copy;
-        });
+        };
+        DatabaseVersion saved = NamedStore.replaceAll(
+                version,
+                save,
+                latestCheckpoint().map(Checkpoint::version).orElseGet(DatabaseVersion::empty),
+                (named, kept) -> isLsm(named) && StoreTransitions.isForkOf(kept, named.store()));
         Checkpoint checkpoint = Objects.requireNonNull(checkpoints).write(saved, properties);
         savedCopies = copies;
         if (checkpoint.sizeBytes() > MIN_RECLAIMED_BYTES) {
@@ -282,8 +299,7 @@ public final class StoreMaintenance implements AutoCloseable {
     }
 
     private void measureCopies(Checkpoint checkpoint, DatabaseVersion original) {
-        copiedBytes = checkpoint.sizeBytes()
-                - StorageUsage.of(stores, checkpoint.version()).diskBytes();
+        copiedBytes = checkpoint.sizeBytes() - checkpointedBytes;
         copiedHeapBytes = StorageUsage.of(stores, original).memoryTableBytes();
     }
 
@@ -380,9 +396,8 @@ public final class StoreMaintenance implements AutoCloseable {
 
     /** Schedules the compaction of the stores that {@link #findDeadData} has selected. */
     public void compactDeadData() {
-        compactor.requestFull(NamedStore.allOf(confirmed()).stream()
-                .filter(named -> wasteful.contains(named.id()))
-                .toList());
+        compactor.requestFull(
+                NamedStore.allOf(confirmed()).stream().filter(this::isWasteful).toList());
         wasteful.clear();
     }
 
@@ -470,7 +485,7 @@ public final class StoreMaintenance implements AutoCloseable {
         return installDue;
     }
 
-    private Set<SortedStore> currentStores() {
+    private List<SortedStore> currentStores() {
         List<DatabaseVersion> versions = new ArrayList<>(openVersions.get());
         latestCheckpoint().ifPresent(checkpoint -> versions.add(checkpoint.version()));
         return NamedStore.storesOf(versions);

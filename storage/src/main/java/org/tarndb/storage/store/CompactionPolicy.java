@@ -62,9 +62,9 @@ final class CompactionPolicy {
     /** Returns consecutive layers to merge, newest first, or an empty list. */
     List<RunLayer> choose(boolean all) {
         if (candidates.size() < 2) {
-            boolean hasTombstones =
-                    reachesBottom && candidates.get(0).runs.stream().anyMatch(run -> run.tombstones() > 0);
-            return all && hasTombstones ? candidates : List.of();
+            boolean dropsTombstones =
+                    all && reachesBottom && candidates.get(0).runs.stream().anyMatch(run -> run.tombstones() > 0);
+            return dropsTombstones ? candidates : List.of();
         }
         if (all || (reachesBottom && wastesSpace())) {
             return candidates;

@@ -91,6 +91,11 @@ final class RunLayer implements Layer {
     }
 
     boolean isDamaged() {
-        return runs.stream().anyMatch(Run::isDamaged);
+        for (int i = 0; i < runs.size(); i++) {
+            if (runs.get(i).isDamaged()) {
+                return true;
+            }
+        }
+        return false;
     }
 }

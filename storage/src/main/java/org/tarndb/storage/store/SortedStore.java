@@ -248,6 +248,9 @@ public final class SortedStore {
     }
 
     static List<Run> runsOf(List<? extends Layer> layers) {
+        if (layers.size() <= 1) {
+            return !layers.isEmpty() && layers.get(0) instanceof RunLayer only ? only.runs : List.of();
+        }
         List<Run> runs = new ArrayList<>();
         for (Layer layer : layers) {
             if (layer instanceof RunLayer stored) {

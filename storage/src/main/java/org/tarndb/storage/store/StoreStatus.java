@@ -38,10 +38,18 @@ public record StoreStatus(
             tombstones += run.tombstones();
             loadedBytes += Memtable.estimateBytes(run.entries(), run.contentBytes());
         }
+        int runLayers = 0;
+        for (int i = 0; i < layers.size(); i++) {
+            runLayers += layers.get(i) instanceof RunLayer ? 1 : 0;
+        }
+        if (layers.size() == 1 && damaged == 0) {
+            return new StoreStatus(
+                    heapBytes, runLayers, runLayers, runs.size(), 0, diskBytes, tombstones, loadedBytes, 0);
+        }
         CompactionPolicy policy = new CompactionPolicy(store, layer -> false);
         return new StoreStatus(
                 heapBytes,
-                (int) layers.stream().filter(RunLayer.class::isInstance).count(),
+                runLayers,
                 policy.candidates().size(),
                 runs.size(),
                 damaged,

@@ -44,6 +44,15 @@ public final class StoreTransitions {
         return new SortedStore(new Representation(current.memtable(), stack), store.size());
     }
 
+    /** Returns whether a store is equivalent to a new {@link #fork} of another. */
+    public static boolean isForkOf(SortedStore fork, SortedStore store) {
+        Representation left = fork.representation;
+        Representation right = store.representation;
+        return left.memtable().tree() == right.memtable().tree()
+                && fork.size() == store.size()
+                && left.stack().layers().equals(right.stack().layers());
+    }
+
     /** Returns the runs that reading or editing any of the stores may need. */
     public static Set<Run> reachableRuns(Collection<SortedStore> stores) {
         Set<Run> runs = new HashSet<>();
@@ -51,11 +60,12 @@ public final class StoreTransitions {
         return runs;
     }
 
+    /** Returns the stacks of the stores and their successors, except those that have never had layers. */
     static Set<LayerStack> stacksOf(Collection<SortedStore> stores) {
         Set<LayerStack> stacks = new HashSet<>();
         for (SortedStore store : stores) {
             LayerStack stack = store.representation.stack();
-            while (stack != null && stacks.add(stack)) {
+            while (stack != null && (!stack.layered || stacks.add(stack))) {
                 LayerStack.Successor successor = stack.successor();
                 stack = successor == null ? null : successor.target().stack();
             }

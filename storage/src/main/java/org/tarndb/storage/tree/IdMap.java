@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** An immutable map from object IDs, stored as a radix tree. An update copies only the path to one entry. */
@@ -73,15 +74,40 @@ public final class IdMap<V> {
         }
     }
 
+    /** Returns a copy with a function applied to each ID and value, in ascending order. */
+    public IdMap<V> map(BiFunction<Long, V, V> mapper) {
+        return new IdMap<>(map(root, shift, 0, mapper), shift);
+    }
+
+    @SuppressWarnings("unchecked") // All stored values have type V.
+    private @Nullable Object[] map(@Nullable Object[] node, int position, long prefix, BiFunction<Long, V, V> mapper) {
+        @Nullable Object[] copy = node.clone();
+        for (int slot = 0; slot < copy.length; slot++) {
+            Object child = node[slot];
+            long id = prefix | (long) slot << position;
+            if (child != null) {
+                copy[slot] = position == 0
+                        ? mapper.apply(id, (V) child)
+                        : map((Object[]) child, position - BITS, id, mapper);
+            }
+        }
+        return copy;
+    }
+
     public boolean isEmpty() {
         return root.length == 0;
     }
 
     /** Returns the values in the order of their IDs. */
     public List<V> values() {
-        return isEmpty()
-                ? List.of()
-                : ids().stream().map(id -> Objects.requireNonNull(get(id))).toList();
+        if (isEmpty()) {
+            return List.of();
+        }
+        List<V> values = new ArrayList<>();
+        for (long id : ids()) {
+            values.add(Objects.requireNonNull(get(id)));
+        }
+        return values;
     }
 
     private boolean covers(long id) {

@@ -7,6 +7,8 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -33,6 +35,9 @@ public final class DatabaseVersion {
     private final @Nullable ChangedTable changedTables;
 
     private final IdMap<SequencePosition> positions;
+
+    /** The cached result of {@link NamedStore#allOf}. */
+    volatile @Nullable List<NamedStore> stores;
 
     private DatabaseVersion(
             long csn,
@@ -178,6 +183,24 @@ public final class DatabaseVersion {
     /** Returns a copy with the CSNs of a version that has the same tables and rows, possibly stored differently. */
     public DatabaseVersion withCsnsOf(DatabaseVersion other) {
         return assignCsns(other.csn, other.commitMicros, other::rowsCsn);
+    }
+
+    /** Returns a copy in which each table has the same rows and build cursors, but may store them differently. */
+    DatabaseVersion mapTables(BiFunction<TableDef, TableVersion, TableVersion> mapper) {
+        IdMap<Entry> mapped = tables.map((id, entry) -> {
+            TableDef table = catalog().table(id);
+            return new Entry(table == null ? entry.table : mapper.apply(table, entry.table), rowsCsn(id));
+        });
+        return new DatabaseVersion(csn, commitMicros, catalog, positions, mapped, null);
+    }
+
+    void forEachTable(Consumer<TableVersion> action) {
+        for (TableDef table : catalog().tables()) {
+            TableVersion data = table(table.id());
+            if (data != null) {
+                action.accept(data);
+            }
+        }
     }
 
     public DatabaseVersion withCatalog(Catalog changed) {

@@ -2,10 +2,11 @@ package org.tarndb.storage.version;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -41,16 +42,26 @@ public record NamedStore(
 
     /** Returns the stores of all tables and indexes, including indexes that are being built. */
     public static List<NamedStore> allOf(DatabaseVersion version) {
-        List<NamedStore> stores = new ArrayList<>();
-        version.catalog().tables().forEach(table -> stores.addAll(of(version, table)));
-        return stores;
+        List<NamedStore> all = version.stores;
+        if (all == null) {
+            List<NamedStore> stores = new ArrayList<>();
+            Consumer<NamedStore> add = stores::add;
+            version.catalog().tables().forEach(table -> of(version, table).forEach(add));
+            all = Collections.unmodifiableList(stores);
+            version.stores = all;
+        }
+        return all;
     }
 
     /** Returns the stores of one of the version's tables, or none for null. */
     public static List<NamedStore> of(DatabaseVersion version, @Nullable TableDef table) {
-        List<NamedStore> stores = new ArrayList<>();
-        if (table != null) {
-            TableVersion data = Objects.requireNonNull(version.table(table.id()));
+        if (table == null) {
+            return List.of();
+        }
+        TableVersion data = Objects.requireNonNull(version.table(table.id()));
+        List<NamedStore> stores = data.stores;
+        if (stores == null || stores.get(0).table != table) {
+            stores = new ArrayList<>();
             stores.add(new NamedStore(table, null, data.rows(), false, null));
             for (int columnId : data.largeValues().columnIds()) {
                 stores.add(new NamedStore(table, null, data.largeValues().store(columnId), false, columnId));
@@ -62,19 +73,55 @@ public record NamedStore(
                     stores.add(new NamedStore(table, index, contents.writtenKeys(), true, null));
                 }
             }
+            stores = List.copyOf(stores);
+            if (data != TableVersion.empty()) { // All databases share that object.
+                data.stores = stores;
+            }
         }
         return stores;
     }
 
     /** Returns a version with the same CSNs and build cursors in which every store is replaced. */
     public static DatabaseVersion replaceAll(DatabaseVersion version, Function<NamedStore, SortedStore> replacement) {
-        DatabaseVersion result = version;
-        for (NamedStore named : allOf(version)) {
-            long tableId = named.table.id();
-            TableVersion data = Objects.requireNonNull(result.table(tableId));
-            result = result.withTable(tableId, named.replaceIn(data, replacement.apply(named)));
+        return replaceAll(version, replacement, DatabaseVersion.empty(), (named, store) -> false);
+    }
+
+    /**
+     * Behaves like {@link #replaceAll(DatabaseVersion, Function)}, but shares the unchanged tables of an earlier result.
+     *
+     * @param isCurrent tests whether a store of the earlier result can still replace a store of the version
+     */
+    public static DatabaseVersion replaceAll(
+            DatabaseVersion version,
+            Function<NamedStore, SortedStore> replacement,
+            DatabaseVersion earlier,
+            BiPredicate<NamedStore, SortedStore> isCurrent) {
+        return version.mapTables((table, data) -> {
+            List<NamedStore> stores = of(version, table);
+            TableVersion kept = earlier.catalog().table(table.id()) == table ? earlier.table(table.id()) : null;
+            if (kept != null && kept.hasSameCursors(data) && allMatch(stores, of(earlier, table), isCurrent)) {
+                return kept;
+            }
+            TableVersion result = data;
+            for (NamedStore named : stores) {
+                result = named.replaceIn(result, replacement.apply(named));
+            }
+            return result;
+        });
+    }
+
+    private static boolean allMatch(
+            List<NamedStore> stores, List<NamedStore> others, BiPredicate<NamedStore, SortedStore> test) {
+        boolean match = stores.size() == others.size();
+        for (int i = 0; match && i < stores.size(); i++) {
+            NamedStore named = stores.get(i);
+            NamedStore other = others.get(i);
+            match = named.index == other.index
+                    && named.isWrittenKeys == other.isWrittenKeys
+                    && Objects.equals(named.columnId, other.columnId)
+                    && test.test(named, other.store);
         }
-        return result.withCsnsOf(version);
+        return match;
     }
 
     private TableVersion replaceIn(TableVersion data, SortedStore replacement) {
@@ -92,20 +139,16 @@ public record NamedStore(
         return Objects.requireNonNull(data.index(index.index().id()));
     }
 
-    /** Returns the distinct stores of several versions. */
-    public static Set<SortedStore> storesOf(Collection<DatabaseVersion> versions) {
-        Set<SortedStore> stores = new HashSet<>();
+    /** Returns the stores of several versions, some possibly repeated. Skips the tables that consecutive versions share. */
+    public static List<SortedStore> storesOf(Collection<DatabaseVersion> versions) {
+        List<SortedStore> stores = new ArrayList<>();
         DatabaseVersion previous = null;
         for (DatabaseVersion version : versions) {
-            for (TableDef table : version.catalog().tables()) {
-                TableVersion data = version.table(table.id());
-                if (data != null && (previous == null || previous.table(table.id()) != data)) {
-                    stores.add(data.rows());
-                    stores.addAll(data.largeValues().stores());
-                    for (IndexVersion index : data.indexes()) {
-                        stores.add(index.entries());
-                        stores.add(index.writtenKeys());
-                    }
+            if (previous == null) {
+                version.forEachTable(data -> data.addStoresTo(stores));
+            } else {
+                for (long tableId : version.tablesNotSharedWith(previous)) {
+                    Objects.requireNonNull(version.table(tableId)).addStoresTo(stores);
                 }
             }
             previous = version;

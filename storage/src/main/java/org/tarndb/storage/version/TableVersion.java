@@ -1,6 +1,7 @@
 package org.tarndb.storage.version;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -15,6 +16,10 @@ public final class TableVersion {
     private final SortedStore rows;
     private final LargeValues largeValues;
     private final IndexVersion[] indexes;
+
+    /** The cached result of {@link NamedStore#of}. The list is immutable, so a race only repeats the work. */
+    @Nullable
+    List<NamedStore> stores;
 
     private TableVersion(SortedStore rows, LargeValues largeValues, IndexVersion[] indexes) {
         this.rows = rows;
@@ -128,5 +133,18 @@ public final class TableVersion {
                 Arrays.stream(indexes)
                         .filter(index -> index.indexId() != indexId)
                         .toArray(IndexVersion[]::new));
+    }
+
+    void addStoresTo(List<SortedStore> target) {
+        target.add(rows);
+        if (largeValues != LargeValues.NONE) {
+            target.addAll(largeValues.stores());
+        }
+        for (IndexVersion index : indexes) {
+            target.add(index.entries());
+            if (index.writtenKeys() != SortedStore.empty()) {
+                target.add(index.writtenKeys());
+            }
+        }
     }
 }
