@@ -190,6 +190,17 @@ class AccessPathsTest {
     }
 
     @Test
+    void doesNotCountQueueBehindItsHead() {
+        client.run("CREATE TABLE queue (id int PRIMARY KEY, state text)");
+        client.run("INSERT INTO queue SELECT n, 'ready' FROM generate_series(1, 3000) n");
+        client.run("CREATE INDEX ON queue (state, id)");
+        String sql =
+                "UPDATE queue SET state = 'done' WHERE id = (SELECT id FROM queue WHERE state = ? ORDER BY id LIMIT 1)"
+                        + " RETURNING id";
+        assertEquals(List.of(), planFor(sql, "ready").guards(), () -> client.text("EXPLAIN " + sql, "ready"));
+    }
+
+    @Test
     void multipliesSampledSelectivities() {
         client.run("CREATE TABLE part AS SELECT n % 25 AS brand, n % 41 AS size FROM generate_series(1, 2050) n");
         String plan = client.text("EXPLAIN SELECT FROM part WHERE brand = 1 AND size = 1");

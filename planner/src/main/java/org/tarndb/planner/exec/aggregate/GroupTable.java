@@ -41,9 +41,13 @@ final class GroupTable implements AutoCloseable {
         this.inputTypes = plan.input().outputTypes();
         this.context = context;
         this.memory = context.memory().newReservation();
-        this.columns = set.stream().mapToInt(plan.groupColumns()::get).toArray();
-        this.keys =
-                new KeyTable(Arrays.stream(columns).mapToObj(inputTypes::get).toList(), memory);
+        this.columns = new int[set.size()];
+        List<SqlType> keyTypes = new ArrayList<>();
+        for (int i = 0; i < columns.length; i++) {
+            columns[i] = plan.groupColumns().get(set.get(i));
+            keyTypes.add(inputTypes.get(columns[i]));
+        }
+        this.keys = new KeyTable(keyTypes, memory);
         createStates();
     }
 

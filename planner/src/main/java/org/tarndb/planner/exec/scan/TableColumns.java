@@ -45,7 +45,11 @@ public final class TableColumns {
     }
 
     static List<SqlType> types(TableDef table, List<Integer> columns) {
-        return columns.stream().map(column -> type(table, column)).toList();
+        SqlType[] types = new SqlType[columns.size()];
+        for (int i = 0; i < types.length; i++) {
+            types[i] = type(table, columns.get(i));
+        }
+        return List.of(types);
     }
 
     static String names(TableDef table, List<Integer> columns) {

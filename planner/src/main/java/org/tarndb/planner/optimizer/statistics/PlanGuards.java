@@ -122,6 +122,13 @@ public final class PlanGuards {
      * Adds these guards to a set.
      */
     private boolean readsFewRows(Plan plan, Set<Guard> own) {
+        if (plan instanceof Limit limit
+                && limit.offset() == null
+                && limit.estimatedRows() <= FEW_ROWS
+                && limit.input().estimatedRows() > FEW_ROWS
+                && readsOnlyItsResult(limit, false)) {
+            return true; // The limit alone bounds the work, as at the head of a queue.
+        }
         if (plan instanceof TableScan scan) {
             List<Guard> counts =
                     guards.stream().filter(guard -> guard.countsKeysOf(scan)).toList();
