@@ -26,6 +26,7 @@ import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
@@ -359,5 +360,21 @@ class ClusterBuildTest {
                             .map(ForeignKeyDef::isActive)
                             .toList());
         }
+    }
+
+    @Test
+    void uninterruptedLeaderActivatesWithoutReadingIndex() {
+        start();
+        release(0);
+        cluster.settle();
+        TestDatabase leader = node(0).db;
+        leader.run("dump", leader.database::dump);
+        RunDirectory runs = leader.database.stores().directory();
+        long before = runs.blockReads() + runs.cacheHits();
+        release(1);
+        cluster.settle();
+        assertTrue(isUsable(0));
+        assertEquals(before, runs.blockReads() + runs.cacheHits());
+        finish(true);
     }
 }

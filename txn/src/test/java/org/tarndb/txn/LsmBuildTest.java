@@ -396,4 +396,19 @@ class LsmBuildTest {
         reopen(files.crash(1));
         assertEquals(ROWS, db.entries("I").size());
     }
+
+    @Test
+    void uniqueBuildReadsTableOnce() {
+        db.close();
+        DatabaseOptions options = DatabaseOptions.defaults().withStorage(new StorageOptions(engine, 8 << 20, 1));
+        db = TestDatabase.onFiles(
+                1, new SimulatedFileSystem(), options, JobOptions.DEFAULT, name -> name.startsWith("tarn-job"));
+        load();
+        long start = db.database.stores().directory().blockReads();
+        assertEquals(ROWS, db.rows().size());
+        long scan = db.database.stores().directory().blockReads() - start;
+        db.startBuild("I", true);
+        assertEquals(JobPhase.DONE, runBuild().phase());
+        assertEquals(scan, db.database.stores().directory().blockReads() - start - scan);
+    }
 }

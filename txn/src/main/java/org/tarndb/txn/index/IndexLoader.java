@@ -3,6 +3,7 @@ package org.tarndb.txn.index;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -114,6 +115,7 @@ public final class IndexLoader implements AutoCloseable {
     private final KeyWriter writer = new KeyWriter();
     private long entriesRead;
     private boolean limitsKeys = true;
+    private @Nullable KeyHints hints;
     private @Nullable Duplicate duplicate;
 
     private IndexLoader(
@@ -152,6 +154,7 @@ public final class IndexLoader implements AutoCloseable {
     /**
      * Reads rows once and feeds their entries to a loader for each index.
      *
+     * @param hints the tables that also receive the keys, by index ID
      * @param maxRows the maximum number of rows to read
      * @param sortBytes the memory budget, which the sorts share equally
      * @param gate paces the scan, may stop it early, and is notified of spills
@@ -162,6 +165,7 @@ public final class IndexLoader implements AutoCloseable {
      */
     public static Scan read(
             List<IndexEntries> indexes,
+            Map<Long, KeyHints> hints,
             Cursor<byte[]> cursor,
             long maxRows,
             SortSpace space,
@@ -174,8 +178,10 @@ public final class IndexLoader implements AutoCloseable {
         Scan scan = new Scan();
         try {
             for (IndexEntries index : indexes) {
-                scan.loaders.add(
-                        new IndexLoader(index, SortedStore.empty(), space, maxRows, share, gate, cancellationCheck));
+                IndexLoader loader =
+                        new IndexLoader(index, SortedStore.empty(), space, maxRows, share, gate, cancellationCheck);
+                loader.hints = hints.get(index.index().id());
+                scan.loaders.add(loader);
             }
             scan.read(cursor, maxRows, gate);
             return scan;
@@ -217,7 +223,14 @@ public final class IndexLoader implements AutoCloseable {
     }
 
     private void add(byte[] rowKey, byte[] row) {
-        if (!write(rowKey, row)) {
+        boolean written = write(rowKey, row);
+        if (hints != null) {
+            hints.addScanned(
+                    rowKey,
+                    written ? writer.buffer() : null,
+                    writer.length() - (index.endsWithRowKey() ? rowKey.length : 0));
+        }
+        if (!written) {
             return;
         }
         if (limitsKeys && writer.length() > StoreSpace.MAX_KEY_BYTES && changed.get(rowKey) == null) {

@@ -1,7 +1,6 @@
 package org.tarndb.txn.index;
 
 import java.util.Arrays;
-import java.util.concurrent.atomic.AtomicIntegerArray;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
@@ -20,11 +19,11 @@ import org.tarndb.txn.memory.SortMemory;
  * hash to a short range of rows, which the writer then searches. A stale hint therefore causes no error, and the table
  * needs neither a journal nor a rollback.
  *
- * <p>The table is filled from the last row backward, because the build cursor reaches those rows last. One thread fills
- * it while any number search it.
+ * <p>If the table has room for all rows, the build's first scan can fill it. A separate pass adds the other rows from the
+ * last one backward, because the build cursor reaches those last. One thread fills it while any number search it.
  */
 public final class KeyHints implements AutoCloseable {
-    /** Four bytes in a table that is 80% full, and a share of the key that starts the range. */
+    /** Four bytes in a table that is 80% full, and a share of the keys that bound the range. */
     private static final int BYTES_PER_ROW = 6;
 
     private static final int MIN_RANGE_ROWS = 128;
@@ -43,14 +42,28 @@ public final class KeyHints implements AutoCloseable {
     private final SortMemory memory;
     private final long limitBytes;
     private final int rangeRows;
-    private final AtomicIntegerArray slots;
+    /** Searches read the slots without synchronization. Reading {@link #nextRange} first makes earlier ranges visible. */
+    private final int[] slots;
 
-    /** The highest row key of each range. */
-    private final AtomicReferenceArray<byte @Nullable []> starts;
+    /** The lowest and the highest row key of each range. */
+    private final AtomicReferenceArray<byte @Nullable []> bounds;
+
+    private final boolean fitsAllRows;
+
+    // The unfinished range.
+    private final long[] hashes;
+    private int hashCount;
+    private byte @Nullable [] firstRowKey;
+    private byte @Nullable [] lastRowKey;
+    private int rowCount;
+
+    // The rows between these keys remain to be added.
+    private byte @Nullable [] scannedTo;
+    private byte @Nullable [] collectedFrom;
 
     private long bytes;
     private long rowsLeft;
-    private int nextRange = 1;
+    private volatile int nextRange = 1;
 
     /** Creates a table for as many of the rows as fit into {@code limitBytes} and the account. */
     public KeyHints(long rows, long limitBytes, MemoryAccount account) {
@@ -58,10 +71,12 @@ public final class KeyHints implements AutoCloseable {
         this.memory = SortMemory.reserve(account, wantedBytes);
         this.limitBytes = memory.bytes() < wantedBytes ? memory.bytes() : limitBytes;
         this.rowsLeft = memory.bytes() / BYTES_PER_ROW;
-        this.rangeRows = (int) Math.max(MIN_RANGE_ROWS, rowsLeft / RANGE_MASK + 1);
-        this.slots = new AtomicIntegerArray((int) (rowsLeft + rowsLeft / 4 + 1));
-        this.starts = new AtomicReferenceArray<>((int) (rowsLeft / rangeRows + 3));
-        this.bytes = (long) Integer.BYTES * slots.length();
+        this.rangeRows = (int) Math.max(MIN_RANGE_ROWS, rowsLeft / (RANGE_MASK - 2) + 1);
+        this.slots = new int[(int) (rowsLeft + rowsLeft / 4 + 1)];
+        this.bounds = new AtomicReferenceArray<>(2 * (int) (rowsLeft / rangeRows + 3));
+        this.hashes = new long[rangeRows];
+        this.fitsAllRows = rowsLeft >= rows;
+        this.bytes = (long) Integer.BYTES * slots.length;
     }
 
     /** Returns the heap size. */
@@ -75,44 +90,81 @@ public final class KeyHints implements AutoCloseable {
      * @param proceed called before each range; returns false to stop, or throws to cancel
      */
     public void collect(IndexEntries index, SortedStore rows, BuildCursor cursor, BooleanSupplier proceed) {
-        if (rowsLeft == 0) {
+        endRange();
+        firstRowKey = null;
+        byte[] from = Arrays.compareUnsigned(scannedTo, cursor.key()) > 0 ? scannedTo : cursor.key();
+        if (isFull()) {
             return;
         }
-        Cursor<byte[]> row = rows.uncachedCursor(new KeyRange(cursor.key(), false, starts.get(nextRange), true), true);
-        long[] hashes = new long[rangeRows];
-        boolean hasRow = row.next();
-        while (hasRow && rowsLeft > 0 && bytes <= limitBytes) {
-            starts.set(nextRange, row.key());
-            if (!proceed.getAsBoolean()) {
+        Cursor<byte[]> row = rows.uncachedCursor(new KeyRange(from, false, collectedFrom, false), true);
+        while (!isFull() && row.next()) {
+            if (rowCount == 0 && !proceed.getAsBoolean()) {
                 return;
             }
-            bytes += row.key().length + ARRAY_OVERHEAD_BYTES;
-            int count = 0;
-            for (int i = 0; hasRow && rowsLeft > 0 && i < rangeRows; i++, rowsLeft--) {
-                byte[] key = index.expectedKey(row.value());
-                if (key != null && index.mustBeUnique(key)) {
-                    hashes[count++] = hash(key);
-                }
-                hasRow = row.next();
-            }
-            // A separate loop lets the cache misses overlap.
-            for (int i = 0; i < count; i++) {
-                add(hashes[i], nextRange);
-            }
-            nextRange++;
+            byte[] key = index.expectedKey(row.value());
+            collectedFrom = row.key();
+            addRow(row.key(), key, key == null ? 0 : key.length);
         }
+        endRange();
         rowsLeft = 0;
+    }
+
+    /** Returns whether a scan from the build cursor may add its rows. It must be followed by {@link #collect}. */
+    public boolean acceptsScan() {
+        return fitsAllRows && scannedTo == null && collectedFrom == null;
+    }
+
+    /** Adds the next row of that scan, with the first bytes of an array as its index key, or null if it has none. */
+    void addScanned(byte[] rowKey, byte @Nullable [] key, int length) {
+        if (!isFull()) {
+            scannedTo = rowKey;
+            addRow(rowKey, key, length);
+        }
+    }
+
+    private boolean isFull() {
+        return rowsLeft == 0 || bytes > limitBytes;
+    }
+
+    private void addRow(byte[] rowKey, byte @Nullable [] key, int length) {
+        firstRowKey = firstRowKey == null ? rowKey : firstRowKey;
+        lastRowKey = rowKey;
+        rowsLeft--;
+        if (key != null) {
+            hashes[hashCount++] = BloomFilter.hash(key, 0, length);
+        }
+        if (++rowCount == rangeRows) {
+            endRange();
+        }
+    }
+
+    private void endRange() {
+        if (hashCount > 0 && firstRowKey != null && lastRowKey != null) {
+            int range = nextRange;
+            boolean ascending = Arrays.compareUnsigned(firstRowKey, lastRowKey) < 0;
+            bounds.set(2 * range, ascending ? firstRowKey : lastRowKey);
+            bounds.set(2 * range + 1, ascending ? lastRowKey : firstRowKey);
+            bytes += lastRowKey.length + ARRAY_OVERHEAD_BYTES;
+            // Inserting in one loop lets the cache misses overlap.
+            for (int i = 0; i < hashCount; i++) {
+                add(hashes[i], range);
+            }
+            nextRange = range + 1;
+        }
+        firstRowKey = lastRowKey; // Adjacent ranges share a bound.
+        hashCount = 0;
+        rowCount = 0;
     }
 
     private void add(long hash, int range) {
         int slot = firstSlot(hash);
         int equalHashes = 0;
-        for (int found; (found = slots.getPlain(slot)) != 0; slot = nextSlot(slot)) {
+        for (int found; (found = slots[slot]) != 0; slot = nextSlot(slot)) {
             if (matches(found, hash) && ++equalHashes == MAX_EQUAL_HASHES) {
                 return;
             }
         }
-        slots.setRelease(slot, ((int) hash & ~RANGE_MASK) | range);
+        slots[slot] = ((int) hash & ~RANGE_MASK) | range;
     }
 
     /**
@@ -122,13 +174,15 @@ public final class KeyHints implements AutoCloseable {
      * @param ignored selects the row keys that do not count
      */
     public byte @Nullable [] findHolder(IndexEntries index, SortedStore rows, byte[] key, Predicate<byte[]> ignored) {
-        long hash = hash(key);
-        for (int slot = firstSlot(hash), found; (found = slots.get(slot)) != 0; slot = nextSlot(slot)) {
-            if (!matches(found, hash)) {
+        int endRange = nextRange;
+        long hash = BloomFilter.hash(key, 0, key.length);
+        for (int slot = firstSlot(hash), found; (found = slots[slot]) != 0; slot = nextSlot(slot)) {
+            int range = found & RANGE_MASK;
+            if (!matches(found, hash) || range >= endRange) {
                 continue;
             }
-            int range = found & RANGE_MASK;
-            Cursor<byte[]> row = rows.cursor(new KeyRange(starts.get(range + 1), false, starts.get(range), true), true);
+            Cursor<byte[]> row =
+                    rows.cursor(new KeyRange(bounds.get(2 * range), true, bounds.get(2 * range + 1), true));
             for (int count = 0; count < MAX_RANGE_GROWTH * rangeRows && row.next(); count++) {
                 if (Arrays.equals(index.expectedKey(row.value()), key) && !ignored.test(row.key())) {
                     return row.key();
@@ -143,15 +197,11 @@ public final class KeyHints implements AutoCloseable {
     }
 
     private int firstSlot(long hash) {
-        return (int) (((hash >>> Integer.SIZE) * slots.length()) >>> Integer.SIZE);
+        return (int) (((hash >>> Integer.SIZE) * slots.length) >>> Integer.SIZE);
     }
 
     private int nextSlot(int slot) {
-        return slot + 1 == slots.length() ? 0 : slot + 1;
-    }
-
-    private static long hash(byte[] key) {
-        return BloomFilter.hash(key, 0, key.length);
+        return slot + 1 == slots.length ? 0 : slot + 1;
     }
 
     /** Releases the memory reservation. Searches that are in progress are unaffected. */

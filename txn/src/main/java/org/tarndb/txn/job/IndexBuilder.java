@@ -21,6 +21,7 @@ import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.index.UncomputableKeyException;
 import org.tarndb.txn.job.StepTree.Conflict;
@@ -55,6 +56,9 @@ final class IndexBuilder {
     private long stepRows;
     /** The cursor of each index after its latest step, by index ID. */
     private final Map<Long, BuildCursor> expectedCursors = new HashMap<>();
+
+    /** The epoch in which each index was last built from its first row, by index ID. */
+    private final Map<Long, Long> startEpochs = new HashMap<>();
 
     IndexBuilder(
             CommitPipeline pipeline,
@@ -92,6 +96,7 @@ final class IndexBuilder {
     }
 
     private StepOutcome pinnedStep(long sortBytes) {
+        long epoch = pipeline.epoch(); // Read first, so that the tip cannot predate it.
         DatabaseVersion tip = pipeline.tip();
         List<BuildState> states = new ArrayList<>();
         BuildCursor start = BuildCursor.END;
@@ -102,6 +107,9 @@ final class IndexBuilder {
             }
             states.add(state);
             detectRestart(state);
+            if (state.index().cursor() == BuildCursor.START) {
+                startEpochs.put(index.id(), epoch);
+            }
             start = state.index().cursor().precedes(start) ? state.index().cursor() : start;
         }
         if (start == BuildCursor.END) {
@@ -139,8 +147,16 @@ final class IndexBuilder {
         progress.setPhase(JobPhase.SCANNING);
         pacer.startScan(first.rowsCovered(), total);
         List<IndexEntries> indexes = states.stream().map(BuildState::entries).toList();
+        Map<Long, KeyHints> hints = new HashMap<>();
+        for (BuildState state : states) {
+            KeyHints table = pipeline.keyHints().get(state.index().indexId());
+            if (table != null && table.acceptsScan()) {
+                hints.put(state.index().indexId(), table);
+            }
+        }
         try (IndexLoader.Scan scan = IndexLoader.read(
                 indexes,
+                hints,
                 first.rowsUpTo(limit, indexes),
                 Math.min(Math.min(stepRows, maxRows), total),
                 sortSpace,
@@ -153,6 +169,12 @@ final class IndexBuilder {
                 return outcome;
             }
             pacer.endScan(scan.rowsRead());
+            for (BuildState state : states) {
+                KeyHints table = hints.get(state.index().indexId());
+                if (table != null) {
+                    JobHints.complete(table, state, pacer);
+                }
+            }
             for (int i = 0; i < states.size() && (i == 0 || outcome instanceof StepOutcome.Prepared); i++) {
                 outcome = load(
                         states.get(i), scan.loaders().get(i), end == BuildCursor.END ? limit : end, scanStartNanos);
@@ -274,7 +296,9 @@ final class IndexBuilder {
     /** Prepares the commit that activates an index, provided that it is complete in the tip. */
     StepOutcome activate(IndexDef index) {
         long epoch = pipeline.epoch();
-        StepOutcome violation = pipeline.isReplicated() && index.unique() ? verifyUniqueness(index) : null;
+        boolean ledThroughout = Objects.equals(startEpochs.get(index.id()), epoch);
+        StepOutcome violation =
+                pipeline.isReplicated() && index.unique() && !ledThroughout ? verifyUniqueness(index) : null;
         if (violation != null) {
             return violation;
         }

@@ -25,8 +25,13 @@ final class JobHints implements AutoCloseable {
         this.options = options;
     }
 
-    /** Lets writers find the unique keys beyond the build cursors. Returns early if the job is paused. */
-    void collect(List<IndexDef> indexes) {
+    /**
+     * Lets writers find the unique keys beyond the build cursors. Returns early if the job is paused.
+     *
+     * @param scanned the indexes of the step that follows. Without a rate limit, its scan is as fast as a separate pass,
+     *     so new hints of these indexes are left to it.
+     */
+    void collect(List<IndexDef> indexes, List<IndexDef> scanned) {
         // The index that a REINDEX replaces rejects all duplicates.
         List<IndexDef> unique = indexes.stream()
                 .filter(index -> index.unique() && !index.isReplacement())
@@ -40,16 +45,26 @@ final class JobHints implements AutoCloseable {
                 if (state.entries().usesFills() && state.table().jobs().stream().anyMatch(JobDef::filling)) {
                     continue; // Its keys do not exist yet.
                 }
+                boolean leftToScan = !hints.containsKey(index.id())
+                        && scanned.contains(index)
+                        && pacer.settings().maxRowsPerSecond() == 0;
                 KeyHints table = hints.computeIfAbsent(
                         index.id(),
                         id -> new KeyHints(state.rows().size(), memoryBytes() / 2 / unique.size(), space.memory()));
                 pipeline.keyHints().put(index.id(), table);
-                table.collect(state.entries(), state.rows(), state.index().cursor(), () -> {
-                    pacer.check();
-                    return !pacer.isPaused();
-                });
+                if (!leftToScan || !table.acceptsScan()) {
+                    complete(table, state, pacer);
+                }
             }
         }
+    }
+
+    /** Adds the rows that a table of hints still lacks. */
+    static void complete(KeyHints table, BuildState state, JobPacer pacer) {
+        table.collect(state.entries(), state.rows(), state.index().cursor(), () -> {
+            pacer.check();
+            return !pacer.isPaused();
+        });
     }
 
     private long memoryBytes() {

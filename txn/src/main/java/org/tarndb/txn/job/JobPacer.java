@@ -27,6 +27,9 @@ import org.tarndb.txn.index.RowGate;
 class JobPacer implements RowGate {
     /** The longest scan of one step, which bounds how long the step retains an old version. */
     static final long MAX_SCAN_NANOS = TimeUnit.MINUTES.toNanos(1);
+    /** The shortest scan without a rate limit. Saving less work would cost more than repeating it after a crash. */
+    static final long MIN_UNLIMITED_SCAN_NANOS = TimeUnit.SECONDS.toNanos(5);
+
     /** The minimum work between sleeps, which amortizes the context switch. */
     static final long MIN_WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
     /** The cap on each sleep, needed because the measured work time includes time spent descheduled. */
@@ -172,9 +175,7 @@ class JobPacer implements RowGate {
         check();
         long now = env.clock().nanoTime();
         setRows(rowsRead, now);
-        boolean expired = rowsRead > 0
-                && !isOverdue()
-                && now - scanStartNanos >= (rowsRead < CHECK_ROWS ? MAX_SCAN_NANOS : scanLimitNanos);
+        boolean expired = rowsRead > 0 && !isOverdue() && now - scanStartNanos >= scanNanos(rowsRead);
         if (!expired && (rowsLeftInBatch == 0 || isLimitChanged())) {
             endBatch();
             rowsLeftInBatch = awaitBatch();
@@ -186,6 +187,17 @@ class JobPacer implements RowGate {
         long rows = Math.min(rowsLeftInBatch, CHECK_ROWS);
         rowsLeftInBatch -= rows;
         return rows;
+    }
+
+    /** Returns the time after which the current scan ends. */
+    private long scanNanos(long rowsRead) {
+        if (rowsRead < CHECK_ROWS) {
+            return MAX_SCAN_NANOS;
+        }
+        if (settings.maxRowsPerSecond() == 0) {
+            return Math.max(MIN_UNLIMITED_SCAN_NANOS, scanLimitNanos);
+        }
+        return activeLimit == 0 ? 0 : scanLimitNanos; // A new limit must not delay the hints that this scan collects.
     }
 
     /** Reports the scan's final row count, including the rows read since the last call to {@link #admit}. */

@@ -39,6 +39,7 @@ final class JobWorker implements Runnable {
     private static final int MAX_LAYERS = 8;
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+    private static final long QUORUM_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private final JobContext context;
@@ -163,7 +164,7 @@ final class JobWorker implements Runnable {
         }
         startScan(scansAfterFill() + 1);
         job.pacer().awaitResume();
-        hints.collect(job.indexesIn(pipeline.confirmed()));
+        hints.collect(job.indexesIn(pipeline.confirmed()), List.of());
         job.pacer().limitScan(SAVE_NANOS);
         if (new Filler(context.transactions(), definition, job.pacer()).run()) {
             CatalogCommit.prepareIf(pipeline, tip -> {
@@ -316,7 +317,7 @@ final class JobWorker implements Runnable {
     /** Runs a step, or activates an index if its group is complete. Returns true once the activation is confirmed. */
     private boolean advance(IndexBuilder builder, IndexDef index, List<IndexDef> all) {
         job.pacer().awaitResume();
-        hints.collect(all);
+        hints.collect(all, builder.indexes());
         StepOutcome outcome = step(builder);
         if (outcome instanceof StepOutcome.Complete) {
             progress.setPhase(JobPhase.ACTIVATING);
@@ -433,7 +434,8 @@ final class JobWorker implements Runnable {
         if (leader && others + 1 >= context.peers().majority()) {
             return true;
         }
-        job.pacer().idle(leader ? JobWait.Reason.QUORUM : JobWait.Reason.LEADER, POLL_NANOS);
+        job.pacer()
+                .idle(leader ? JobWait.Reason.QUORUM : JobWait.Reason.LEADER, leader ? QUORUM_POLL_NANOS : POLL_NANOS);
         return false;
     }
 

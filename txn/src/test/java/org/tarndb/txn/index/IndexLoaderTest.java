@@ -112,6 +112,7 @@ class IndexLoaderTest {
             IndexEntries index, SortedStore rows, KeyRange range, SortedStore before, long sortBytes) {
         try (IndexLoader.Scan scan = IndexLoader.read(
                 List.of(index),
+                Map.of(),
                 rows.cursor(range),
                 rows.estimate(range),
                 space,

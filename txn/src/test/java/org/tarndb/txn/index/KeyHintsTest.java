@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
@@ -21,6 +22,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.txn.memory.MemoryAccount;
@@ -80,6 +82,31 @@ class KeyHintsTest {
                             .filter(b -> find(hints, rows, b) != null)
                             .boxed()
                             .toList());
+        }
+    }
+
+    @Test
+    void completesScanThatEndsAnywhere() {
+        SortedStore rows = rows(a -> a);
+        for (int scanned : new int[] {1, 128, 7001, ROWS}) {
+            try (KeyHints hints = new KeyHints(ROWS, 1 << 20, memory)) {
+                IndexLoader.read(
+                                List.of(INDEX),
+                                Map.of(INDEX.index().id(), hints),
+                                rows.cursor(KeyRange.all()),
+                                scanned,
+                                SortSpace.HEAP,
+                                1 << 20,
+                                RowGate.reporting(read -> {}),
+                                () -> {})
+                        .close();
+                AtomicInteger ranges = new AtomicInteger();
+                hints.collect(INDEX, rows, BuildCursor.START, () -> ranges.incrementAndGet() > 0);
+                assertEquals((ROWS - scanned + 127) / 128, ranges.get());
+                for (long a = 0; a < ROWS; a++) {
+                    assertArrayEquals(TABLE.keyCodec().encode(a), find(hints, rows, a));
+                }
+            }
         }
     }
 

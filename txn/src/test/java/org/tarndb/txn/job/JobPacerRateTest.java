@@ -98,6 +98,22 @@ class JobPacerRateTest {
     }
 
     @Test
+    void endsUnlimitedScanLateOrAtNewLimit() {
+        JobPacer pacer = pacer(NO_LIMIT);
+        pacer.limitScan(SECOND);
+        long read = pacer.admit(0);
+        scheduler.advance(4 * SECOND);
+        assertTrue(pacer.admit(read) > 0);
+        scheduler.advance(SECOND);
+        assertEquals(0, pacer.admit(2 * read));
+
+        pacer.startScan(2 * read, Long.MAX_VALUE);
+        assertEquals(read, pacer.admit(0));
+        pacer.setSettings(JobSettings.DEFAULT.withMaxRowsPerSecond(10));
+        assertEquals(0, pacer.admit(read));
+    }
+
+    @Test
     void doesNotWaitWithoutLimit() {
         long[] times = read(pacer(NO_LIMIT), 100_000, 0, new Random(1));
         assertEquals(0, Arrays.stream(times).max().orElseThrow());

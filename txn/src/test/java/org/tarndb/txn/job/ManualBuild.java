@@ -67,7 +67,7 @@ public final class ManualBuild {
         IndexDef index = pipeline.tip().catalog().index(name);
         if (index != null) {
             hints = new JobHints(pipeline, space, pacer(new JobProgress(), () -> {}), options);
-            hints.collect(List.of(index));
+            hints.collect(List.of(index), List.of());
         }
     }
 

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -99,6 +100,7 @@ class StepCommitTest {
     private static SortedStore load(BuildState state, KeyRange range) {
         try (IndexLoader.Scan scan = IndexLoader.read(
                 List.of(state.entries()),
+                Map.of(),
                 state.rows().cursor(range),
                 state.rows().estimate(range),
                 SortSpace.HEAP,
