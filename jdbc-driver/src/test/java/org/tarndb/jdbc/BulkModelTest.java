@@ -95,7 +95,8 @@ class BulkModelTest {
         for (int seed = 0; seed < Sweep.count(1, 2); seed++) {
             try (Connection model = DriverManager.getConnection("jdbc:tarn:mem:;default_engine=memory");
                     Connection actual = DriverManager.getConnection("jdbc:tarn:" + directory.resolve("db" + seed)
-                            + ";sync=off;default_engine=lsm;memtable_size=32KB;memory_limit=1MB;large_value_size=" + (seed % 2 == 0 ? "2KB" : "4B"))) {
+                            + ";sync=off;default_engine=lsm;memtable_size=32KB;memory_limit=1MB;large_value_size="
+                            + (seed % 2 == 0 ? "2KB" : "4B"))) {
                 assertEquals("0", run(model, SCHEMA));
                 run(actual, SCHEMA);
                 Random random = new Random(seed);

@@ -195,14 +195,17 @@ public final class RowWriter {
 
     UniqueChecks uniqueChecks() {
         if (uniqueChecks == null) {
-uniqueChecks = new UniqueChecks(view, statement);
-}
-return uniqueChecks;
+            uniqueChecks = new UniqueChecks(view, statement);
+        }
+        return uniqueChecks;
     }
 
     /** Announces that the statement will lock every row of a table. */
     public void expectAllRows(TableDef table, LockMode mode) {
-        statement.expectRowLocks(lockTable(table), transaction.baseIn(view.version(), table.id()).rows().size(), mode);
+        statement.expectRowLocks(
+                lockTable(table),
+                transaction.baseIn(view.version(), table.id()).rows().size(),
+                mode);
     }
 
     /** Runs a data-modifying statement in WITH. Each part sees the keys that the others have written. */
@@ -348,7 +351,8 @@ return uniqueChecks;
         TableDef table = statement.currentTable(planned);
         byte[] originalKey = key;
         byte[] keyed = statement.values().attachKeys(table, newRow);
-        byte[] newKey = keepsPrimaryKey(table, oldRow, keyed) ? key : table.keyCodec().keyOf(table.layout(), keyed);
+        byte[] newKey =
+                keepsPrimaryKey(table, oldRow, keyed) ? key : table.keyCodec().keyOf(table.layout(), keyed);
         check(table, newKey, newRow);
         if (hasForeignKeys(table)) {
             originalKey = foreignKeys().originalKey(table, key);
@@ -663,9 +667,9 @@ return uniqueChecks;
         while (keys != null && keys.runActions()) {
             reinsertMovedRows();
         }
- if (uniqueChecks != null) {
-uniqueChecks.runAll();
-}
+        if (uniqueChecks != null) {
+            uniqueChecks.runAll();
+        }
         if (keys != null) {
             keys.check();
         }

@@ -1,11 +1,9 @@
 package org.tarndb.txn;
 
-import org.tarndb.txn.index.EntryChangeSorter;
-import org.tarndb.txn.index.EntryChange;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +17,8 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.index.EntryChange;
+import org.tarndb.txn.index.EntryChangeSorter;
 import org.tarndb.txn.index.KeyHints;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
@@ -128,7 +128,8 @@ final class UniqueChecks {
             AddedKey added = new AddedKey(item.tag().table(), item.tag(), item.get(0), item.get(1));
             SortedStore own = transaction.changes().writeSet().changesOf(added.table.id());
             // One sort is cheaper than indexing a spilled write set and searching it for most of its keys.
-            if (own.hasRuns() && count > own.size() / 2
+            if (own.hasRuns()
+                    && count > own.size() / 2
                     && distinct.computeIfAbsent(added.index, index -> hasDistinctKeys(index, own))) {
                 statement.throwIfCancelled();
                 DatabaseVersion tip = statement.tip();

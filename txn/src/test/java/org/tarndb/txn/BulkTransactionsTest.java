@@ -1,33 +1,33 @@
 package org.tarndb.txn;
 
-import java.util.Collections;
-import java.util.Objects;
-import java.util.HashSet;
-import java.util.Set;
-import org.tarndb.storage.version.TableVersion;
-import org.tarndb.storage.run.Run;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedClass;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StorageOptions;
+import org.tarndb.storage.run.Run;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.Sweep;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.Job;
@@ -152,7 +152,8 @@ class BulkTransactionsTest {
             insert(transaction, 0, 3000);
             spilled.addAll(transaction.state().changes().writeSet().changes(0).runs());
         }));
-        TableVersion table = Objects.requireNonNull(db.database.confirmedVersion().table(db.table().id()));
+        TableVersion table = Objects.requireNonNull(
+                db.database.confirmedVersion().table(db.table().id()));
         assertEquals(hasLargeValues, Collections.disjoint(spilled, table.rows().runs()));
         assertRows(rows(0, 3000));
     }

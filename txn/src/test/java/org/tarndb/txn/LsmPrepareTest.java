@@ -117,7 +117,10 @@ class LsmPrepareTest {
         buildUniqueIndex();
         onLatch(() -> db.pipeline()
                 .prepare(
-                        Changes.ofRows(WriteSet.EMPTY.edit(db.table().id()).put(db.key(ROWS), null, db.row(ROWS, -1L)).build()),
+                        Changes.ofRows(WriteSet.EMPTY
+                                .edit(db.table().id())
+                                .put(db.key(ROWS), null, db.row(ROWS, -1L))
+                                .build()),
                         Durability.DEFAULT,
                         null));
         assertEquals(

@@ -31,7 +31,6 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.view.ReadView;
 
 /**
@@ -218,5 +217,4 @@ public record PlannedStatement(
         }
         return plan instanceof CountRows count ? count.table() : null;
     }
-
 }

@@ -1,7 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import org.tarndb.storage.store.StoreSpace;
-import org.tarndb.storage.codec.LargeValue;
 import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -10,12 +8,14 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyWriter;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.KeyDictionary;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.type.SqlType;
 
@@ -117,8 +117,7 @@ public sealed class IndexEntries permits TaskEntries {
                 return true;
             }
         }
-        return index.shape().included().contains(ordinal)
-                || usesInExpression(ordinal);
+        return index.shape().included().contains(ordinal) || usesInExpression(ordinal);
     }
 
     /** Returns whether deriving an entry needs the value of a column of {@link #table()}. */

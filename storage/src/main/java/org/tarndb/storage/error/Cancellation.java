@@ -1,9 +1,9 @@
 package org.tarndb.storage.error;
 
-import java.util.Collections;
 import com.google.errorprone.annotations.ThreadSafe;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -114,8 +114,8 @@ public final class Cancellation {
         synchronized (this) {
             if (reason == null) {
                 if (listeners.isEmpty()) {
-listeners = new ArrayList<>(1); // Most tokens never have a listener.
-}
+                    listeners = new ArrayList<>(1); // Most tokens never have a listener.
+                }
                 listeners.add(listener);
                 return () -> {
                     remove(listener);

@@ -4,31 +4,31 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.tree.Cursor;
 
-    /** A lookup of ascending keys, which scans over small gaps and seeks over large ones. Not thread-safe. */
-    public final class AscendingLookup {
-        private static final int MAX_SCANNED = 8;
+/** A lookup of ascending keys, which scans over small gaps and seeks over large ones. Not thread-safe. */
+public final class AscendingLookup {
+    private static final int MAX_SCANNED = 8;
 
-        private final Cursor<byte[]> cursor;
-        private boolean started;
-        private boolean positioned = true;
+    private final Cursor<byte[]> cursor;
+    private boolean started;
+    private boolean positioned = true;
 
-public AscendingLookup(Cursor<byte[]> cursor) {
-            this.cursor = cursor;
-        }
-
-/** Returns the value for the current key of another cursor, or null. */
-public byte @Nullable [] find(Cursor<byte[]> target) {
-            for (int scanned = 0; positioned; scanned++) {
-                int order = started ? cursor.compareKey(target) : -1;
-                if (order >= 0) {
-                    return order > 0 || cursor.value() == Run.TOMBSTONE ? null : cursor.value();
-                }
-                if (!started || scanned == MAX_SCANNED) {
-                    cursor.seek(target.key());
-                    started = true;
-                }
-                positioned = cursor.next();
-            }
-            return null;
-        }
+    public AscendingLookup(Cursor<byte[]> cursor) {
+        this.cursor = cursor;
     }
+
+    /** Returns the value for the current key of another cursor, or null. */
+    public byte @Nullable [] find(Cursor<byte[]> target) {
+        for (int scanned = 0; positioned; scanned++) {
+            int order = started ? cursor.compareKey(target) : -1;
+            if (order >= 0) {
+                return order > 0 || cursor.value() == Run.TOMBSTONE ? null : cursor.value();
+            }
+            if (!started || scanned == MAX_SCANNED) {
+                cursor.seek(target.key());
+                started = true;
+            }
+            positioned = cursor.next();
+        }
+        return null;
+    }
+}

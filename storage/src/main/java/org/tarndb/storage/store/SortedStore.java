@@ -182,7 +182,8 @@ public final class SortedStore {
 
     public SortedStore put(byte[] key, byte[] value) {
         if (this == EMPTY) {
-            Memtable first = new Memtable(Memtable.EMPTY.tree().put(key, value), Memtable.entryBytes(key.length, value));
+            Memtable first =
+                    new Memtable(Memtable.EMPTY.tree().put(key, value), Memtable.entryBytes(key.length, value));
             return new SortedStore(Representation.onHeap(first), 1);
         }
         StoreEditor editor = edit();

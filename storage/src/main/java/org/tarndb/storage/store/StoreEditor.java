@@ -1,8 +1,8 @@
 package org.tarndb.storage.store;
 
-import org.tarndb.storage.tree.Tree;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Run;
+import org.tarndb.storage.tree.Tree;
 import org.tarndb.storage.tree.TreeEditor;
 
 /**
@@ -106,7 +106,9 @@ public final class StoreEditor {
     /** Returns the current contents, or the original store if nothing changed. Later edits do not affect the result. */
     public SortedStore build() {
         if (built == null) {
-            built = new SortedStore(representation(), base.stack().layered ? Math.max(0, size) : editor == null ? tree.size() : editor.size());
+            built = new SortedStore(
+                    representation(),
+                    base.stack().layered ? Math.max(0, size) : editor == null ? tree.size() : editor.size());
         }
         return built;
     }

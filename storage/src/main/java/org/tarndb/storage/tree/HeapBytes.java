@@ -89,8 +89,8 @@ final class HeapBytes {
                     contents.addAll(Arrays.asList(leaf.values()).subList(0, storedValueCount(leaf)));
                     contents.add(leaf.commonValue());
                 } else {
- contents.add(((InnerNode) node).counts);
-}
+                    contents.add(((InnerNode) node).counts);
+                }
             }
         }
         return contents;

@@ -71,7 +71,8 @@ final class InnerNode extends Node {
     }
 
     @Override
-    @Nullable Node with(byte[] key, Object value, boolean isNew, Fanout fanout) {
+    @Nullable
+    Node with(byte[] key, Object value, boolean isNew, Fanout fanout) {
         int child = childIndex(key);
         Node changed = children[child].with(key, value, isNew, fanout);
         if (changed == null) {

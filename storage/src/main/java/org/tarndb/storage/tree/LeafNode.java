@@ -130,7 +130,8 @@ final class LeafNode extends Node {
     }
 
     @Override
-    @Nullable Node with(byte[] key, Object value, boolean isNew, Fanout fanout) {
+    @Nullable
+    Node with(byte[] key, Object value, boolean isNew, Fanout fanout) {
         int size = isNew ? keyCount + 1 : keyCount;
         if (size > fanout.leaf()) {
             return null;

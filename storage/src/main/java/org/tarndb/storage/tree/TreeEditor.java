@@ -52,7 +52,9 @@ public final class TreeEditor<V> {
         LeafNode target = appending ? path.leaf() : path.descend(root, key);
         int found = appending ? ~target.size() : target.find(key);
         if (found < 0) {
-            boolean appends = ~found == target.size() && target.size() < fanout.leaf() && (appending || path.onRightEdge(path.depth()));
+            boolean appends = ~found == target.size()
+                    && target.size() < fanout.leaf()
+                    && (appending || path.onRightEdge(path.depth()));
             makePathEditable(grownCapacity(target));
             insert(~found, key, value);
             appending = appends;

@@ -1,23 +1,22 @@
 package org.tarndb.txn.commit;
 
-import org.tarndb.storage.format.Crc32c;
-import org.jspecify.annotations.Nullable;
-import java.util.Objects;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.run.Run;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
+import org.tarndb.storage.format.Crc32c;
 import org.tarndb.storage.format.RecordCodec;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.journal.RecordSpool;
+import org.tarndb.storage.run.Run;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreLoader;
 import org.tarndb.storage.store.StoreSpace;
@@ -114,7 +113,8 @@ public final class CommitRecord {
                     .putVarint(writeSet.changes(i).size());
             if (hasBlocks) {
                 for (Run run : writeSet.changes(i).runs()) {
-                    run.forEachStoredBlock(block -> writer.putBytes(block).putVarint(checksum(block)).drainTo(Objects.requireNonNull(sink)));
+                    run.forEachStoredBlock(block ->
+                            writer.putBytes(block).putVarint(checksum(block)).drainTo(Objects.requireNonNull(sink)));
                 }
                 continue;
             }
@@ -126,8 +126,8 @@ public final class CommitRecord {
                     writer.putBytes(rows.value());
                 }
                 if (sink != null) {
-writer.drainTo(sink);
-}
+                    writer.drainTo(sink);
+                }
             }
         }
     }
@@ -203,7 +203,8 @@ writer.drainTo(sink);
                     ? sorts.stores().diskSpace(null)
                     : sorts.stores().space(table);
             try (StoreLoader rows = space.loader(2 * sorts.spillBytes() - writeSet.bytes())) {
-                writeSet = writeSet.with(tableId, (flags & HAS_BLOCKS) != 0 ? readBlocks(reader, rows) : readRows(reader, rows));
+                writeSet = writeSet.with(
+                        tableId, (flags & HAS_BLOCKS) != 0 ? readBlocks(reader, rows) : readRows(reader, rows));
             }
         }
         return new Changes(catalogChanges, writeSet, Map.of());

@@ -127,9 +127,9 @@ public final class PendingCommit {
         } finally {
             decided.set();
             Queue<Signal> waiters = cancellableWaiters;
-if (waiters != null) {
-waiters.forEach(Signal::set);
-}
+            if (waiters != null) {
+                waiters.forEach(Signal::set);
+            }
         }
         if (abandoned) {
             preparation.release();

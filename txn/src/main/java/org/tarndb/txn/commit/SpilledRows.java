@@ -1,10 +1,9 @@
 package org.tarndb.txn.commit;
 
 import java.util.ArrayList;
-import java.util.List;
-import org.tarndb.storage.store.AscendingLookup;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
@@ -15,6 +14,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.store.AscendingLookup;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreLoader;
 import org.tarndb.storage.tree.Cursor;

@@ -15,7 +15,6 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.commit.ChangeApplier;
-import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;

@@ -1,12 +1,9 @@
 package org.tarndb.txn.statement;
 
-import org.tarndb.storage.tree.IdMap;
-import java.util.Collections;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.tree.IdMap;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
@@ -104,7 +101,7 @@ final class LockEscalation {
     /** Forgets the table locks that may not be among the transaction's first {@code count} locks. */
     void forgetAfter(int count) {
         for (TableState state : tables.values()) {
-state.held = state.lockCount > count ? null : state.held;
-}
+            state.held = state.lockCount > count ? null : state.held;
+        }
     }
 }

@@ -195,8 +195,9 @@ public final class TransactionContext {
     /** Starts the background work that is due after a commit. {@code before} is any version that precedes it. */
     public void afterCommit(Changes changes, DatabaseVersion before) {
         if (scheduler instanceof Checkpointer checkpointer
-                && (changes.writeSet().isSpilled() || (!changes.builtIndexes().isEmpty()
-                && changes.builtIndexes().values().stream().anyMatch(SortedStore::hasRuns)))) {
+                && (changes.writeSet().isSpilled()
+                        || (!changes.builtIndexes().isEmpty()
+                                && changes.builtIndexes().values().stream().anyMatch(SortedStore::hasRuns)))) {
             checkpointer.requestCheckpoint(); // Saves recovery from writing the runs again.
         }
         if (changes.catalogChanges().isEmpty() && !changes.writeSet().hasTruncations()) {

@@ -400,7 +400,7 @@ public final class TransactionState extends ActiveTransaction {
         return frame != null
                 && isInStatement()
                 && batch == null
-&& changes.writeSet() == frame.changes().writeSet()
+                && changes.writeSet() == frame.changes().writeSet()
                 && !frame.hasRunNestedStatement();
     }
 

@@ -1,8 +1,8 @@
 package org.tarndb.txn.view;
 
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.tree.KeyRange;
 
 /**
  * The immutable state that a statement reads: a database version merged with the transaction's own changes. Thread-safe

@@ -121,7 +121,9 @@ public final class VersionReadView implements ReadView {
 
     @Override
     public long estimateRows(TableDef table) {
-        return copies.isEmpty() ? writeSet.baseIn(version, table.id()).rows().size() : ReadView.super.estimateRows(table);
+        return copies.isEmpty()
+                ? writeSet.baseIn(version, table.id()).rows().size()
+                : ReadView.super.estimateRows(table);
     }
 
     private VersionTableView viewOf(TableDef table, DatabaseVersion source) {

@@ -1,10 +1,10 @@
 package org.tarndb.txn.view;
 
-import org.tarndb.storage.codec.LargeValue;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -30,7 +30,12 @@ public final class WriteSet {
      * @param heapBytes the size of the rows when they were last changed or measured
      */
     private record TableWrites(
-            long tableId, @Nullable TableVersion base, SortedStore rows, long addedRows, boolean isStoredForm, long heapBytes) {
+            long tableId,
+            @Nullable TableVersion base,
+            SortedStore rows,
+            long addedRows,
+            boolean isStoredForm,
+            long heapBytes) {
         boolean isTruncated() {
             return base == TableVersion.empty();
         }
@@ -212,7 +217,12 @@ public final class WriteSet {
     }
 
     private WriteSet with(
-            long tableId, @Nullable TableVersion base, SortedStore rows, long addedRows, boolean isStoredForm, long addedBytes) {
+            long tableId,
+            @Nullable TableVersion base,
+            SortedStore rows,
+            long addedRows,
+            boolean isStoredForm,
+            long addedBytes) {
         int position = positionOf(tableId);
         boolean isNew = position == tables.length;
         long[] ids = tableIds;

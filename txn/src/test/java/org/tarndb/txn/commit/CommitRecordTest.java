@@ -53,7 +53,9 @@ class CommitRecordTest {
             random.nextBytes(key);
             byte[] row = new byte[random.nextInt(300)];
             random.nextBytes(row);
-            writeSet = writeSet.edit(1 + random.nextInt(3)).put(key, null, random.nextInt(4) == 0 ? WriteSet.DELETED : row).build();
+            writeSet = writeSet.edit(1 + random.nextInt(3))
+                    .put(key, null, random.nextInt(4) == 0 ? WriteSet.DELETED : row)
+                    .build();
         }
         return new Changes(catalog, writeSet, Map.of());
     }

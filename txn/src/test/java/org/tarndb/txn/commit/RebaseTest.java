@@ -75,7 +75,9 @@ class RebaseTest {
         for (int i = 0; i < changes; i++) {
             long a = 2L * random.nextInt(KEYS) + parity;
             writeSet = random.nextInt(4) == 0
-                    ? writeSet.edit(1).put(TABLE.keyCodec().encode(a), null, WriteSet.DELETED).build()
+                    ? writeSet.edit(1)
+                            .put(TABLE.keyCodec().encode(a), null, WriteSet.DELETED)
+                            .build()
                     : put(writeSet, a, random.nextInt(5) == 0 ? null : a + 2L * KEYS * random.nextInt(3));
         }
         return writeSet;
@@ -107,7 +109,9 @@ class RebaseTest {
         WriteSet own = put(WriteSet.EMPTY, 1, 5L);
         WriteSet fills = WriteSet.EMPTY;
         for (long a = 1; a <= 2; a++) {
-            fills = fills.edit(1).put(TABLE.keyCodec().encode(a), null, RowLayout.withFill(row(a, a), 9, new byte[] {1})).build();
+            fills = fills.edit(1)
+                    .put(TABLE.keyCodec().encode(a), null, RowLayout.withFill(row(a, a), 9, new byte[] {1}))
+                    .build();
         }
         DatabaseVersion tip = apply(base, fills);
 

@@ -135,7 +135,9 @@ class CancellationChecksTest {
         WriteSet writeSet = WriteSet.EMPTY;
         for (long a = first; a < first + count; a++) {
             byte[] row = TABLE.layout().encode(new Object[] {a, a + offset});
-            writeSet = writeSet.edit(TABLE.id()).put(TABLE.keyCodec().encode(a), null, row).build();
+            writeSet = writeSet.edit(TABLE.id())
+                    .put(TABLE.keyCodec().encode(a), null, row)
+                    .build();
         }
         prepare(Changes.ofRows(writeSet));
     }

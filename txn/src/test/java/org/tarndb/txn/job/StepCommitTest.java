@@ -76,7 +76,9 @@ class StepCommitTest {
         WriteSet writeSet = WriteSet.EMPTY;
         for (long a = first; a <= last; a++) {
             byte[] row = TABLE.layout().encode(new Object[] {a, a, 0L});
-            writeSet = writeSet.edit(TABLE.id()).put(TABLE.keyCodec().encode(a), null, row).build();
+            writeSet = writeSet.edit(TABLE.id())
+                    .put(TABLE.keyCodec().encode(a), null, row)
+                    .build();
         }
         return pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
     }
@@ -164,7 +166,10 @@ class StepCommitTest {
         assertInstanceOf(StepCommit.Cause.TooFarBehind.class, assertAbandoned(step));
         WriteSet deletions = WriteSet.EMPTY;
         for (long a = 5; a <= 204 - StepCommit.MIN_LATCHED_CHANGES; a++) {
-            deletions = deletions.edit(TABLE.id()).put(TABLE.keyCodec().encode(a), null, WriteSet.DELETED).build();
+            deletions = deletions
+                    .edit(TABLE.id())
+                    .put(TABLE.keyCodec().encode(a), null, WriteSet.DELETED)
+                    .build();
         }
         pipeline.prepare(Changes.ofRows(deletions), Durability.DEFAULT, null);
         pipeline.prepare(step, null); // The remaining changes may take more than a slice.
@@ -220,7 +225,10 @@ class StepCommitTest {
         }
         StepTree tree =
                 new StepTree(StoreSpace.HEAP, true, BuildState.upTo(BuildCursor.END), state.rows(), entries.build());
-        WriteSet writeSet = WriteSet.EMPTY.edit(TABLE.id()).put(TABLE.keyCodec().encode(2L), null, TABLE.layout().encode(new Object[] {2L, 2L, 7L})).build();
+        WriteSet writeSet = WriteSet.EMPTY
+                .edit(TABLE.id())
+                .put(TABLE.keyCodec().encode(2L), null, TABLE.layout().encode(new Object[] {2L, 2L, 7L}))
+                .build();
         pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
         pipeline.prepare(
                 new StepCommit(
@@ -238,7 +246,10 @@ class StepCommitTest {
     @Test
     void reportsDuplicateFoundUnderLatch() {
         StepCommit step = step(100);
-        WriteSet writeSet = WriteSet.EMPTY.edit(TABLE.id()).put(TABLE.keyCodec().encode(9L), null, TABLE.layout().encode(new Object[] {9L, 1L, 0L})).build();
+        WriteSet writeSet = WriteSet.EMPTY
+                .edit(TABLE.id())
+                .put(TABLE.keyCodec().encode(9L), null, TABLE.layout().encode(new Object[] {9L, 1L, 0L}))
+                .build();
         pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
         assertInstanceOf(StepCommit.Cause.Conflicting.class, assertAbandoned(step));
     }

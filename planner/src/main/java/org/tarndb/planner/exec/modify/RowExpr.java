@@ -13,8 +13,6 @@ import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.EvaluationContext;
-import org.tarndb.planner.vector.Batch;
-import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.catalog.Volatility;
 
 /** An expression compiled for one row at a time. Immutable and thread-safe. */

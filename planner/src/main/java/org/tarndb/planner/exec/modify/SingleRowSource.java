@@ -1,17 +1,17 @@
 package org.tarndb.planner.exec.modify;
 
-import org.tarndb.txn.view.TableView;
-import org.tarndb.planner.expr.CompiledExpr;
-import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.txn.StatementScope;
-import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.planner.exec.scan.TableColumns;
-import org.tarndb.planner.exec.scan.KeyLookup;
-import org.tarndb.planner.exec.Filter;
-import org.tarndb.planner.exec.Project;
-import org.tarndb.planner.exec.Plan;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.Filter;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.scan.KeyLookup;
+import org.tarndb.planner.exec.scan.TableColumns;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.view.TableView;
 
 /** The evaluation, without operators, of a source that looks up the target row by its primary key. */
 final class SingleRowSource {

@@ -1,7 +1,5 @@
 package org.tarndb.planner.exec.modify;
 
-import org.tarndb.planner.exec.scan.TableScan;
-import org.tarndb.planner.exec.Project;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +9,8 @@ import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
@@ -107,9 +107,9 @@ public record TableModify(
     /** Returns whether an action assigns a volatile value. */
     boolean isVolatile() {
         for (int i = 0; i < actions.size(); i++) {
-List<ColumnValue> values = actions.get(i).values();
-for (int j = 0; j < values.size(); j++) {
-if (values.get(j).value().isVolatile()) {
+            List<ColumnValue> values = actions.get(i).values();
+            for (int j = 0; j < values.size(); j++) {
+                if (values.get(j).value().isVolatile()) {
                     return true;
                 }
             }

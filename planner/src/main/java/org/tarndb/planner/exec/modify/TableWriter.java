@@ -1,8 +1,5 @@
 package org.tarndb.planner.exec.modify;
 
-import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.planner.exec.Plan;
-import org.tarndb.storage.codec.RowLayout;
 import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.HashSet;
@@ -14,17 +11,20 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PooledContext;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableModify.OnConflict;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
+import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowAddresses;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.RowWriter;
@@ -207,7 +207,8 @@ public final class TableWriter {
                 current.kind = action.kind();
                 current.newValues = null;
                 if (action.kind() == Action.Kind.INSERT) {
-                    insertRow(assign(action, new @Nullable Object[table.columns().size()]));
+                    insertRow(
+                            assign(action, new @Nullable Object[table.columns().size()]));
                 } else if (action.kind() != Action.Kind.NOTHING) {
                     updateOrDelete(action);
                 }
