@@ -27,7 +27,8 @@ class RowCopyTest {
             types.set(column, TYPES.get(random.nextInt(TYPES.size())));
             values[column] = randomValue(types.get(column));
             RowLayout target = new RowLayout(new RowFormat(types), i, new RowLayout.OldSchemaReader[0]);
-            assertArrayEquals(target.encode(values), source.copierTo(target, column).apply(row, values[column]));
+            assertArrayEquals(
+                    target.encode(values), source.copierTo(target, column).apply(row, values[column]));
         }
     }
 

@@ -9,7 +9,6 @@ import java.util.function.Function;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.index.InvertedKeys;
 import org.tarndb.storage.sort.EntrySorter;
 import org.tarndb.storage.sort.SortedEntries;
@@ -140,6 +139,9 @@ final class Postings {
         private final byte[] key;
         private final Cursor<byte[]> entries;
 
+        /** The key followed by the latest target. */
+        private byte[] entry = {};
+
         KeyStream(SortedStore store, byte[] key) {
             this.key = key;
             this.entries = descending ? store.cursor(KeyRange.prefix(key), true) : store.lookup(key);
@@ -148,14 +150,18 @@ final class Postings {
         @Override
         boolean advance(byte @Nullable [] target) {
             step();
-            if (!(target == null ? entries.next() : moveTo(IndexEntries.join(key, target)))) {
+            if (!(target == null ? entries.next() : moveTo(target))) {
                 return false;
             }
             current = Arrays.copyOfRange(entries.keyBytes(), entries.keyStart() + key.length, entries.keyEnd());
             return true;
         }
 
-        private boolean moveTo(byte[] entry) {
+        private boolean moveTo(byte[] target) {
+            if (entry.length != key.length + target.length) {
+                entry = Arrays.copyOf(key, key.length + target.length);
+            }
+            System.arraycopy(target, 0, entry, key.length, target.length);
             if (current.length > 0) {
                 return entries.skipTo(entry, descending);
             }

@@ -2,7 +2,6 @@ package org.tarndb.planner.exec.aggregate;
 
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Fold;
@@ -44,7 +43,6 @@ public record AggregateCall(
 
     /** Returns the input columns passed to the accumulator: the arguments, then the sort keys if order matters. */
     public int[] stateColumns() {
-        IntStream argumentColumns = arguments.stream().mapToInt(Integer::intValue);
         boolean ordered = switch (function) {
             case USER_DEFINED,
                     STRING_AGG,
@@ -64,10 +62,13 @@ public record AggregateCall(
                     HYPOTHETICAL_CUME_DIST -> true;
             default -> false;
         };
-        return ordered
-                ? IntStream.concat(argumentColumns, order.stream().mapToInt(SortKey::column))
-                        .toArray()
-                : argumentColumns.toArray();
+        int[] columns = new int[arguments.size() + (ordered ? order.size() : 0)];
+        for (int i = 0; i < columns.length; i++) {
+            columns[i] = i < arguments.size()
+                    ? arguments.get(i)
+                    : order.get(i - arguments.size()).column();
+        }
+        return columns;
     }
 
     @Override
