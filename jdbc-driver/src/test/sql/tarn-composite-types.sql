@@ -4,11 +4,7 @@ CREATE TABLE t (id int PRIMARY KEY, p pt DEFAULT ROW(0, 0), a int[]);
 ALTER TYPE pt ADD ATTRIBUTE z int;
 --> ERROR 0A000
 ALTER TABLE t ALTER p DROP DEFAULT;
-CREATE VIEW v AS SELECT y FROM unnest(ARRAY[NULL::pt]);
-ALTER TYPE pt RENAME ATTRIBUTE y TO b;
---> ERROR 0A000
 ALTER TYPE pt RENAME ATTRIBUTE x TO a;
-DROP VIEW v;
 CREATE INDEX complete ON t (id) WHERE p IS NOT NULL;
 ALTER TYPE pt ADD ATTRIBUTE z int;
 --> ERROR 0A000
@@ -58,10 +54,3 @@ CREATE TYPE e AS (a d);
 CREATE VIEW nested_rows AS SELECT ROW(ROW(1)) IN (SELECT ROW(1)) a, ROW(ROW(1, 2)) < ALL (SELECT ROW(1, 3)) b,
     ROW(ROW(n)) = ROW(ROW(n)) c, ROW(ROW(1)) = ROW((SELECT ROW(1))) d FROM (SELECT NULL::int n) s;
 --> ERROR 0A000
--- A new column must not capture a name in a query that selects from a function of the row type.
-CREATE TABLE captured (id int);
-CREATE VIEW capturing AS SELECT to_jsonb(p) FROM jsonb_populate_record(NULL::captured, '{"id":4}') p;
-ALTER TABLE captured ADD p int;
---> ERROR 0A000
-ALTER TABLE captured ADD q int;
-DROP TABLE captured CASCADE;

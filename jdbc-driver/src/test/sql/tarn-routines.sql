@@ -47,10 +47,6 @@ ALTER TABLE t ADD CHECK (reads(id) > 0) ONLINE;
 ALTER TABLE t ALTER s TYPE text USING key(s) ONLINE;
 --> ERROR 0A000
 
-CREATE FUNCTION reads(n text) RETURNS int RETURN 0;
-CREATE VIEW both_reads AS SELECT reads(1) AS a, reads('x') AS b;
-ALTER FUNCTION reads(text) RENAME TO other;
---> ERROR 0A000
 CREATE PROCEDURE fill(note text) BEGIN ATOMIC UPDATE t SET s = note; END;
 ALTER TABLE t ADD note text;
 --> ERROR 0A000
@@ -144,11 +140,3 @@ SELECT current_schema;
 CREATE OR REPLACE FUNCTION authored.observe(text, anyelement) RETURNS boolean LANGUAGE sql AS 'CREATE TEMP TABLE decoy (a int); SELECT true';
 ALTER TABLE authored.t ALTER a TYPE numeric;
 --> ERROR 42501
-
--- The rename would change a column name that the view relies on.
-CREATE FUNCTION zipped() RETURNS int RETURN 1;
-CREATE VIEW zipped_rows AS SELECT * FROM ROWS FROM (generate_series(2, 2), zipped());
-ALTER FUNCTION zipped RENAME TO unzipped;
---> ERROR 0A000
-SELECT * FROM zipped_rows;
---> 2|1

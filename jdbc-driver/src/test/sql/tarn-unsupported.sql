@@ -80,10 +80,6 @@ SELECT ROW(DATE '2026-01-01') UNION ALL SELECT ROW(TIMESTAMP '2026-01-01');
 --> ERROR 0A000
 SELECT (SELECT max(m) FROM (SELECT o.n + 1 AS m GROUP BY ROLLUP (o.n)) i) FROM (VALUES (1)) o (n);
 --> ERROR 0A000
-CREATE TABLE wrapped (a INT);
-CREATE VIEW unwrapped AS SELECT (s.wrapped).a FROM (SELECT wrapped FROM wrapped) s;
-ALTER TABLE wrapped RENAME a TO b;
---> ERROR 0A000
 SET TIME ZONE 'Europe/Istanbul';
 SELECT to_char(TIMESTAMPTZ '2010-01-01', 'TZ');
 --> ERROR 0A000
@@ -164,10 +160,6 @@ REINDEX SCHEMA CONCURRENTLY public;
 
 -- Stored SQL lists the columns that an alias covers.
 CREATE TABLE covered (a int, b int, c int);
-CREATE FUNCTION covered_rows() RETURNS SETOF covered LANGUAGE sql AS 'SELECT * FROM covered';
-CREATE VIEW by_position AS SELECT y FROM covered_rows() r (x, y);
-ALTER TABLE covered DROP a CASCADE;
---> ERROR 0A000
 CREATE VIEW by_join AS SELECT j::text FROM (covered CROSS JOIN (SELECT 1 d) s) j;
 ALTER TABLE covered DROP c CASCADE;
 --> ERROR 0A000

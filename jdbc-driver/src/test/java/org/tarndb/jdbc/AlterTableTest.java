@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.run;
@@ -384,6 +385,16 @@ class AlterTableTest {
             }
             assertEquals(rows(h2, "SELECT * FROM t ORDER BY a"), rows("SELECT * FROM t ORDER BY a"));
             assertConsistent();
+        }
+    }
+
+    @Test
+    void rejectsZeroCharacterInStoredSql() throws SQLException {
+        try (Connection own = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement ddl = own.createStatement()) {
+            SQLException error =
+                    assertThrows(SQLException.class, () -> ddl.execute("CREATE TABLE t (s text CHECK (s <> '\0'))"));
+            assertEquals("22021", error.getSQLState());
         }
     }
 }

@@ -12,6 +12,7 @@ import java.sql.Statement;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -55,12 +56,12 @@ class ManyTablesTest {
         try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + directory + ";sync=off");
                 Statement statement = connection.createStatement()) {
             connection.setAutoCommit(autoCommit);
-            long[] small = allocatedBytes(statement);
+            long[] small = allocatedBytes(statement, STATEMENTS);
             for (int i = 0; i < TABLES; i++) {
                 statement.execute("CREATE TABLE t" + i + " (id SERIAL PRIMARY KEY)");
                 statement.execute("SELECT setval('t" + i + "_id_seq', 2)");
             }
-            long[] large = allocatedBytes(statement);
+            long[] large = allocatedBytes(statement, STATEMENTS);
             for (int i = 0; i < small.length; i++) {
                 assertTrue(
                         large[i] < small[i] * 1.3 + SLACK_BYTES,
@@ -69,15 +70,41 @@ class ManyTablesTest {
         }
     }
 
+    @Test
+    void alteringTableCostsTheSameWithDependentViews() throws SQLException {
+        List<String> changes = List.of(
+                "ALTER TABLE t ADD c# INT",
+                "ALTER TABLE t DROP c#",
+                "ALTER TABLE t RENAME a TO b",
+                "ALTER TABLE t RENAME TO u",
+                "ALTER TABLE u RENAME b TO a",
+                "ALTER TABLE u RENAME TO t");
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE t (a INT)");
+            long[] without = allocatedBytes(statement, changes);
+            statement.execute("DROP TABLE t; CREATE TABLE t (a INT)");
+            for (int i = 0; i < 100; i++) {
+                statement.execute("CREATE VIEW v" + i + " AS SELECT a FROM t");
+            }
+            long[] with = allocatedBytes(statement, changes);
+            for (int i = 0; i < with.length; i++) {
+                assertTrue(
+                        with[i] < without[i] * 1.3 + SLACK_BYTES,
+                        changes.get(i) + " allocates " + without[i] + " bytes, and then " + with[i]);
+            }
+        }
+    }
+
     /** Returns the least that each statement allocates in several rounds, which excludes amortized work. */
-    private long[] allocatedBytes(Statement statement) throws SQLException {
+    private long[] allocatedBytes(Statement statement, List<String> texts) throws SQLException {
         ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-        long[] least = new long[STATEMENTS.size()];
+        long[] least = new long[texts.size()];
         Arrays.fill(least, Long.MAX_VALUE);
         for (int end = rounds + ROUNDS; rounds < end; rounds++) {
             for (int i = 0; i < least.length; i++) {
                 long before = threads.getCurrentThreadAllocatedBytes();
-                statement.execute(STATEMENTS.get(i).replace("#", Integer.toString(rounds)));
+                statement.execute(texts.get(i).replace("#", Integer.toString(rounds)));
                 least[i] = Math.min(least[i], threads.getCurrentThreadAllocatedBytes() - before);
             }
         }

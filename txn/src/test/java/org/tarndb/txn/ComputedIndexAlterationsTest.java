@@ -8,7 +8,6 @@ import java.time.ZoneOffset;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -19,7 +18,11 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SqlReference;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -50,8 +53,16 @@ class ComputedIndexAlterationsTest {
     }
 
     private static IndexShape shape(String column) {
-        return new IndexShape(List.of(new IndexColumn(column + " % 7", false, false)), false)
-                .withPredicate(column + " > 10");
+        return new IndexShape(List.of(new IndexColumn(onColumn(column, " % 7"), false, false)), false)
+                .withPredicate(onColumn(column, " > 10"));
+    }
+
+    private static StoredSql onColumn(String name, String operation) {
+        ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, 0, 2);
+        return new StoredSql(
+                StoredSql.PLACEHOLDER + operation,
+                List.of(),
+                List.of(new SqlReference.Name(column, false, false, name)));
     }
 
     private static IndexSpec spec(String column) {
@@ -73,19 +84,12 @@ class ComputedIndexAlterationsTest {
         return db.database.pipeline().tip().catalog().index(INDEX);
     }
 
-    /**
-     * Renames the column and, as the planner does, rewrites the expressions of the indexes visible to the statement.
-     */
-    private static void rename(Transaction transaction, String from, String to) {
+    private static void rename(Transaction transaction, String to) {
         transaction.execute("RENAME", Cancellation.never(), statement -> {
             TableDef table = statement.view().catalog().table(TestDatabase.T);
             assertNotNull(table);
-            TreeMap<Long, IndexShape> shapes = new TreeMap<>();
-            for (IndexDef index : table.indexes()) {
-                shapes.put(index.id(), index.shape().withExpressions(sql -> sql.replace(from, to)));
-            }
             ColumnDef column = new ColumnDef(to, SqlType.INTEGER, true, null);
-            return statement.schema().alterTable(table, new TableAlteration.ChangeColumn(1, column, List.of(), shapes));
+            return statement.schema().alterTable(table, new TableAlteration.ChangeColumn(1, column));
         });
     }
 
@@ -111,7 +115,7 @@ class ComputedIndexAlterationsTest {
     void indexExpressionFollowsRenameOutcome(boolean confirmed) {
         create();
         Transaction transaction = db.begin();
-        rename(transaction, "B", "C");
+        rename(transaction, "C");
         Call<?> commit = db.scheduler.actor("commit").call(transaction::commit);
         Transaction writer = db.begin();
         db.insert(writer, 4, 5L);
@@ -134,17 +138,14 @@ class ComputedIndexAlterationsTest {
         assertIndexOn(confirmed ? "C" : "B");
     }
 
-    /** An index that is registered between the rename and its commit would use the old column name. */
     @Test
-    void renameConflictsWithConcurrentRegistration() {
+    void indexRegisteredBeforeCommitFollowsRename() {
         Transaction transaction = db.begin();
-        rename(transaction, "B", "C");
-        TarnException error = db.scheduler
-                .actor("register")
-                .call(() -> db.database.jobs().start(db.table(), spec("B")))
-                .failure(TarnException.class);
-        assertEquals(ErrorCode.OBJECT_IN_USE, error.code());
+        rename(transaction, "C");
+        db.run("register", () -> db.database.jobs().start(db.table(), spec("B")));
         db.run("commit", transaction::commit);
+        finishBuild();
+        assertIndexOn("C");
     }
 
     /** A type change can alter an expression's result or the encoding of an included column. */
@@ -171,17 +172,12 @@ class ComputedIndexAlterationsTest {
     }
 
     @Test
-    void rejectsRegistrationPlannedBeforeRename() {
+    void indexPlannedBeforeRenameFollowsIt() {
         TableDef before = db.table();
         Transaction transaction = db.begin();
-        rename(transaction, "B", "C");
+        rename(transaction, "C");
         db.run("rename", transaction::commit);
-        TarnException error = db.scheduler
-                .actor("register")
-                .call(() -> db.database.jobs().start(before, spec("B")))
-                .failure(TarnException.class);
-        assertEquals(ErrorCode.SCHEMA_CHANGED, error.code());
-        db.run("register again", () -> db.database.jobs().start(db.table(), spec("C")));
+        db.run("register", () -> db.database.jobs().start(before, spec("B")));
         finishBuild();
         assertIndexOn("C");
     }
@@ -190,7 +186,7 @@ class ComputedIndexAlterationsTest {
     void buildSurvivesColumnRename() {
         db.run("register", () -> db.database.jobs().start(db.table(), spec("B")));
         Transaction transaction = db.begin();
-        rename(transaction, "B", "C");
+        rename(transaction, "C");
         db.run("rename", transaction::commit);
         finishBuild();
         assertIndexOn("C");

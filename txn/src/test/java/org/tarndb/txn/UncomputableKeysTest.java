@@ -19,6 +19,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.error.Cancellation;
@@ -47,8 +48,10 @@ class UncomputableKeysTest {
 
         IndexSpec spec() {
             IndexShape shape = this == PREDICATE
-                    ? new IndexShape(List.of(new IndexColumn(1, false, false)), false).withPredicate("10 / B > 0")
-                    : new IndexShape(List.of(new IndexColumn("10 / B", false, false)), this == UNIQUE_KEY);
+                    ? new IndexShape(List.of(new IndexColumn(1, false, false)), false)
+                            .withPredicate(new StoredSql("10 / B > 0"))
+                    : new IndexShape(
+                            List.of(new IndexColumn(new StoredSql("10 / B"), false, false)), this == UNIQUE_KEY);
             shape = this == INVERTED_KEY ? shape.withMethod(IndexMethod.GIN, true, List.of()) : shape;
             return new IndexSpec(BuildFixture.INDEX.name(), shape, false, Collections.emptySortedMap());
         }

@@ -241,18 +241,12 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
         } else {
             out.add("ROWS FROM (")
                     .list(node.rowsFrom(), item -> {
-                        if (node.rowsFrom().size() > 1 && item.columnTypes().isEmpty()) {
-                            out.columnFunction(item.name());
-                        }
                         call(item);
                         columnDefinitions(item, false);
                     })
                     .add(")");
         }
         out.addIf(node.withOrdinality(), " WITH ORDINALITY");
-        if (value == null && node.alias() == null && out.renamesFunction(node.name())) {
-            return out.add(" AS ").name(node.name().last()); // The query refers to the item by its old name.
-        }
         return node.columnTypes().isEmpty() ? alias(node.alias()) : columnDefinitions(node, true);
     }
 

@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SortItem;
+import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
@@ -64,20 +65,13 @@ final class SqlBuffer {
         return expression == null ? this : add(keywords).expression(expression);
     }
 
-    SqlBuffer name(Identifier name) {
+    SqlBuffer name(Identifier written) {
+        Identifier name = rewriter.identifier(written);
         return name.quoted() ? add("\"" + name.text().replace("\"", "\"\"") + "\"") : add(name.text());
     }
 
     SqlBuffer column(QualifiedName name) {
         return name(rewriter.column(name));
-    }
-
-    void columnFunction(QualifiedName name) {
-        rewriter.columnFunction(name);
-    }
-
-    boolean renamesFunction(QualifiedName name) {
-        return !rewriter.function(name).last().text().equals(name.last().text());
     }
 
     SqlBuffer function(QualifiedName name) {
@@ -86,7 +80,7 @@ final class SqlBuffer {
 
     /** Returns the quoted schema of a qualified operator. */
     String operatorSchema(String schema, String symbol) {
-        return '"' + rewriter.operatorSchema(schema, symbol).replace("\"", "\"\"") + '"';
+        return rewriter.operatorSchema(schema, symbol);
     }
 
     SqlBuffer target(QualifiedName name) {
@@ -163,7 +157,10 @@ final class SqlBuffer {
     }
 
     SqlBuffer table(TableReference table) {
-        return (table instanceof NamedTable named ? rewriter.table(named) : table).accept(queries);
+        return (table instanceof NamedTable named
+                        ? rewriter.table(named)
+                        : table instanceof TableFunction function ? rewriter.tableFunction(function) : table)
+                .accept(queries);
     }
 
     SqlBuffer statement(Statement statement) {

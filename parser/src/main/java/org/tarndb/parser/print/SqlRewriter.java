@@ -1,10 +1,13 @@
 package org.tarndb.parser.print;
 
 import java.util.List;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.type.TypeName;
 
 /** Callbacks that inspect or replace nodes while {@link SqlPrinter} prints a tree. The defaults change nothing. */
@@ -17,12 +20,18 @@ public interface SqlRewriter {
         return name;
     }
 
-    /** Visits a function that can give its name to a column of {@code ROWS FROM}, which no table alias replaces. */
-    default void columnFunction(QualifiedName name) {}
+    /** Returns the identifier to print, in any role. */
+    default Identifier identifier(Identifier name) {
+        return name;
+    }
 
-    /** Returns the schema to print in {@code OPERATOR(schema.symbol)}. */
+    default TableFunction tableFunction(TableFunction item) {
+        return item;
+    }
+
+    /** Returns the SQL text of the schema in {@code OPERATOR(schema.symbol)}. */
     default String operatorSchema(String schema, String symbol) {
-        return schema;
+        return Identifiers.alwaysQuote(schema);
     }
 
     /** Returns the name to print for the table that a statement modifies. */

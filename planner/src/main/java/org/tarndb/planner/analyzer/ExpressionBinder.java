@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
@@ -321,7 +322,7 @@ public final class ExpressionBinder {
         columns.forEach(column -> context.references().add(column, node));
         if (variable != null) {
             columns.forEach(
-                    field -> context.references().addField(variable.expr().type(), field.label()));
+                    field -> context.references().addField(variable.expr().type(), Identifiers.of(field.label())));
         }
         return columns;
     }

@@ -409,7 +409,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                     context.references().addColumns(node, relation, List.of(field));
                     return field.expr();
                 }
-                context.references().addField(bound.get(0).type(), function);
+                context.references().addField(bound.get(0).type(), node.name().last());
                 context.references()
                         .addEquivalent(
                                 node,

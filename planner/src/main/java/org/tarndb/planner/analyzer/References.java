@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
@@ -21,6 +22,7 @@ import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -50,7 +52,7 @@ public final class References {
     private final List<ResultColumn> listedColumns = new ArrayList<>(0);
 
     private final Set<String> extensions = new LinkedHashSet<>(0);
-    private final IdentityHashMap<QualifiedName, ExtensionDef> extensionCalls = new IdentityHashMap<>(0);
+    private final IdentityHashMap<Node, ObjectAddress> addresses = new IdentityHashMap<>(0);
     /** The names of the fields that are selected from records. */
     private final Set<String> recordFields = new LinkedHashSet<>(0);
 
@@ -132,11 +134,8 @@ public final class References {
         expansions.put(
                 node,
                 columns.stream()
-                        .<Expression>map(column -> new ColumnReference(
-                                Identifiers.qualified(
-                                        Stream.concat(relation.texts().stream(), Stream.of(column.label()))
-                                                .toList()),
-                                node.position()))
+                        .<Expression>map(
+                                column -> new ColumnReference(nameOf(relation.texts(), column), node.position()))
                         .toList());
     }
 
@@ -151,28 +150,41 @@ public final class References {
 
     /** Records the fields that {@code (row).field} or {@code (row).*} stands for. */
     void addFields(FieldSelection node, SqlType row, List<OutputColumn> fields) {
-        fields.forEach(field -> addField(row, field.label()));
         if (node.field() != null) {
+            addField(row, node.field());
             return;
         }
         expansions.put(
                 node,
                 fields.stream()
-                        .<Expression>map(field ->
-                                new FieldSelection(node.operand(), Identifiers.of(field.label()), node.position()))
+                        .<Expression>map(field -> new FieldSelection(
+                                node.operand(), addField(row, Identifiers.of(field.label())), node.position()))
                         .toList());
     }
 
-    /** Records the use of a field. */
-    public void addField(SqlType row, String name) {
+    /** Records the use of a field, and returns its name. */
+    Identifier addField(SqlType row, Identifier name) {
         if (row.isPseudoType()) {
-            recordFields.add(name);
+            recordFields.add(name.text());
         }
-        for (int i = 0; i < row.fields().size(); i++) {
-            if (row.fields().get(i).name().equals(name)) {
+        CompositeDef type = row.compositeDef();
+        for (int i = 0; type != null && i < row.fields().size(); i++) {
+            if (row.fields().get(i).name().equals(name.text())) {
                 addField(row, i, true);
+                addresses.put(name, ObjectAddress.of(ObjectKind.COLUMN, type.id(), type.numberOf(i)));
             }
         }
+        return name;
+    }
+
+    /** Returns the name of a column that {@code *} stands for, which may be a field of a routine's parameter. */
+    private QualifiedName nameOf(List<String> qualifier, OutputColumn column) {
+        QualifiedName name = Identifiers.qualified(
+                Stream.concat(qualifier.stream(), Stream.of(column.label())).toList());
+        if (column.expr() instanceof RowField field && field.row() instanceof ParameterRef) {
+            addField(field.row().type(), name.last());
+        }
+        return name;
     }
 
     private void addField(SqlType row, int index, boolean used) {
@@ -181,15 +193,6 @@ public final class References {
             ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, type.id(), type.numberOf(index));
             rowTypeUses.addAll(TypeDef.addressesOf(row));
             rowTypeUses.addAll(List.of(used ? column : column.inColumnList(), column.inRowValue()));
-        }
-    }
-
-    /** Records a column of a function in FROM that is a field of its result. */
-    public void addFunctionColumn(RowField field, boolean aliased) {
-        SqlType row = field.row().type();
-        TypeDef.addressesOf(row).forEach(address -> rowTypeUses.add(address.inFunctionResult()));
-        if (aliased) {
-            addField(row, field.index(), false);
         }
     }
 
@@ -216,12 +219,12 @@ public final class References {
     }
 
     void setExtension(QualifiedName function, ExtensionDef extension) {
-        extensionCalls.put(function, extension);
+        addresses.put(function, ObjectAddress.of(extension));
     }
 
-    /** Returns the extension of a bound call, or null. Names are compared by identity. */
-    public @Nullable ExtensionDef extensionOf(QualifiedName function) {
-        return extensionCalls.get(function);
+    /** Returns the extension of a function's name or the column of a field's name, or null. Compares by identity. */
+    public @Nullable ObjectAddress addressOf(Node name) {
+        return addresses.get(name);
     }
 
     private List<Expression> expansion(Expression node) {
@@ -264,8 +267,7 @@ public final class References {
                     || source == null
                     || !hasRepeatedLabels(source)
                     || Collections.indexOfSubList(star.columns, source.columns()) < 0) {
-                QualifiedName name =
-                        Identifiers.qualified(table == null ? List.of(column.label()) : List.of(table, column.label()));
+                QualifiedName name = nameOf(table == null ? List.of() : List.of(table), column);
                 items.add(new SelectItem.SelectExpression(
                         new ColumnReference(name, item.position()), null, item.position()));
             } else if (source.columns().indexOf(column) == 0) {

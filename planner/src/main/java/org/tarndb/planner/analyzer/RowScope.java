@@ -108,9 +108,18 @@ public final class RowScope implements Scope {
                     && (prefix == null || prefix.last().text().equals(schema));
         }
 
+        /** Returns whether the alias is not the user's. Tables of different schemas may have had the same name. */
+        private boolean hasFormerName() {
+            return source instanceof NamedTable named
+                    && named.alias() != null
+                    && named.alias().written() == 0;
+        }
+
         private boolean conflictsWith(Relation other) {
             return name != null
                     && name.equals(other.name)
+                    && !hasFormerName()
+                    && !other.hasFormerName()
                     && (schema == null || other.schema == null || schema.equals(other.schema));
         }
     }

@@ -43,7 +43,7 @@ record VariableBinder(Variables variables, BindContext context) {
         if (record != null && record.expr().type().kind() == TypeKind.ROW) {
             variable = RowScope.find(OutputColumn.fieldsOf(record.expr()), name.last());
             if (variable != null) {
-                context.references().addField(record.expr().type(), variable.label());
+                context.references().addField(record.expr().type(), name.last());
             }
         }
         if (variable == null) {

@@ -85,7 +85,8 @@ public record WriteTarget(
                 ? of(inner, events, planner, node)
                 : of((TableDef) Objects.requireNonNull(source));
         context.exit();
-        Select select = Objects.requireNonNull(simpleSelect((Query) new SqlParser().parse(view.sql())));
+        Select select = Objects.requireNonNull(simpleSelect(
+                (Query) new SqlParser().parse(context.names().catalog().queryOf(view))));
         return context.privileges()
                 .inView(view, () -> context.inStoredSql(view.query(), () -> base.bind(view, select, planner)));
     }

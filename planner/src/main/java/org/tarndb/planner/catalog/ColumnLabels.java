@@ -3,8 +3,8 @@ package org.tarndb.planner.catalog;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
 import org.tarndb.parser.ast.expression.ArraySubquery;
 import org.tarndb.parser.ast.expression.CaseExpression;
@@ -22,7 +22,6 @@ import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.WholeRow;
-import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.print.SqlRewriter;
 
 /** PostgreSQL's rules for naming a select item that has no alias. */
@@ -30,9 +29,14 @@ public final class ColumnLabels {
     private static final SqlRewriter UNCHANGED = new SqlRewriter() {};
 
     private final Function<Expression, @Nullable String> subqueries;
+    private final UnaryOperator<Expression> equivalents;
     private final SqlRewriter rewriter;
 
-    private ColumnLabels(Function<Expression, @Nullable String> subqueries, SqlRewriter rewriter) {
+    private ColumnLabels(
+            Function<Expression, @Nullable String> subqueries,
+            UnaryOperator<Expression> equivalents,
+            SqlRewriter rewriter) {
+        this.equivalents = equivalents;
         this.subqueries = subqueries;
         this.rewriter = rewriter;
     }
@@ -45,21 +49,12 @@ public final class ColumnLabels {
 
     /** Returns the label of an expression. {@code subqueries} holds the column labels of its scalar subqueries. */
     public static String of(Expression node, Map<Expression, String> subqueries) {
-        return new ColumnLabels(subqueries::get, UNCHANGED).of(node);
+        return new ColumnLabels(subqueries::get, UnaryOperator.identity(), UNCHANGED).of(node);
     }
 
-    /** Adds an alias to an item whose label is the name of a type or function that a rewriter changes. */
-    public static SelectItem preserve(SelectItem item, SqlRewriter rewriter) {
-        if (!(item instanceof SelectItem.SelectExpression selected) || selected.alias() != null) {
-            return item;
-        }
-        // A subquery's label never changes, because its own item is preserved.
-        Function<Expression, @Nullable String> subqueries = node -> node instanceof ScalarSubquery ? "" : null;
-        String label = new ColumnLabels(subqueries, UNCHANGED).of(selected.expression());
-        return label.equals(new ColumnLabels(subqueries, rewriter).of(selected.expression()))
-                ? item
-                : new SelectItem.SelectExpression(
-                        selected.expression(), new Identifier(label, true, item.position()), item.position());
+    /** Returns the label that an expression has once it is rewritten, or an empty string if it is that of a subquery. */
+    public static String rewritten(Expression node, UnaryOperator<Expression> equivalents, SqlRewriter rewriter) {
+        return new ColumnLabels(other -> other instanceof ScalarSubquery ? "" : null, equivalents, rewriter).of(node);
     }
 
     private String of(Expression node) {
@@ -89,9 +84,10 @@ public final class ColumnLabels {
     }
 
     /** Returns a name that an enclosing cast or CASE keeps, or null if there is none. */
-    private @Nullable String name(@Nullable Expression node) {
+    private @Nullable String name(@Nullable Expression written) {
+        Expression node = written == null ? null : equivalents.apply(written);
         if (node instanceof ColumnReference column) {
-            return column.name().last().text();
+            return rewriter.identifier(column.name().last()).text();
         }
         if (node instanceof FunctionCall call) {
             return rewriter.function(call.name()).last().text();
@@ -103,7 +99,7 @@ public final class ColumnLabels {
             return name(constructor.call());
         }
         if (node instanceof FieldSelection selection && selection.field() != null) {
-            return selection.field().text();
+            return rewriter.identifier(selection.field()).text();
         }
         if (node instanceof WholeRow row) {
             return row.table().last().text();

@@ -18,7 +18,7 @@ public interface Definitions {
 
         @Override
         public String query(SchemaObject view, boolean pretty, int wrap) {
-            return Objects.requireNonNull(view.query()).text();
+            throw new UnsupportedOperationException("the text of a query depends on the catalog");
         }
 
         @Override

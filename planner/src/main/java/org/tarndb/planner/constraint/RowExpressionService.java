@@ -12,6 +12,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.print.SqlPrinter;
@@ -67,6 +68,11 @@ public final class RowExpressionService implements RowExpressionCompiler {
 
     /** Creates the compiler. Called by {@link java.util.ServiceLoader}. */
     public RowExpressionService() {}
+
+    @Override
+    public String quote(String name) {
+        return Identifiers.quote(name);
+    }
 
     @Override
     public RowExpression compile(TableDef table, String sql) {

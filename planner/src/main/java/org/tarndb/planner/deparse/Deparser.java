@@ -13,7 +13,6 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
-import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.BindContext;
@@ -54,12 +53,12 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
     private static final Pattern SMALL_NUMBER = Pattern.compile("\\d{1,9}");
 
     /** Writes out the implicit casts in a stored expression of a table. The result can be stored again. */
-    public static String withImplicitCasts(String sql, TableDef table, PgObjects objects) {
+    public static Expression withImplicitCasts(String sql, TableDef table, PgObjects objects) {
         Deparser deparser =
                 new Deparser(new PgNames(objects, SearchPath.of()), ZoneOffset.UTC, TextStyle.DEFAULT, () -> {
                     throw TarnException.internal("an expression of a table contains a query");
                 });
-        return SqlPrinter.print(new SqlParser().parseExpression(deparser.expression(sql, table, null, false)));
+        return new SqlParser().parseExpression(deparser.expression(sql, table, null, false));
     }
 
     @Override
@@ -79,7 +78,8 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
 
     @Override
     public String query(SchemaObject view, boolean pretty, int wrap) {
-        StoredSql stored = Objects.requireNonNull(view.query());
+        StoredSql stored =
+                Objects.requireNonNull(view.query()).resolve(names.objects().catalog());
         Query query = (Query) new SqlParser().parse(stored.text());
         BindContext context = context(view);
         Output out = new Output(pretty, true);

@@ -586,7 +586,7 @@ final class QueryDeparser {
             }
         }
         makeUnique(columns, labels, using, reservedNames.getOrDefault(item, Set.of()));
-        add(item, stored, written > 0 ? stored : ownName(item), labels, columns);
+        add(item, stored, written > 0 || item instanceof TableFunction ? stored : ownName(item), labels, columns);
     }
 
     private String storedName(TableReference item) {

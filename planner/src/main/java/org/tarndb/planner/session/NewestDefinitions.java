@@ -112,8 +112,7 @@ final class NewestDefinitions {
     }
 
     /**
-     * Returns whether an enum has gained labels, or a domain has gained or lost constraints. A rename is not applied,
-     * because the stored SQL in the read snapshot has the old name or label.
+     * Returns whether an enum has gained labels, or a domain has gained or lost constraints. A rename is not applied.
      */
     private static boolean shouldReplace(SchemaObject old, SchemaObject type) {
         if (type instanceof TypeDef labels) {

@@ -284,7 +284,7 @@ final class StatementTable {
                 RenameEnumValue.class,
                 "ALTER TYPE",
                 owner(ObjectType.TYPE, RenameEnumValue::name),
-                (planner, node) -> TypeHandler.planRename(node, planner.queriesAtExecution()));
+                ddl(TypeHandler::renameValue));
         define(CreateExtension.class, "CREATE EXTENSION", CHECKED_WHEN_RUN, ddl(ExtensionHandler::create));
         define(
                 UpdateExtension.class,

@@ -317,7 +317,7 @@ final class PgConstraintViews {
                     && !isNotNull(from, objects)
                     && !target.equals(target.inRowValue())
                     && !target.equals(target.inColumnList())
-                    && !target.equals(target.inFunctionResult())) {
+                    && !target.equals(target.asTarget())) {
                 edges.add(new Edge(from, to, dependency.type()));
             }
         }

@@ -89,9 +89,10 @@ class ConcurrentCatalogTest {
 
     @Test
     void viewSurvivesConcurrentRenames() {
-        race("ALTER TABLE t RENAME a TO x", "ALTER TABLE u RENAME TO y", "READ COMMITTED")
-                .result();
-        second.run("COMMIT");
+        first.run("BEGIN");
+        first.run("ALTER TABLE t RENAME a TO x");
+        second.run("ALTER TABLE u RENAME TO y");
+        first.run("COMMIT");
         assertEquals("[]", first.run("SELECT a, c FROM v"));
     }
 

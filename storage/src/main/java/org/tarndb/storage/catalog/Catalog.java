@@ -24,7 +24,7 @@ import org.tarndb.storage.type.ExtensionType;
  * size, not to the number of objects. See docs/internals/catalog.md.
  */
 @StoredAs(CatalogCodec.StoredCatalog.class)
-public final class Catalog {
+public final class Catalog implements NameSource {
     /** The name of the main database, which is the first part of its fully qualified table names. */
     public static final String SQL_NAME = "tarn";
 
@@ -106,7 +106,7 @@ public final class Catalog {
         return ObjectAddress.of(ObjectKind.SCHEMA, 0, schemaId(schema));
     }
 
-    /** Returns the names of the schema with a {@link #schemaLiteral} address. There are two during a rename. */
+    @Override
     public List<String> schemasAt(ObjectAddress literal) {
         return schemas.keySet().stream()
                 .filter(schema -> schemaLiteral(schema).equals(literal))
@@ -162,6 +162,7 @@ public final class Catalog {
         return objects().stream().filter(type::isInstance).map(type::cast).toList();
     }
 
+    @Override
     public @Nullable SchemaObject object(long id) {
         return graph.object(id);
     }
@@ -347,6 +348,18 @@ public final class Catalog {
                 .toList();
     }
 
+    /** Returns the objects that hold a copy of the type or the names of an object or schema. Queries hold none. */
+    public List<SchemaObject> embeddersOf(long id) {
+        return graph.embedders().get(id).stream()
+                .map(embedder -> Objects.requireNonNull(object(embedder)))
+                .toList();
+    }
+
+    /** Returns the query of a view or materialized view with the names in this catalog. */
+    public String queryOf(SchemaObject view) {
+        return Objects.requireNonNull(view.query()).resolve(this).text();
+    }
+
     /** Returns the target of an object's internal dependency, or null. */
     public @Nullable ObjectAddress ownerOf(ObjectAddress address) {
         Outline outline = graph.outlines().get(address.id());
@@ -514,7 +527,9 @@ public final class Catalog {
     public Catalog withoutSchema(String schema) {
         NavigableMap<String, Long> changed = new TreeMap<>(schemas);
         changed.remove(schema);
-        return new Catalog(changed, graph, lastObjectId, properties, publications, comments, access).pruned(0);
+        return new Catalog(changed, graph, lastObjectId, properties, publications, comments, access)
+                .pruned(0)
+                .withRefreshedEmbedders(schemaId(schema));
     }
 
     /** Returns a copy with the table added, replacing any with the same ID. */
@@ -523,21 +538,26 @@ public final class Catalog {
     }
 
     /**
-     * Returns a copy with an object added, replacing any with the same ID. Definitions embed the user-defined types
-     * that they use, so this also updates the users of a type, and the types that changed since the object was defined.
+     * Returns a copy with an object added, replacing any with the same ID. Definitions embed the types and names that
+     * they use, so this also refreshes the copies in the object, and the copies of the object in others.
      */
     public Catalog withObject(SchemaObject object) {
-        Catalog changed = with(object.id(), object.withTypes(column -> column.refresh(this)));
-        for (SchemaObject user :
-                object.kind() == ObjectKind.TYPE || object instanceof ExtensionDef || object.hasRowType()
-                        ? usersOf(ObjectAddress.of(object))
-                        : List.<SchemaObject>of()) {
-            // A domain may name its own users in a default or check, but it cannot embed them.
-            SchemaObject current = changed.containerOf(ObjectAddress.of(user));
-            Catalog types = changed;
-            changed = current.withTypes(column -> column.refresh(types)) == current
-                    ? changed
-                    : changed.withObject(current);
+        return with(object.id(), refresh(object)).withRefreshedEmbedders(object.id());
+    }
+
+    /** Returns a definition with this catalog's types and names, which is the same instance if it has them. */
+    private SchemaObject refresh(SchemaObject object) {
+        SchemaObject resolved = object.resolve(within(object));
+        return (resolved.equals(object) ? object : resolved).withTypes(column -> column.refresh(this));
+    }
+
+    private Catalog withRefreshedEmbedders(long id) {
+        Catalog changed = this;
+        for (long embedder : graph.embedders().get(id)) {
+            // The recursion ends, because types cannot embed each other and a refresh renames nothing.
+            SchemaObject current = Objects.requireNonNull(changed.object(embedder));
+            SchemaObject refreshed = changed.refresh(current);
+            changed = refreshed == current ? changed : changed.withObject(refreshed);
         }
         return changed;
     }

@@ -12,7 +12,7 @@ import org.tarndb.storage.format.Stored;
 
 /** Serialization of a catalog for checkpoints, backups and replicas. See docs/internals/file-format.md. */
 public final class CatalogCodec {
-    private static final int VERSION = 7;
+    private static final int VERSION = 8;
 
     record StoredCatalog(
             @Stored(1) long lastObjectId,

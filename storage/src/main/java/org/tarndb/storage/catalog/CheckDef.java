@@ -1,7 +1,6 @@
 package org.tarndb.storage.catalog;
 
 import java.util.List;
-import java.util.function.UnaryOperator;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
@@ -45,7 +44,7 @@ public record CheckDef(
     /** Returns a validated NOT NULL constraint without an ID. */
     public static CheckDef notNull(String name, TableDef table, int ordinal) {
         ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, 0, table.columnNumber(ordinal));
-        return new CheckDef(0, name, new StoredSql("", List.of(column)), true, true);
+        return new CheckDef(0, name, new StoredSql("", List.of(column), List.of()), true, true);
     }
 
     /** Returns whether this is a validated NOT NULL constraint, which needs no check of its own. */
@@ -66,7 +65,11 @@ public record CheckDef(
                 .withHint("Validate it with ALTER TABLE ... VALIDATE CONSTRAINT.");
     }
 
-    public CheckDef rewrite(UnaryOperator<String> rewriter) {
-        return notNull ? this : new CheckDef(id, name, condition.rewrite(rewriter), validated, notNull);
+    public CheckDef withCondition(StoredSql sql) {
+        return new CheckDef(id, name, sql, validated, notNull);
+    }
+
+    CheckDef resolve(NameSource names) {
+        return withCondition(condition.resolve(names));
     }
 }

@@ -193,6 +193,10 @@ public record ColumnDef(
         return new ColumnDef(name, type, nullable, sql, generation, domain, dimensions, tuning);
     }
 
+    ColumnDef resolve(NameSource names) {
+        return expression == null ? this : withDefault(expression.resolve(names));
+    }
+
     public ColumnDef withGeneration(Generation newGeneration) {
         return new ColumnDef(name, type, nullable, expression, newGeneration, domain, dimensions, tuning);
     }

@@ -83,6 +83,15 @@ public record DomainDef(
     }
 
     @Override
+    public DomainDef resolve(NameSource names) {
+        return new DomainDef(
+                id,
+                name,
+                value.resolve(names),
+                checks.stream().map(check -> check.resolve(names)).toList());
+    }
+
+    @Override
     public String describe() {
         return "domain \"" + name + "\"";
     }

@@ -8,7 +8,7 @@ import org.tarndb.storage.format.Stored;
  * One part of an index key: a column or an expression.
  *
  * @param ordinal the zero-based column position, or {@link #EXPRESSION}
- * @param expression the expression as SQL text, or null for a column
+ * @param sql the expression, or null for a column
  * @param operatorClass the name of the operator class, or null for the default class of the part's current type
  * @param classParameters the parameters of the class as {@code name=value}, which have no effect
  * @param collation the name of a collation other than the type's, or null; all collations have the same order
@@ -16,7 +16,7 @@ import org.tarndb.storage.format.Stored;
  */
 public record IndexColumn(
         @Stored(1) int ordinal,
-        @Stored(value = 2, nullable = true) @Nullable String expression,
+        @Stored(value = 9, nullable = true) @Nullable StoredSql sql,
         @Stored(3) boolean descending,
         @Stored(4) boolean nullsFirst,
         @Stored(value = 5, nullable = true) @Nullable String operatorClass,
@@ -29,7 +29,7 @@ public record IndexColumn(
     public IndexColumn {
         classParameters = List.copyOf(classParameters);
         tuning = List.copyOf(tuning);
-        if ((ordinal == EXPRESSION) != (expression != null)) {
+        if ((ordinal == EXPRESSION) != (sql != null)) {
             throw new IllegalArgumentException("index key part must be either a column or an expression");
         }
     }
@@ -38,35 +38,38 @@ public record IndexColumn(
         this(ordinal, null, descending, nullsFirst, null, List.of(), null, List.of());
     }
 
-    public IndexColumn(String expression, boolean descending, boolean nullsFirst) {
-        this(EXPRESSION, expression, descending, nullsFirst, null, List.of(), null, List.of());
+    public IndexColumn(StoredSql sql, boolean descending, boolean nullsFirst) {
+        this(EXPRESSION, sql, descending, nullsFirst, null, List.of(), null, List.of());
+    }
+
+    /** Returns the text of the expression, or null for a column. */
+    public @Nullable String expression() {
+        return sql == null ? null : sql.text();
     }
 
     public boolean isExpression() {
-        return expression != null;
+        return sql != null;
     }
 
     IndexColumn withOrdinal(int changed) {
-        return new IndexColumn(
-                changed, expression, descending, nullsFirst, operatorClass, classParameters, collation, tuning);
+        return new IndexColumn(changed, sql, descending, nullsFirst, operatorClass, classParameters, collation, tuning);
     }
 
-    IndexColumn withExpression(String changed) {
+    IndexColumn withExpression(StoredSql changed) {
         return new IndexColumn(
                 ordinal, changed, descending, nullsFirst, operatorClass, classParameters, collation, tuning);
     }
 
     public IndexColumn withOperatorClass(String name, List<String> parameters) {
-        return new IndexColumn(ordinal, expression, descending, nullsFirst, name, parameters, collation, tuning);
+        return new IndexColumn(ordinal, sql, descending, nullsFirst, name, parameters, collation, tuning);
     }
 
     public IndexColumn withCollation(@Nullable String name) {
-        return new IndexColumn(
-                ordinal, expression, descending, nullsFirst, operatorClass, classParameters, name, tuning);
+        return new IndexColumn(ordinal, sql, descending, nullsFirst, operatorClass, classParameters, name, tuning);
     }
 
     public IndexColumn withTuning(List<String> settings) {
         return new IndexColumn(
-                ordinal, expression, descending, nullsFirst, operatorClass, classParameters, collation, settings);
+                ordinal, sql, descending, nullsFirst, operatorClass, classParameters, collation, settings);
     }
 }

@@ -16,7 +16,7 @@ import org.tarndb.storage.index.IndexMethod;
  * @param nullsDistinct whether keys that contain a NULL are exempt from uniqueness (NULLS DISTINCT in ISO/IEC
  *     9075-2:2023)
  * @param included the ordinals of non-key columns that are stored for index-only scans
- * @param predicate the condition of a partial index as SQL text, or null to index all rows
+ * @param condition the predicate of a partial index, or null to index all rows
  * @param uses the objects and columns that the key expressions and the predicate refer to, as in {@link StoredSql}
  * @param deferral whether a transaction's write set may hold duplicate keys for a time. A version never does.
  * @param primary whether the index is a deferrable primary key. Its table has row IDs, because row keys cannot repeat.
@@ -29,7 +29,7 @@ public record IndexShape(
         @Stored(2) boolean unique,
         @Stored(3) boolean nullsDistinct,
         @Stored(4) List<Integer> included,
-        @Stored(value = 5, nullable = true) @Nullable String predicate,
+        @Stored(value = 11, nullable = true) @Nullable StoredSql condition,
         @Stored(6) List<ObjectAddress> uses,
         @Stored(7) Deferral deferral,
         @Stored(8) boolean primary,
@@ -65,14 +65,14 @@ public record IndexShape(
             boolean unique,
             boolean nullsDistinct,
             List<Integer> included,
-            @Nullable String predicate,
+            @Nullable StoredSql condition,
             List<ObjectAddress> uses) {
         this(
                 columns,
                 unique,
                 nullsDistinct,
                 included,
-                predicate,
+                condition,
                 uses,
                 Deferral.NOT_DEFERRABLE,
                 false,
@@ -87,42 +87,42 @@ public record IndexShape(
 
     public IndexShape withUnique(boolean isUnique) {
         return new IndexShape(
-                columns, isUnique, nullsDistinct, included, predicate, uses, deferral, primary, routines, using);
+                columns, isUnique, nullsDistinct, included, condition, uses, deferral, primary, routines, using);
     }
 
     public IndexShape withDeferral(Deferral changed, boolean isPrimary) {
         return new IndexShape(
-                columns, unique, nullsDistinct, included, predicate, uses, changed, isPrimary, routines, using);
+                columns, unique, nullsDistinct, included, condition, uses, changed, isPrimary, routines, using);
     }
 
     public IndexShape withNullsDistinct(boolean distinct) {
-        return new IndexShape(columns, unique, distinct, included, predicate, uses, deferral, primary, routines, using);
+        return new IndexShape(columns, unique, distinct, included, condition, uses, deferral, primary, routines, using);
     }
 
     public IndexShape withIncluded(List<Integer> ordinals) {
         return new IndexShape(
-                columns, unique, nullsDistinct, ordinals, predicate, uses, deferral, primary, routines, using);
+                columns, unique, nullsDistinct, ordinals, condition, uses, deferral, primary, routines, using);
     }
 
-    public IndexShape withPredicate(@Nullable String sql) {
+    public IndexShape withPredicate(@Nullable StoredSql sql) {
         return new IndexShape(columns, unique, nullsDistinct, included, sql, uses, deferral, primary, routines, using);
     }
 
     public IndexShape withRoutines(List<RoutineDef> called) {
         return new IndexShape(
-                columns, unique, nullsDistinct, included, predicate, uses, deferral, primary, called, using);
+                columns, unique, nullsDistinct, included, condition, uses, deferral, primary, called, using);
     }
 
     public IndexShape withUses(List<ObjectAddress> addresses) {
         return new IndexShape(
-                columns, unique, nullsDistinct, included, predicate, addresses, deferral, primary, routines, using);
+                columns, unique, nullsDistinct, included, condition, addresses, deferral, primary, routines, using);
     }
 
     public IndexShape withMethod(IndexMethod method, boolean inverted, List<String> parameters) {
         Using changed =
                 method == IndexMethod.BTREE && parameters.isEmpty() ? null : new Using(method, inverted, parameters);
         return new IndexShape(
-                columns, unique, nullsDistinct, included, predicate, uses, deferral, primary, routines, changed);
+                columns, unique, nullsDistinct, included, condition, uses, deferral, primary, routines, changed);
     }
 
     public IndexMethod method() {
@@ -149,29 +149,39 @@ public record IndexShape(
 
     /** Returns whether the index has a key expression or a predicate. */
     public boolean isComputed() {
-        return predicate != null || columns.stream().anyMatch(IndexColumn::isExpression);
+        return condition != null || columns.stream().anyMatch(IndexColumn::isExpression);
     }
 
     /** Returns the SQL text of the key expressions and the predicate. */
     public List<String> expressions() {
         return Stream.concat(
                         columns.stream().flatMap(column -> Stream.ofNullable(column.expression())),
-                        Stream.ofNullable(predicate))
+                        Stream.ofNullable(predicate()))
                 .toList();
     }
 
-    /** Returns a copy with the key expressions and the predicate rewritten, as needed after a column is renamed. */
-    public IndexShape withExpressions(UnaryOperator<String> mapper) {
+    /** Returns the text of the predicate, or null. */
+    public @Nullable String predicate() {
+        return condition == null ? null : condition.text();
+    }
+
+    IndexShape resolve(NameSource names) {
+        return withExpressions(sql -> sql.resolve(names))
+                .withRoutines(
+                        routines.stream().map(routine -> routine.resolve(names)).toList());
+    }
+
+    /** Returns a copy with the key expressions and the predicate replaced. */
+    public IndexShape withExpressions(UnaryOperator<StoredSql> mapper) {
         return new IndexShape(
                 columns.stream()
-                        .map(column -> column.expression() == null
-                                ? column
-                                : column.withExpression(mapper.apply(column.expression())))
+                        .map(column ->
+                                column.sql() == null ? column : column.withExpression(mapper.apply(column.sql())))
                         .toList(),
                 unique,
                 nullsDistinct,
                 included,
-                predicate == null ? null : mapper.apply(predicate),
+                condition == null ? null : mapper.apply(condition),
                 uses,
                 deferral,
                 primary,
@@ -189,7 +199,7 @@ public record IndexShape(
                 unique,
                 nullsDistinct,
                 included.stream().map(mapper).toList(),
-                predicate,
+                condition,
                 uses,
                 deferral,
                 primary,
@@ -202,6 +212,6 @@ public record IndexShape(
         List<IndexColumn> changed = new ArrayList<>(columns);
         changed.set(part, columns.get(part).withTuning(tuning));
         return new IndexShape(
-                changed, unique, nullsDistinct, included, predicate, uses, deferral, primary, routines, using);
+                changed, unique, nullsDistinct, included, condition, uses, deferral, primary, routines, using);
     }
 }

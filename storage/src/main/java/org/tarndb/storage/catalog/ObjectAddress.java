@@ -11,7 +11,7 @@ import org.tarndb.storage.format.Stored;
  * @param part the number of a column, the ID of an index or constraint, the ID of a published table, or the OID of a
  *     database; otherwise 0, except for {@link DefaultPrivileges}
  * @param name the name of a schema, publication or database; otherwise empty, except for {@link #inRowValue},
- *     {@link #inFunctionResult} and {@link #inColumnList}
+ *     {@link #asTarget} and {@link #inColumnList}
  */
 public record ObjectAddress(
         @Stored(1) ObjectKind kind,
@@ -56,23 +56,20 @@ public record ObjectAddress(
 
     /**
      * Returns the address on which stored SQL additionally depends if it selects this column from a row value, or if
-     * it lists the fields of this object's row type. Such SQL relies on the field's name or on the number of fields.
+     * it lists the fields of this object's row type. Such SQL relies on the field's type or on the number of fields.
      */
     public ObjectAddress inRowValue() {
         return new ObjectAddress(kind, id, part, "row");
     }
 
-    /**
-     * Returns the address on which stored SQL additionally depends if a function in FROM returns this object's row type.
-     * A new field then becomes a column of that query.
-     */
-    public ObjectAddress inFunctionResult() {
-        return new ObjectAddress(kind, id, part, "result");
+    /** Returns the address on which the body of a routine additionally depends if it modifies this relation. */
+    public ObjectAddress asTarget() {
+        return new ObjectAddress(kind, id, part, "target");
     }
 
     /**
      * Returns the address on which stored SQL depends if it lists this column without using it: in the expansion of an
-     * aliased join, or by position in the alias of a function.
+     * aliased join.
      */
     public ObjectAddress inColumnList() {
         return new ObjectAddress(kind, id, part, "list");

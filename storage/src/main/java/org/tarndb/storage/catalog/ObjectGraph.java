@@ -13,6 +13,7 @@ import org.tarndb.storage.tree.IdMap;
  * The schema objects of a catalog, indexed by name and by what they depend on. Immutable.
  *
  * @param containers the IDs of the objects by ID of their indexes and constraints
+ * @param embedders the IDs of the objects by the IDs in their {@link Outline#embedded}
  * @param references the foreign keys by ID of the referenced table, which every row change needs
  * @param altered the tables that have a job, by ID
  * @param deferring the tables that have a deferrable trigger, by ID
@@ -22,6 +23,7 @@ record ObjectGraph(
         IdIndex<Outline.Name, ObjectAddress> names,
         IdIndex<ObjectAddress, List<Dependency>> dependents,
         IdIndex<Long, Long> containers,
+        IdIndex<Long, Long> embedders,
         IdMap<List<ForeignKeyReference>> references,
         IdMap<TableDef> altered,
         IdMap<TableDef> deferring) {
@@ -29,6 +31,7 @@ record ObjectGraph(
     static ObjectGraph of(List<SchemaObject> objects, Map<Long, List<String>> arrayNames) {
         ObjectGraph graph = new ObjectGraph(
                 IdMap.empty(),
+                new IdIndex<>(),
                 new IdIndex<>(),
                 new IdIndex<>(),
                 new IdIndex<>(),
@@ -119,6 +122,8 @@ record ObjectGraph(
                         after == null ? Map.of() : after.dependencies),
                 containers.replace(
                         id, before == null ? Map.of() : before.partIds, after == null ? Map.of() : after.partIds),
+                embedders.replace(
+                        id, before == null ? Map.of() : before.embedded, after == null ? Map.of() : after.embedded),
                 referencesWith(id, object),
                 altered.with(
                         id, object instanceof TableDef table && !table.jobs().isEmpty() ? table : null),

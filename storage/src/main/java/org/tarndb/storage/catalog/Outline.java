@@ -28,6 +28,9 @@ final class Outline {
     /** The targets of the internal dependencies, by dependent object. */
     final Map<ObjectAddress, ObjectAddress> owners = new HashMap<>();
 
+    /** The IDs of the objects and schemas whose names or types the definition copies, each mapped to the object's ID. */
+    final Map<Long, Long> embedded = new HashMap<>();
+
     /** Starts with the object, its schema and its columns. */
     Outline(SchemaObject object, List<String> arrayNames) {
         this.arrayNames = arrayNames;
@@ -55,6 +58,29 @@ final class Outline {
             }
         }
         object.triggers().forEach(this::addTrigger);
+        findEmbedded();
+    }
+
+    /** Records the lookups that refreshing the definition makes. */
+    private void findEmbedded() {
+        object.withTypes(column -> {
+            column.typeAddresses().forEach(type -> embedded.put(type.id(), object.id()));
+            return column;
+        });
+        NameSource recorder = new NameSource() {
+            @Override
+            public @Nullable SchemaObject object(long id) {
+                embedded.put(id, object.id());
+                return null;
+            }
+
+            @Override
+            public List<String> schemasAt(ObjectAddress literal) {
+                embedded.put(literal.part(), object.id());
+                return List.of();
+            }
+        };
+        object.resolve(recorder.within(object));
     }
 
     private void addTrigger(TriggerDef trigger) {

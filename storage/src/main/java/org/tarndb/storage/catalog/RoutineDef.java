@@ -218,6 +218,14 @@ public record RoutineDef(
                 : withValues(replacement);
     }
 
+    /** Also updates the routine's own name, because an index holds a copy of the definition. */
+    @Override
+    public RoutineDef resolve(NameSource names) {
+        return withValues(value -> value.resolve(names))
+                .withBody(body.resolve(names))
+                .withName(names.object(id) instanceof RoutineDef current ? current.name : name);
+    }
+
     /** Returns a copy in which a function is applied to each parameter and to the result. */
     public RoutineDef withValues(UnaryOperator<ColumnDef> change) {
         UnaryOperator<Parameter> mapped = parameter -> parameter.withValue(change.apply(parameter.value));
@@ -249,7 +257,7 @@ public record RoutineDef(
 
     /** Returns a copy whose body is an empty string. */
     public RoutineDef withoutBody() {
-        StoredSql empty = new StoredSql("", List.of());
+        StoredSql empty = new StoredSql("");
         return new RoutineDef(
                 id, name, procedure, parameters, result, returnsSet, language, Form.STRING, empty, attributes);
     }

@@ -61,4 +61,9 @@ public interface RowExpressionCompiler {
     default VolatileDefault compileDefault(TableDef table, int ordinal, String sql, JobDef.Environment environment) {
         throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot compile default " + sql);
     }
+
+    /** Returns the SQL text of an identifier. Only the parser knows the keywords that need quotes. */
+    default String quote(String name) {
+        return name;
+    }
 }

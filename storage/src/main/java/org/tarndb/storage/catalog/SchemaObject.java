@@ -47,6 +47,11 @@ public sealed interface SchemaObject
         return this;
     }
 
+    /** Returns an equal object, or one whose expressions have the current names. Leaves the {@link #query} as it is. */
+    default SchemaObject resolve(NameSource names) {
+        return this;
+    }
+
     /** Returns the columns of a table, view or composite type, or an empty list for other objects. */
     default List<ColumnDef> columns() {
         return List.of();
@@ -72,7 +77,7 @@ public sealed interface SchemaObject
                         && trigger.events().contains(event));
     }
 
-    /** Returns the query of a view or materialized view, or null. */
+    /** Returns the query of a view or materialized view, or null. Its text is outdated; see {@link Catalog#queryOf}. */
     default @Nullable StoredSql query() {
         return null;
     }

@@ -1,31 +1,140 @@
 package org.tarndb.storage.catalog;
 
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.format.StoredAs;
 
 /**
- * The SQL text of an expression or query in the catalog, with schema-qualified object names.
- *
- * @param uses the objects and columns that the text refers to. A column of the table that contains the text has the
- *     ID 0, because CREATE TABLE binds expressions before the table has an ID.
+ * An expression or query in the catalog: SQL text with a {@link SqlReference} in place of each name that can change.
+ * Immutable. See docs/internals/catalog.md.
  */
-public record StoredSql(@Stored(1) String text, @Stored(2) List<ObjectAddress> uses) {
-    public StoredSql {
-        uses = uses.stream().distinct().toList();
+@StoredAs(StoredSql.Template.class)
+public final class StoredSql {
+    /** The character that stands for the next reference in a template. DDL rejects it in the SQL itself. */
+    public static final String PLACEHOLDER = "\0";
+
+    record Template(
+            @Stored(1) String text,
+            @Stored(2) List<ObjectAddress> uses,
+            @Stored(3) List<SqlReference> references) implements Supplier<StoredSql> {
+        Template(StoredSql sql) {
+            this(sql.template.text, sql.template.uses, sql.template.references);
+        }
+
+        @Override
+        public StoredSql get() {
+            return new StoredSql(text, uses, references);
+        }
+    }
+
+    private final Template template;
+
+    /** The result of {@link #text()}, once computed. */
+    private volatile @Nullable String text;
+
+    /** Creates SQL from a template that has one {@link #PLACEHOLDER} for each reference. */
+    public StoredSql(String template, List<ObjectAddress> uses, List<SqlReference> references) {
+        this.template = new Template(template, uses.stream().distinct().toList(), List.copyOf(references));
+        this.text = references.isEmpty() ? template : null;
     }
 
     /** Creates SQL that uses no object. */
     public StoredSql(String text) {
-        this(text, List.of());
+        this(text, List.of(), List.of());
+    }
+
+    /** Combines statements into the body of a routine. */
+    public static StoredSql join(List<StoredSql> statements) {
+        return new StoredSql(
+                statements.stream().map(sql -> sql.template.text).collect(Collectors.joining(";\n")),
+                statements.stream().flatMap(sql -> sql.uses().stream()).toList(),
+                statements.stream()
+                        .flatMap(sql -> sql.template.references.stream())
+                        .toList());
+    }
+
+    /** Returns the SQL with the schema-qualified names that the references had when they were last resolved. */
+    public String text() {
+        String result = text;
+        if (result == null) {
+            String[] parts = template.text.split(PLACEHOLDER, -1);
+            StringBuilder sql = new StringBuilder(parts[0]);
+            for (int i = 1; i < parts.length; i++) {
+                sql.append(template.references.get(i - 1).sql()).append(parts[i]);
+            }
+            result = sql.toString();
+            text = result;
+        }
+        return result;
+    }
+
+    /**
+     * Returns the objects and columns that the SQL depends on. A column of the table that contains the SQL has the ID
+     * 0, because CREATE TABLE binds expressions before the table has an ID.
+     */
+    public List<ObjectAddress> uses() {
+        return template.uses;
     }
 
     public boolean callsRoutines() {
-        return uses.stream().anyMatch(used -> used.kind().isRoutine());
+        return uses().stream().anyMatch(used -> used.kind().isRoutine());
     }
 
-    /** Returns a copy with rewritten text that refers to the same objects, for use after a rename. */
-    public StoredSql rewrite(UnaryOperator<String> rewriter) {
-        return new StoredSql(rewriter.apply(text), uses);
+    /** Returns the SQL with the current names, which is this instance if none has changed. */
+    public StoredSql resolve(NameSource names) {
+        if (template.references.isEmpty()) {
+            return this;
+        }
+        Set<String> claimed = new HashSet<>();
+        Predicate<String> claim = name -> !mentions(name) && claimed.add(name);
+        List<SqlReference> current = new ArrayList<>();
+        template.references.forEach(reference -> current.add(reference.resolve(names, claim)));
+        return current.equals(template.references) ? this : new StoredSql(template.text, uses(), current);
+    }
+
+    /** Returns whether the SQL may use a name for a column, a FROM item or a parameter. */
+    public boolean mentions(String name) {
+        return Pattern.compile("(?<!\\w)" + Pattern.quote(name.replace("\"", "\"\"")) + "(?!\\w)")
+                        .matcher(template.text)
+                        .find()
+                || template.references.stream()
+                        .anyMatch(reference -> reference instanceof SqlReference.Alias alias && alias.hasLabel(name));
+    }
+
+    /** Returns a copy of an expression for a table whose columns have other numbers. */
+    public StoredSql withAddresses(UnaryOperator<ObjectAddress> mapper) {
+        return new StoredSql(
+                template.text,
+                uses().stream().map(mapper).toList(),
+                template.references.stream()
+                        .map(reference -> reference instanceof SqlReference.Name name
+                                ? new SqlReference.Name(
+                                        mapper.apply(name.address()), name.ofSchema(), name.inLiteral(), name.current())
+                                : reference)
+                        .toList());
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof StoredSql sql && template.equals(sql.template);
+    }
+
+    @Override
+    public int hashCode() {
+        return template.text.hashCode();
+    }
+
+    @Override
+    public String toString() {
+        return text();
     }
 }

@@ -676,6 +676,26 @@ public final class TableDef implements SchemaObject {
                         .build();
     }
 
+    @Override
+    public TableDef resolve(NameSource names) {
+        Builder changed = toBuilder()
+                .columns(columns.stream().map(column -> column.resolve(names)).toList())
+                .checks(checks.stream().map(check -> check.resolve(names)).toList())
+                .triggers(
+                        triggers.stream().map(trigger -> trigger.resolve(names)).toList(), disabledKeyIds)
+                .indexes(indexes.stream()
+                        .map(index -> index.shape().isComputed()
+                                ? index.withShape(index.shape().resolve(names))
+                                : index)
+                        .toList());
+        return changed.columns.equals(columns)
+                        && changed.checks.equals(checks)
+                        && changed.triggers.equals(triggers)
+                        && changed.indexes.equals(indexes)
+                ? this
+                : changed.build();
+    }
+
     /** Returns whether a constraint of any kind has the name. */
     public boolean hasConstraint(String constraint) {
         return (hasPrimaryKey() && primaryKeyName.equals(constraint))

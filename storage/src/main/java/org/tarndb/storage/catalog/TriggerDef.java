@@ -2,7 +2,6 @@ package org.tarndb.storage.catalog;
 
 import java.util.List;
 import java.util.Locale;
-import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
@@ -117,9 +116,8 @@ public record TriggerDef(
         return with(name, condition, constraintName, changed);
     }
 
-    /** Returns a copy with other text for the same condition, as needed after a rename. */
-    public TriggerDef rewrite(UnaryOperator<String> rewriter) {
-        return condition == null ? this : with(name, condition.rewrite(rewriter), constraintName, mode);
+    TriggerDef resolve(NameSource names) {
+        return condition == null ? this : with(name, condition.resolve(names), constraintName, mode);
     }
 
     private TriggerDef with(

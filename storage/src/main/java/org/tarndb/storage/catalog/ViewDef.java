@@ -17,7 +17,6 @@ import org.tarndb.storage.type.SqlType;
 /**
  * A view.
  *
- * @param query the query, which is rewritten when an object that it uses is altered
  * @param options the validated options as written, in the order in which they were set
  * @param source the relation that receives writes to the view, or null if the query is not automatically updatable
  */
@@ -82,8 +81,11 @@ public record ViewDef(
         return changed == null ? this : withColumns(changed);
     }
 
-    public String sql() {
-        return query.text();
+    @Override
+    public ViewDef resolve(NameSource names) {
+        return withColumns(columns.stream().map(column -> column.resolve(names)).toList())
+                .withTriggers(
+                        triggers.stream().map(trigger -> trigger.resolve(names)).toList());
     }
 
     public CheckOption checkOption() {
@@ -186,10 +188,5 @@ public record ViewDef(
 
     public ViewDef withOptions(Map<String, String> newOptions) {
         return new ViewDef(id, name, columns, query, newOptions, source, triggers);
-    }
-
-    /** Returns a copy with other text for the same query. */
-    public ViewDef withSql(String sql) {
-        return new ViewDef(id, name, columns, new StoredSql(sql, query.uses()), options, source, triggers);
     }
 }

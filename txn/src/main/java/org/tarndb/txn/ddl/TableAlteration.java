@@ -34,8 +34,8 @@ public sealed interface TableAlteration {
     /**
      * Changes a column's name, default or nullability. Setting NOT NULL scans the table.
      *
-     * @param checks the CHECK constraints that use the column, rewritten for its new name
-     * @param shapes the shapes of the indexes whose expressions use the column, rewritten likewise, by index ID
+     * @param checks the CHECK constraints that use the column, with the casts that a change of type needs
+     * @param shapes the shapes of the indexes whose expressions use the column, likewise, by index ID
      */
     record ChangeColumn(int ordinal, ColumnDef column, List<CheckDef> checks, SortedMap<Long, IndexShape> shapes)
             implements TableAlteration {
@@ -44,7 +44,7 @@ public sealed interface TableAlteration {
             shapes = Collections.unmodifiableSortedMap(new TreeMap<>(shapes));
         }
 
-        /** Creates a change that keeps the column's name. */
+        /** Creates a change that keeps the checks and indexes. */
         public ChangeColumn(int ordinal, ColumnDef column) {
             this(ordinal, column, List.of(), Collections.emptySortedMap());
         }

@@ -12,7 +12,6 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowSchemas;
@@ -104,7 +103,7 @@ public sealed interface TableChange {
     /**
      * Changes a column's name, default or nullability, or changes its type to a storage-compatible one.
      *
-     * @param shapes the index shapes that are valid for the column's new name or type, by index ID
+     * @param shapes the index shapes that are valid for the column's new type, by index ID
      */
     @Stored(3)
     record ChangeColumn(
@@ -120,13 +119,7 @@ public sealed interface TableChange {
         @Override
         public TableDef applyTo(TableDef table) {
             requireSchema(table, schemaId);
-            if (!table.columns().get(ordinal).name().equals(column.name())) {
-                for (IndexDef index : table.indexes()) {
-                    if (table.entries(index).usesInExpression(ordinal) && !shapes.containsKey(index.id())) {
-                        throw conflict(table, "New index \"" + index.name() + "\" uses the renamed column.");
-                    }
-                }
-            }
+
             if (!TableAlterations.isReadableAs(
                     table, ordinal, column.type(), index -> shapes.containsKey(index.id()))) {
                 throw conflict(table, "A new index depends on the type of column \"" + column.name() + "\".");
@@ -226,17 +219,6 @@ public sealed interface TableChange {
                 throw conflict(table, "Constraint \"" + oldName + "\" was dropped.");
             }
             return renamed;
-        }
-    }
-
-    /** Replaces the query of a materialized view with an equivalent one. */
-    @Stored(65)
-    record SetQuery(@Stored(1) StoredSql query) implements TableChange {
-        @Override
-        public TableDef applyTo(TableDef table) {
-            return table.toBuilder()
-                    .materialization(new TableDef.Materialization(query, table.isPopulated()))
-                    .build();
         }
     }
 

@@ -127,18 +127,6 @@ abstract class Registration {
                 .withHint("Retry the statement.");
     }
 
-    /** Rejects a concurrent column rename, because index expressions refer to columns by name. */
-    void requireSameNames(TableDef current) {
-        for (int i = 0; i < current.columns().size(); i++) {
-            if (!current.columns()
-                    .get(i)
-                    .name()
-                    .equals(plannedTable.columns().get(i).name())) {
-                throw schemaChanged();
-            }
-        }
-    }
-
     void requireFreeIndexName(Catalog catalog, String name) {
         if (catalog.isNameInUse(qualify(name))) {
             throw new TarnException(ErrorCode.DUPLICATE_TABLE, "relation \"" + name + "\" already exists");
@@ -164,9 +152,7 @@ abstract class Registration {
 
             @Override
             List<CatalogChange> changes(Catalog catalog, TableDef table) {
-                if (index.shape().isComputed()) {
-                    requireSameNames(table);
-                }
+
                 requireFreeIndexName(catalog, index.name());
                 if (index.constraint()) {
                     requireFreeConstraintName(table, index.name());

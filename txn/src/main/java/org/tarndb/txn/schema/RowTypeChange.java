@@ -8,6 +8,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -17,8 +18,8 @@ import org.tarndb.txn.ddl.JobConflicts;
 /**
  * A change to a table, view or composite type, as it affects the users of its row type.
  *
- * <p>Stored values are never rewritten: they lack an added field, and readers skip a dropped one. Stored SQL is not
- * rewritten either. A change that would need either is rejected.
+ * <p>Stored values are never rewritten: they lack an added field, and readers skip a dropped one. Stored SQL follows
+ * only the names. A change that would need more is rejected.
  */
 record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject after) {
     /** Locks and returns the users, and checks that they remain valid. Throws FEATURE_NOT_SUPPORTED. */
@@ -26,6 +27,7 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
         if (before.rowType().equals(after.rowType())) {
             return Set.of();
         }
+        checkModifyingRoutines();
         boolean dropped = false;
         boolean converted = false;
         for (int i = 0; i < before.columns().size(); i++) {
@@ -39,7 +41,7 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
                         "has an alias that covers column \"" + old.name() + "\"");
             }
             converted |= !column.type().equals(old.type()) || column.typeOid() != old.typeOid();
-            if (!column.name().equals(old.name()) || !column.type().equals(old.type())) {
+            if (!column.type().equals(old.type())) {
                 requireUnused(ObjectAddress.column(before, i).inRowValue(), "selects field \"" + old.name() + "\"");
             }
         }
@@ -61,6 +63,25 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
             }
         }
         return users;
+    }
+
+    /** Rejects new names for the target of a routine's statement, which cannot have column aliases. */
+    private void checkModifyingRoutines() {
+        Catalog catalog = schema.latestCatalog();
+        for (SchemaObject user : catalog.usersOf(ObjectAddress.of(before).asTarget())) {
+            boolean changesNames = !before.name().name().equals(after.name().name());
+            for (int i = 0; i < after.columns().size(); i++) {
+                String name = after.columns().get(i).name();
+                int old = before.ordinalOfNumber(after.columnNumber(i));
+                changesNames |= old < 0
+                        ? ((RoutineDef) user).body().mentions(name)
+                        : !before.columns().get(old).name().equals(name);
+            }
+            if (changesNames) {
+                throw error(user.describe() + " modifies it in BEGIN ATOMIC")
+                        .withHint("Drop the routine first, and create it again afterward.");
+            }
+        }
     }
 
     private void checkColumns(TableDef table, boolean converted, boolean dropped, boolean added) {

@@ -10,6 +10,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -19,12 +21,12 @@ import org.tarndb.storage.catalog.DropSet;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
-import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TableOption;
@@ -158,13 +160,6 @@ public final class SchemaEditor {
     /** Creates an empty materialized view. The caller has reserved its name. */
     public TableDef createMaterializedView(TableSpec spec, TableDef.Materialization materialization) {
         return defineTable(spec, materialization);
-    }
-
-    /** Rewrites the query of a locked materialized view. */
-    public void setQuery(TableDef view, StoredSql query) {
-        if (!query.equals(statement.currentTable(view).query())) {
-            changeTable(view.id(), new TableChange.SetQuery(query));
-        }
     }
 
     /**
@@ -370,7 +365,9 @@ public final class SchemaEditor {
     }
 
     private void lockUsersOf(SchemaObject type, Set<SchemaObject> users) {
-        for (SchemaObject user : statement.catalog().usersOf(ObjectAddress.of(type))) {
+        Catalog catalog = statement.catalog();
+        for (SchemaObject user :
+                type instanceof DomainDef ? catalog.usersOf(ObjectAddress.of(type)) : catalog.embeddersOf(type.id())) {
             boolean embeds = (user instanceof DomainDef domain ? List.of(domain.value()) : user.columns())
                     .stream().anyMatch(column -> column.containsType(type.id()));
             if ((embeds || type instanceof DomainDef) && users.add(user)) {
@@ -382,20 +379,44 @@ public final class SchemaEditor {
         }
     }
 
+    /** Locks the {@linkplain Catalog#embeddersOf embedders} of an object or schema whose name or labels will change. */
+    public void lockEmbedders(long id) {
+        lockEmbedders(id, user -> true);
+    }
+
+    private void lockEmbedders(long id, Predicate<SchemaObject> isAffected) {
+        for (SchemaObject user : statement.catalog().embeddersOf(id)) {
+            if (isAffected.test(user)) {
+                lock(user);
+                if (user instanceof TableDef table) {
+                    JobConflicts.requireNoJob(statement.currentTable(table));
+                } else if (user instanceof DomainDef) {
+                    lockUsersOf(user);
+                }
+            }
+        }
+    }
+
     /** Applies a change to an object, and to the definitions that embed it as a type. */
-    private void changeType(long id, CatalogChange change) {
+    private void changeType(long id, CatalogChange change, UnaryOperator<SchemaObject> effect) {
         Catalog catalog = statement.catalog();
         SchemaObject before = catalog.object(id);
         Set<SchemaObject> users = Set.of();
         if (before instanceof DomainDef) {
             users = lockUsersOf(before);
-        } else if (before != null
-                && before.hasRowType()
-                && !catalog.usersOf(ObjectAddress.of(before)).isEmpty()) {
-            users = new RowTypeChange(this, before, change.applyTo(catalog).containerOf(ObjectAddress.of(before)))
-                    .prepare();
+        } else if (before != null && before.hasRowType()) {
+            SchemaObject after = effect.apply(before);
+            users = new RowTypeChange(this, before, after).prepare();
+            lockEmbedders(
+                    id,
+                    user -> !user.resolve(catalog.within(after).within(user)).equals(user));
         }
         statement.changeCatalog(change);
+        for (SchemaObject user : statement.catalog().embeddersOf(id)) {
+            if (user instanceof TableDef table) {
+                table.entries().forEach(IndexEntries::compile); // Otherwise the commit would, under its latch.
+            }
+        }
         users.forEach(user -> statement
                 .catalog()
                 .containerOf(ObjectAddress.of(user))
@@ -404,7 +425,7 @@ public final class SchemaEditor {
     }
 
     private void putObject(SchemaObject object) {
-        changeType(object.id(), new CatalogChange.PutObject(object));
+        changeType(object.id(), new CatalogChange.PutObject(object), before -> object);
         if (object instanceof SequenceDef sequence) {
             transaction.context().sequences.register(sequence, transaction.id());
         }
@@ -627,7 +648,7 @@ public final class SchemaEditor {
     }
 
     void changeTable(long tableId, TableChange change) {
-        changeType(tableId, new CatalogChange.AlterTable(tableId, change));
+        changeType(tableId, new CatalogChange.AlterTable(tableId, change), before -> change.applyTo((TableDef) before));
     }
 
     private static void requireSchema(Catalog catalog, String name) {

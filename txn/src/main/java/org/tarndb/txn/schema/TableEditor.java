@@ -129,23 +129,11 @@ final class TableEditor {
         if (before.nullable() && !column.nullable() && !schema.defers(table, Kind.CHECK, column.name())) {
             allRows(table).requireNotNull(ordinal);
         }
-        if (!before.name().equals(column.name())) {
-            requireNoNewIndex(table, ordinal, changed.shapes());
-        }
+
         schema.changeTable(
                 table.id(), new TableChange.ChangeColumn(table.layout().schemaId(), ordinal, column, changed.shapes()));
         statement.currentTable(table).entries().forEach(IndexEntries::compile);
         changed.checks().forEach(check -> statement.changeCatalog(new CatalogChange.AddCheck(table.id(), check)));
-    }
-
-    /** Detects an index created since planning, whose expressions still use the old column name. */
-    private void requireNoNewIndex(TableDef table, int ordinal, Map<Long, IndexShape> shapes) {
-        for (IndexEntries index : table.entries()) {
-            if (index.usesInExpression(ordinal)
-                    && !shapes.containsKey(index.index().id())) {
-                throw statement.concurrentAlteration(table);
-            }
-        }
     }
 
     private void changeType(TableDef table, TableAlteration.ChangeType changed) {

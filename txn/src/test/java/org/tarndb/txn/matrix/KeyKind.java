@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.txn.ddl.IndexSpec;
 
@@ -38,9 +39,13 @@ enum KeyKind {
             new IndexShape(List.of(column(1, false, false)), false).withNullsDistinct(false),
             nullsLast(naturalOrder())),
     /** An index on {@code (B + 1)}. */
-    EXPRESSION(new IndexShape(List.of(new IndexColumn("B + 1", false, false)), false), nullsLast(naturalOrder())),
+    EXPRESSION(
+            new IndexShape(List.of(new IndexColumn(new StoredSql("B + 1"), false, false)), false),
+            nullsLast(naturalOrder())),
     /** An index on {@code (B) WHERE B > 45}, which rows enter and leave as they are updated. */
-    PARTIAL(new IndexShape(List.of(column(1, false, false)), false).withPredicate("B > 45"), nullsLast(naturalOrder())),
+    PARTIAL(
+            new IndexShape(List.of(column(1, false, false)), false).withPredicate(new StoredSql("B > 45")),
+            nullsLast(naturalOrder())),
     /** An inverted index with a key for each bit of B. A search returns its rows in the order of A. */
     INVERTED(
             new IndexShape(List.of(column(1, false, false)), false).withMethod(IndexMethod.GIN, true, List.of()),
@@ -65,7 +70,7 @@ enum KeyKind {
                 .withMethod(shape.method(), shape.isInverted(), List.of())
                 .withIncluded(shape.included())
                 .withNullsDistinct(shape.nullsDistinct())
-                .withPredicate(shape.predicate());
+                .withPredicate(shape.condition());
         return new IndexSpec(name, fullShape, false, new TreeMap<>());
     }
 

@@ -43,7 +43,6 @@ import org.tarndb.planner.analyzer.LockClauses;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
-import org.tarndb.planner.analyzer.References;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.SnapshotArguments;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -299,7 +298,8 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
     }
 
     private AnalyzedQuery expand(ViewDef view, LockClauses inner) {
-        Query definition = (Query) new SqlParser().parse(view.sql());
+        Query definition = (Query)
+                new SqlParser().parse(environment.context().names().catalog().queryOf(view));
         AnalyzedQuery query = environment
                 .context()
                 .inStoredSql(
@@ -391,18 +391,12 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
             locks.reject(alias.name().text(), ErrorCode.FEATURE_NOT_SUPPORTED, "a table snapshot");
         }
         locks.skip(alias.name().text(), "a function");
-        References references = environment.context().references();
         SqlType rowType = null;
         List<OutputColumn> columns = new ArrayList<>(query.columns());
         for (int i = 0; i < query.columns().size(); i++) {
             if (query.columns().get(i).expr() instanceof RowField field) {
                 SqlType row = field.row().type();
                 columns.set(i, columns.get(i).withField(field));
-                references.addFunctionColumn(field, i < alias.columns().size());
-                if (field.index() == row.fields().size() - 1
-                        && i + 1 < alias.columns().size()) {
-                    references.addConstructor(row); // Another field would shift the later aliases.
-                }
                 rowType = (!row.isPseudoType() || row.isSystemRow())
                                 && row.fields().size() == query.columns().size()
                         ? row

@@ -233,7 +233,13 @@ final class AlterTableExecutor {
     private static void renameColumn(DdlContext ddl, SchemaObject relation, AlterTableAction.RenameColumn rename) {
         int ordinal = NameResolver.requireColumn(relation, rename.column());
         requireNewColumn(relation, rename.newName());
-        ddl.renames().renameColumn(relation, ordinal, rename.newName().text());
+        ColumnDef column =
+                relation.columns().get(ordinal).withName(rename.newName().text());
+        if (relation instanceof ViewDef view) {
+            ddl.schema().replaceObject(view.withColumn(ordinal, column));
+        } else {
+            ddl.schema().alterTable((TableDef) relation, new TableAlteration.ChangeColumn(ordinal, column));
+        }
     }
 
     private static void requireNewColumn(SchemaObject relation, Identifier name) {
@@ -451,7 +457,7 @@ final class AlterTableExecutor {
             convert(column, defaultOf(column), ddl.forStoredSql());
             change(column);
         }
-        ddl.renames().updateViews(table);
+
         List<TableConstraint> keys = node.constraints().stream()
                 .filter(TableConstraint.ForeignKey.class::isInstance)
                 .toList();

@@ -182,9 +182,7 @@ final class ColumnDefinitions {
         if (options.stream().anyMatch(option -> option.kind() == SequenceOption.Kind.UNLOGGED)) {
             ownPersistence.add(column.name());
         }
-        return column.withDefault(new StoredSql(
-                "nextval(" + SqlPrinter.print(ObjectReferences.literal(sequence.name())) + ")",
-                List.of(ObjectAddress.of(sequence))));
+        return column.withDefault(ObjectReferences.nextValue(sequence, ddl.newBindContext()));
     }
 
     /** Makes the columns the owners of the sequences that were created for them. */

@@ -34,7 +34,10 @@ import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.constraint.RowExpressionService;
@@ -46,6 +49,7 @@ import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -102,10 +106,17 @@ final class ColumnTypeDependents {
     private static void addCasts(DdlContext ddl, TableDef table, Set<String> columns) {
         PgObjects objects =
                 ddl.session().context().session().services().catalog().describe(ddl.catalog());
-        UnaryOperator<String> print = sql -> Deparser.withImplicitCasts(sql, table, objects);
+        UnaryOperator<StoredSql> print = sql -> {
+            Expression node = Deparser.withImplicitCasts(sql.text(), table, objects);
+            BindContext context = ddl.forStoredSql().newBindContext().withoutInlining();
+            return context.inStoredSql(sql, () -> {
+                new ExpressionBinder(context, RowScope.of(table, null), "stored expressions").bindOperand(node);
+                return ObjectReferences.inRowExpression(node, table.name(), table, context.names(), context.coercer());
+            });
+        };
         List<CheckDef> checks = table.checks().stream()
                 .filter(check -> !check.notNull() && countColumns(check.sql(), columns) > 0)
-                .map(check -> check.rewrite(print))
+                .map(check -> check.withCondition(print.apply(check.condition())))
                 .toList();
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();
         for (IndexDef index : table.indexes()) {

@@ -52,7 +52,6 @@ public final class CompositeTypeHandler extends ObjectHandler<CompositeTypeDef> 
         node.actions().stream()
                 .sorted(Comparator.comparingInt(AlterTableExecutor::pass))
                 .forEach(action -> run(ddl, ddl.current(locked), action));
-        ddl.renames().rejectCapturedNames(locked);
     }
 
     private static void run(DdlContext ddl, CompositeTypeDef type, AlterTableAction action) {

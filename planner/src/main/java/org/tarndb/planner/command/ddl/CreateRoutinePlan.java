@@ -13,8 +13,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.CreateRoutine;
 import org.tarndb.parser.ast.statement.DmlStatement;
@@ -25,14 +28,12 @@ import org.tarndb.parser.ast.statement.RoutineParameter;
 import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
-import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.AggregateBinder;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ExpressionBinder;
-import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RoutineBinder;
 import org.tarndb.planner.analyzer.Routines;
@@ -43,6 +44,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.RoutineLanguage;
 import org.tarndb.planner.function.SessionServices;
@@ -342,7 +344,7 @@ public record CreateRoutinePlan(
     }
 
     /** Plans a statement, and returns its result columns. Returns null for a statement that is not analyzed yet. */
-    static @Nullable List<ResultColumn> analyze(Statement statement, QueryPlanner planner) {
+    private static @Nullable List<ResultColumn> analyze(Statement statement, QueryPlanner planner) {
         if (statement instanceof Query query) {
             return planner.plan(query).columns();
         }
@@ -376,40 +378,53 @@ public record CreateRoutinePlan(
 
     /** Returns the statements of an unquoted body in the form that views are stored in, and locks what they use. */
     private StoredSql bindBody(DdlContext ddl, RoutineDef routine, CreateRoutine.Body body) {
-        List<String> texts = new ArrayList<>();
-        List<ObjectAddress> uses = new ArrayList<>();
+        List<StoredSql> statements = new ArrayList<>();
         List<ResultColumn> columns = List.of();
         for (Statement statement : body.statements()) {
             QueryPlanner planner = planner(ddl, routine);
-            BindContext context = planner.context();
+            BindContext context = planner.context().withBindings();
             Supplier<@Nullable List<ResultColumn>> analysis =
                     () -> context.withFixedLiterals(() -> analyze(statement, planner));
             columns = isAggregate()
                     ? context.withPolymorphicTypes(pseudo -> AggregateBinder.typeFor(pseudo, SqlType.INTEGER), analysis)
                     : analysis.get();
-            ObjectReferences rewriter = new BodyRewriter(ddl, context);
-            texts.add(SqlPrinter.rewrite(statement, rewriter));
-            uses.addAll(CreateViewPlan.dependencies(
-                    context.references(), ddl.names().catalog()));
-            uses.addAll(rewriter.uses);
+            SelectItem result =
+                    body.atomic() ? null : ((Select) statement).items().get(0);
+            statements.add(new BodyReferences(ddl, context, result).store(statement));
         }
         checkResult(routine, columns);
-        uses.stream()
+        StoredSql sql = StoredSql.join(statements);
+        sql.uses().stream()
                 .flatMap(used -> Stream.ofNullable(ddl.names().catalog().object(used.id())))
                 .distinct()
                 .forEach(used -> ddl.lockUsed(used, routine.name()));
-        ddl.lockSchemas(uses);
-        return new StoredSql(String.join(";\n", texts), uses);
+        ddl.lockSchemas(sql.uses());
+        return sql;
     }
 
-    /** A rewriter for a body that runs under the caller's search path, so even built-in functions are qualified. */
-    private static final class BodyRewriter extends CreateViewPlan.QueryRewriter {
+    /** The converter for a body that runs under the caller's search path, so even built-in functions are qualified. */
+    private static final class BodyReferences extends QueryReferences {
+        /** The item that stands for the expression of RETURN, which cannot have an alias. */
+        private final @Nullable SelectItem result;
 
-        private final NameResolver names;
-
-        BodyRewriter(DdlContext ddl, BindContext bound) {
+        BodyReferences(DdlContext ddl, BindContext bound, @Nullable SelectItem result) {
             super(ddl, bound);
-            this.names = bound.names();
+            this.result = result;
+        }
+
+        @Override
+        public List<SelectItem> selectItem(SelectItem item) {
+            return item.equals(result) ? List.of(item) : super.selectItem(item);
+        }
+
+        /** Replaces a parameter that the routine's name qualifies with its number. */
+        @Override
+        Expression equivalent(Expression node) {
+            return node instanceof ColumnReference column
+                            && !column.name().isSimple()
+                            && bindings.expressions().get(node) instanceof ParameterRef parameter
+                    ? new org.tarndb.parser.ast.expression.Parameter(parameter.index(), node.position())
+                    : super.equivalent(node);
         }
 
         @Override
@@ -426,9 +441,9 @@ public record CreateRoutinePlan(
         @Override
         public QualifiedName target(QualifiedName name) {
             SchemaObject table = names.requireRelation(name);
-            uses.add(ObjectAddress.of(table));
+            uses.add(ObjectAddress.of(table).asTarget());
             table.columns().forEach(column -> uses.add(ObjectAddress.column(table, column.name())));
-            return qualified(table.name());
+            return use(table, table.name().name(), false);
         }
     }
 

@@ -4,10 +4,8 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
 import java.util.HashSet;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
@@ -15,25 +13,15 @@ import java.util.stream.Stream;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
-import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.CreateView;
-import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.References;
 import org.tarndb.planner.analyzer.WriteTarget;
-import org.tarndb.planner.api.ResultColumn;
-import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -45,8 +33,7 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * The plan for CREATE VIEW, and the definition of materialized views. The query is stored with qualified object names
- * and with each {@code *} expanded, so that neither the search path nor a new column changes its meaning.
+ * The plan for CREATE VIEW, and the definition of materialized views.
  *
  * @param planners creates a query planner for the catalog that is current at execution time
  */
@@ -65,7 +52,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
     /** Analyzes the query of a statement, and locks the objects that it uses. */
     Definition define(DdlContext ddl, Query query, List<Identifier> columnNames, Node node) {
         QueryPlanner planner = planner(ddl);
-        PlannedQuery planned = planner.context().withFixedLiterals(() -> planner.plan(query));
+        PlannedQuery planned = planner.context().withBindings().withFixedLiterals(() -> planner.plan(query));
         List<ColumnDef> columns = TableCommands.columnsOf(planned.columns(), columnNames, node);
         if (!planner.context().parameters().toList().isEmpty()) {
             throw errorAt(
@@ -78,13 +65,8 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
                 .tables()
                 .values()
                 .forEach(table -> ddl.session().authorizer().requireOnSchema(table.schema(), Privilege.USAGE));
-        ObjectReferences rewriter = new QueryRewriter(ddl, planner.context());
-        String sql = SqlPrinter.rewrite(query, rewriter);
-        requireUnambiguous(ddl, sql);
-        StoredSql stored = new StoredSql(
-                sql,
-                Stream.concat(dependencies(references, ddl.names().catalog()).stream(), rewriter.uses.stream())
-                        .toList());
+        StoredSql stored = new QueryReferences(ddl, planner.context()).store(query);
+        requireUnambiguous(ddl, stored.text());
         Set<SchemaObject> used = new HashSet<>();
         lockTransitively(ddl, stored, used);
         ddl.lockSchemas(stored.uses());
@@ -132,7 +114,6 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
                 .replaceObject(view.withColumns(Stream.concat(
                                 old.columns().stream(), view.columns().stream().skip(kept.size()))
                         .toList()));
-        ddl.renames().updateViews(old);
     }
 
     /** Rejects the rare query whose columns cannot all be named, such as {@code *} over unnamed subqueries. */
@@ -148,30 +129,6 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
         }
     }
 
-    static Set<ObjectAddress> dependencies(References references, Catalog catalog) {
-        Set<ObjectAddress> addresses = new LinkedHashSet<>();
-        references.relations().forEach((name, columns) -> {
-            SchemaObject relation = catalog.object(name);
-            if (relation != null) {
-                addresses.add(ObjectAddress.of(relation));
-                columns.stream()
-                        .filter(column -> relation.ordinalOf(column) >= 0)
-                        .forEach(column -> addresses.add(ObjectAddress.column(relation, column)));
-            }
-        });
-        for (ResultColumn column : references.listedColumns()) {
-            SchemaObject relation = catalog.object(Objects.requireNonNull(column.table()));
-            if (relation != null && relation.ordinalOf(column.name()) >= 0) {
-                addresses.add(ObjectAddress.column(relation, column.name()).inColumnList());
-            }
-        }
-        references
-                .groupedByKey()
-                .forEach(table -> addresses.add(
-                        ObjectAddress.index(table.primaryKeyIndex()).as(ObjectKind.CONSTRAINT)));
-        return addresses;
-    }
-
     /** Locks the dependencies of nested views too, so that concurrent replacements cannot form a cycle. */
     private static void lockTransitively(DdlContext ddl, StoredSql query, Set<SchemaObject> locked) {
         for (ObjectAddress address : query.uses()) {
@@ -183,44 +140,6 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
                     lockTransitively(ddl, nested, locked);
                 }
             }
-        }
-    }
-
-    /** A rewriter that qualifies table names and expands each {@code *}. */
-    static class QueryRewriter extends ObjectReferences {
-        private final References references;
-
-        QueryRewriter(DdlContext ddl, BindContext bound) {
-            super(ddl.names(), bound.coercer());
-            this.references = bound.references();
-        }
-
-        @Override
-        public NamedTable table(NamedTable table) {
-            ObjectName name = references.tables().get(table);
-            return name == null ? table : table.with(qualified(name), table.alias());
-        }
-
-        @Override
-        public Expression expression(Expression expression) {
-            return super.expression(references.expand(expression));
-        }
-
-        @Override
-        public List<Expression> values(List<Expression> row) {
-            return references.expand(row);
-        }
-
-        @Override
-        public List<SelectItem> selectItem(SelectItem item) {
-            return references.expand(ColumnLabels.preserve(item, this));
-        }
-
-        /** Removes the schema, which would no longer match once the table is moved or gets an alias. */
-        @Override
-        public QualifiedName column(QualifiedName name) {
-            int size = name.parts().size();
-            return new QualifiedName(name.parts().subList(Math.max(0, size - 2), size), name.position());
         }
     }
 }

@@ -100,18 +100,10 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
         return new Authorizer(catalog(), session.authorizer().userId());
     }
 
-    Renames renames() {
-        return new Renames(this);
-    }
-
     /** Drops objects with their dependents, and reports those that needed CASCADE. */
     void drop(List<ObjectAddress> targets, boolean cascade) {
         DropSet dropped = schema().drop(targets, cascade);
-        dropped.addresses().stream()
-                .filter(address -> address.kind() == ObjectKind.COLUMN)
-                .map(dropped.catalog()::containerOf)
-                .distinct()
-                .forEach(renames()::updateViews);
+
         if (dropped.needsCascade()) {
             notice(dropped.cascadeNotice());
         }

@@ -4,11 +4,8 @@ import static java.util.Objects.requireNonNull;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.List;
-import java.util.function.BiFunction;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
@@ -17,14 +14,9 @@ import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.CreateDomain;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.TableConstraint;
-import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.DomainBinder;
-import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.storage.catalog.CheckDef;
@@ -238,41 +230,6 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
             return domain;
         }
         throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is not a domain");
-    }
-
-    @Override
-    void rewrite(DdlContext ddl, DomainDef domain, SqlRewriter rewriter) {
-        rewrite(ddl, domain, (expression, isDefault) -> rewriter);
-    }
-
-    @Override
-    void rewriteBound(
-            DdlContext ddl, DomainDef domain, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
-        BindContext context = planner.context();
-        rewrite(ddl, domain, (expression, isDefault) -> {
-            ExpressionBinder binder = DomainBinder.binder(domain, context);
-            context.inStoredSql(
-                    () -> isDefault ? binder.bindAssigned(expression, domain.value()) : binder.bind(expression));
-            return rewriters.apply(context.coercer());
-        });
-    }
-
-    private static void rewrite(
-            DdlContext ddl, DomainDef domain, BiFunction<Expression, Boolean, SqlRewriter> rewriters) {
-        BiFunction<String, Boolean, String> rewrite = (sql, isDefault) -> {
-            Expression expression = new SqlParser().parseExpression(sql);
-            return SqlPrinter.rewrite(expression, rewriters.apply(expression, isDefault));
-        };
-        DomainDef changed = ddl.current(domain);
-        StoredSql value = changed.value().expression();
-        changed = changed.withValue(
-                changed.value().withDefault(value == null ? null : value.rewrite(sql -> rewrite.apply(sql, true))));
-        for (CheckDef check : domain.checks()) {
-            if (!check.condition().equals(DomainDef.NOT_NULL)) {
-                changed = changed.withCheck(check.rewrite(sql -> rewrite.apply(sql, false)));
-            }
-        }
-        ddl.schema().replaceObject(changed);
     }
 
     @Override

@@ -168,7 +168,7 @@ final class IndexShapeBuilder {
             column = new IndexColumn(ordinal(reference), item.descending(), nullsFirst);
             type.add(table.columns().get(column.ordinal()).type());
         } else {
-            String sql = store(
+            StoredSql sql = store(
                     "index expression",
                     item.expression(),
                     binder -> type.add(binder.bind().expr().type()));
@@ -218,8 +218,8 @@ final class IndexShapeBuilder {
         return found;
     }
 
-    /** Checks an expression, compiles it into the shared cache, and returns its normalized text. */
-    private String store(String description, Expression node, Consumer<RowExpressionBinder> check) {
+    /** Checks an expression, compiles it into the shared cache, and returns its stored form. */
+    private StoredSql store(String description, Expression node, Consumer<RowExpressionBinder> check) {
         // Binding with the whole catalog first distinguishes a missing type from one that an index cannot name.
         Catalog catalog = statement.session().services().catalog().catalog();
         BindContext whole = BindContext.of(catalog, statement.session().searchPath());
@@ -246,7 +246,7 @@ final class IndexShapeBuilder {
                 BindContext.of(catalog, statement.session().searchPath()), table, description, node);
         new RowExpressionService().compile(table, sql.text(), List.copyOf(routines));
         uses.addAll(sql.uses());
-        return sql.text();
+        return sql;
     }
 
     /**
@@ -299,7 +299,7 @@ final class IndexShapeBuilder {
                 .toList();
     }
 
-    private String predicate(Expression node) {
+    private StoredSql predicate(Expression node) {
         return store("index predicate", node, RowExpressionBinder::bindCondition);
     }
 }

@@ -149,7 +149,7 @@ public final class MaterializedViews {
                 StoredSql sql = requireNonNull(view.query());
                 session.runAs(ownerOf(view, current.catalog()), SETTINGS, session.cancellation(), context -> {
                     QueryPlanner planner = queries.apply(current, context);
-                    planner.context().inStoredSql(sql, () -> planner.plan(parse(sql)));
+                    planner.context().inStoredSql(sql, () -> planner.plan(parse(view, names.catalog())));
                     stateful.set(planner.context().isStateful()
                             || context.session().services().isSeeded());
                 });
@@ -158,8 +158,8 @@ public final class MaterializedViews {
         return stateful.get();
     }
 
-    private static Query parse(StoredSql sql) {
-        return (Query) new SqlParser().parse(sql.text());
+    private static Query parse(TableDef view, Catalog catalog) {
+        return (Query) new SqlParser().parse(catalog.queryOf(view));
     }
 
     private static long ownerOf(TableDef view, Catalog catalog) {
@@ -213,7 +213,7 @@ public final class MaterializedViews {
     /** Runs the query of a view as the view's owner, and replaces the rows. */
     private void fill(DdlContext ddl, TableDef view) {
         StoredSql sql = requireNonNull(view.query());
-        Query query = parse(sql);
+        Query query = parse(view, ddl.names().catalog());
         long owner = ownerOf(view, ddl.catalog());
         RowAssembler assembler = new RowAssembler(view, List.of());
         RowWriter writer = ddl.scope().rows();

@@ -33,6 +33,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -178,8 +179,23 @@ public final class ObjectCommands {
                     if (object.namespace() == Namespace.RELATION) {
                         ddl.schema().reserveName(name);
                     }
-                    ddl.renames().rename(object, name);
+                    rename(ddl, object, name);
                 }
+            }
+        }
+    }
+
+    /** Renames an object or moves it, with its sequences, to another schema. */
+    private static void rename(DdlContext ddl, SchemaObject object, ObjectName name) {
+        ddl.schema().lock(object);
+        ddl.schema().lockEmbedders(object.id());
+        ObjectHandler.of(object).rename(ddl, object, name);
+        for (SequenceDef sequence : ddl.catalog().sequencesOf(object)) {
+            if (!sequence.name().schema().equals(name.schema())) {
+                rename(
+                        ddl,
+                        sequence,
+                        new ObjectName(name.schema(), sequence.name().name()));
             }
         }
     }
@@ -203,7 +219,7 @@ public final class ObjectCommands {
         SchemaObject current = ddl.catalog().object(object.id());
         if (current != null && !current.name().schema().equals(schema)) {
             String conflict = ddl.catalog().typeConflictIn(schema, current);
-            ddl.renames().rename(current, new ObjectName(schema, current.name().name()));
+            rename(ddl, current, new ObjectName(schema, current.name().name()));
             if (conflict != null) { // The rename reports conflicts between relations, which take precedence.
                 throw new TarnException(
                         ErrorCode.DUPLICATE_OBJECT,
@@ -230,7 +246,7 @@ public final class ObjectCommands {
             }
         }
         objects.forEach(object -> moveIfNeeded(ddl, object, newName));
-        ddl.renames().updateSchemaLiterals(name, newName);
+        ddl.schema().lockEmbedders(ddl.catalog().schemaId(name));
         ddl.schema().setComment(ObjectAddress.schema(newName), ddl.catalog().comment(ObjectAddress.schema(name)));
         ddl.drop(List.of(ObjectAddress.schema(name)), false);
     }

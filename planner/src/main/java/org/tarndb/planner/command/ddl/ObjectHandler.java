@@ -1,15 +1,11 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.Objects;
-import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.ObjectType;
-import org.tarndb.parser.print.SqlRewriter;
-import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -70,20 +66,10 @@ abstract class ObjectHandler<T extends SchemaObject> {
         return object.kind() == kind;
     }
 
-    /** Changes the name or the schema of a locked object. The caller updates the SQL that refers to it. */
+    /** Changes the name or the schema of a locked object. */
     void rename(DdlContext ddl, T object, ObjectName name) {
         ddl.schema().replaceObject(object.withName(name));
     }
-
-    /** Rewrites any SQL that a locked object stores, after a change to an object that it uses. */
-    void rewrite(DdlContext ddl, T object, SqlRewriter rewriter) {}
-
-    /**
-     * Rewrites any stored SQL with a rewriter that depends on the types of its literals.
-     *
-     * @param object the definition in the catalog of {@code planner}, in which the SQL is bound
-     */
-    void rewriteBound(DdlContext ddl, T object, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {}
 
     /** Adds the statements that recreate an object and its parts to a dump. */
     abstract void dump(T object, DdlScript script);

@@ -2,9 +2,12 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -26,14 +29,14 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Literal;
-import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.TypeNames;
-import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgType;
@@ -42,7 +45,6 @@ import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.function.builtin.OidCasts;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -50,6 +52,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.SqlReference;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.catalog.TableDef;
@@ -63,8 +66,8 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
 /**
- * A rewriter that collects the objects that expressions refer to, and writes their names with the schema. Stored
- * SQL thus means the same under every search path.
+ * The converter from a bound expression to {@link StoredSql}. It prints a marker in place of each name that can change,
+ * and collects the dependencies.
  */
 class ObjectReferences implements SqlRewriter {
     private static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
@@ -72,8 +75,12 @@ class ObjectReferences implements SqlRewriter {
     /** Captures a name, and the parameter list or array bounds that follow it. */
     private static final Pattern NAME_AND_SUFFIX = Pattern.compile("(?s)((?:[^(\\[\"]++|\"[^\"]*+\")*+)(.*)");
 
-    private final NameResolver names;
-    private final @Nullable Coercer coercer;
+    /** Captures a marker and any keyword before it, which an alias prints itself. */
+    private static final Pattern MARKER = Pattern.compile("( AS |)(\\x00\\d+\\x00)");
+
+    final NameResolver names;
+    private final Coercer coercer;
+    private final Map<String, SqlReference> markers = new HashMap<>();
     private final Set<Expression> withCast = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<Expression> resolved = Collections.newSetFromMap(new IdentityHashMap<>());
     final List<ObjectAddress> uses = new ArrayList<>();
@@ -81,66 +88,20 @@ class ObjectReferences implements SqlRewriter {
     /** The table that contains the expression. It is not yet in the catalog during CREATE TABLE. */
     private @Nullable ObjectName container;
 
-    /** Creates a rewriter. {@code coercer} is the one that bound the SQL, or null to leave literals unchanged. */
-    ObjectReferences(NameResolver names, @Nullable Coercer coercer) {
+    /** Creates a rewriter. {@code coercer} is the one that has bound the SQL. */
+    ObjectReferences(NameResolver names, Coercer coercer) {
         this.names = names;
         this.coercer = coercer;
-        if (coercer != null) {
-            coercer.references().requirePrintable();
-            uses.addAll(coercer.references().rowTypeUses());
-            uses.addAll(coercer.references().extensions());
-        }
+        coercer.references().requirePrintable();
+        uses.addAll(coercer.references().rowTypeUses());
+        uses.addAll(coercer.references().extensions());
     }
 
-    /** Returns a rewriter of stored SQL that renames one object of the catalog. */
-    static SqlRewriter renaming(SchemaObject renamed, ObjectName newName, Catalog catalog) {
-        return new ObjectReferences(new NameResolver(catalog, SearchPath.DEFAULT), null) {
-            @Override
-            ObjectName nameOf(SchemaObject object) {
-                return object.id() == renamed.id() ? newName : object.name();
-            }
-
-            @Override
-            public String operatorSchema(String schema, String symbol) {
-                return renamed instanceof ExtensionDef extension
-                                && schema.equals(extension.name().schema())
-                                && (AvailableExtension.of(extension).declares(symbol)
-                                        || (symbol.matches("=|<>|[<>]=?")
-                                                && !extension.types().isEmpty()))
-                        ? newName.schema()
-                        : schema;
-            }
-
-            @Override
-            public QualifiedName function(QualifiedName name) {
-                String last = name.last().text();
-                if (renamed instanceof ExtensionDef extension
-                        && name.texts().equals(List.of(extension.name().schema(), last))
-                        && AvailableExtension.of(extension).declares(last)
-                        && catalog.routines(new ObjectName(extension.name().schema(), last))
-                                .isEmpty()) {
-                    return qualified(new ObjectName(newName.schema(), last));
-                }
-                return renamed.kind().isRoutine()
-                                && name.texts().equals(qualified(renamed.name()).texts())
-                        ? qualified(newName)
-                        : name;
-            }
-
-            @Override
-            public void columnFunction(QualifiedName name) {
-                if (renamed instanceof RoutineDef routine
-                        && routine.result().value().type().kind() != TypeKind.ROW
-                        && routine.outputs().size() <= 1
-                        && routine.outputs().stream()
-                                .allMatch(output -> output.name().isEmpty())
-                        && !function(name).last().text().equals(name.last().text())) {
-                    throw new TarnException(
-                            ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "cannot rename a function that a view or routine uses beside others in ROWS FROM");
-                }
-            }
-        };
+    /** Returns the default of a serial or identity column. */
+    static StoredSql nextValue(SequenceDef sequence, BindContext context) {
+        ObjectReferences references = new ObjectReferences(context.names(), context.coercer());
+        return references.store(
+                "nextval('" + references.use(sequence, sequence.name().name(), true) + "')");
     }
 
     /** Returns the stored form of an expression. Its columns lose their qualifiers, so that the table can be renamed. */
@@ -151,27 +112,94 @@ class ObjectReferences implements SqlRewriter {
             public QualifiedName column(QualifiedName name) {
                 int ordinal = row == null ? -1 : row.ordinalOf(name.last().text());
                 if (row != null && ordinal >= 0) {
-                    uses.add(ObjectAddress.of(ObjectKind.COLUMN, 0, row.columnNumber(ordinal)));
+                    ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, 0, row.columnNumber(ordinal));
+                    uses.add(column);
+                    return QualifiedName.of(name(column, name.last().text()));
                 }
                 return QualifiedName.of(Identifiers.of(name.last().text()));
             }
         };
         references.container = table;
-        return new StoredSql(SqlPrinter.rewrite(expression, references), references.uses);
+        return references.store(expression);
     }
 
-    static QualifiedName qualified(ObjectName name) {
-        return Identifiers.qualified(List.of(name.schema(), name.name()));
+    StoredSql store(Expression expression) {
+        rejectPlaceholder(SqlPrinter.print(expression));
+        return store(SqlPrinter.rewrite(expression, this));
     }
 
-    /** Returns the string literal that names a sequence. */
-    static Expression literal(ObjectName name) {
-        return new Literal.StringLiteral(NameResolver.print(name), Position.NONE);
+    StoredSql store(Statement statement) {
+        rejectPlaceholder(SqlPrinter.print(statement));
+        return store(SqlPrinter.rewrite(statement, this));
     }
 
-    /** Returns the name to print for an object. */
-    ObjectName nameOf(SchemaObject object) {
-        return object.name();
+    private static void rejectPlaceholder(String sql) {
+        if (sql.contains(StoredSql.PLACEHOLDER)) {
+            throw new TarnException(
+                    ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "a definition cannot contain the character U+0000");
+        }
+    }
+
+    /** Converts text that has been printed with this rewriter. */
+    private StoredSql store(String printed) {
+        List<SqlReference> ordered = new ArrayList<>();
+        String template = MARKER.matcher(printed).replaceAll(match -> {
+            SqlReference reference = Objects.requireNonNull(markers.get(match.group(2)));
+            ordered.add(reference);
+            return (reference instanceof SqlReference.Alias ? "" : "$1") + StoredSql.PLACEHOLDER;
+        });
+        return new StoredSql(template, uses, ordered).resolve(names.catalog());
+    }
+
+    /** Returns the identifier to print in place of a reference. */
+    Identifier marker(SqlReference reference) {
+        String text = StoredSql.PLACEHOLDER + markers.size() + StoredSql.PLACEHOLDER;
+        markers.put(text, reference);
+        return new Identifier(text, false, Position.NONE);
+    }
+
+    /** Returns the reference that a printed name stands for, or null if the name cannot change. */
+    SqlReference.@Nullable Name referenceOf(String printed) {
+        return (SqlReference.Name) markers.get(printed);
+    }
+
+    Identifier name(ObjectAddress address, String name) {
+        return marker(new SqlReference.Name(address, false, false, name));
+    }
+
+    /** Records the use of an object, and returns its name. {@code member} selects a type or function of an extension. */
+    QualifiedName use(SchemaObject object, String member, boolean inLiteral) {
+        uses.add(ObjectAddress.of(object));
+        return qualified(ObjectAddress.of(object), new ObjectName(object.name().schema(), member), inLiteral);
+    }
+
+    private QualifiedName qualified(ObjectAddress address, ObjectName name, boolean inLiteral) {
+        return new QualifiedName(
+                List.of(
+                        marker(new SqlReference.Name(address, true, inLiteral, name.schema())),
+                        address.kind() == ObjectKind.EXTENSION
+                                ? Identifiers.of(name.name())
+                                : marker(new SqlReference.Name(address, false, inLiteral, name.name()))),
+                Position.NONE);
+    }
+
+    @Override
+    public Identifier identifier(Identifier name) {
+        ObjectAddress field = coercer.references().addressOf(name);
+        return field == null ? name : name(field, name.text());
+    }
+
+    @Override
+    public String operatorSchema(String schema, String symbol) {
+        return names.catalog().extensions().stream()
+                .filter(extension -> schema.equals(extension.name().schema())
+                        && (AvailableExtension.of(extension).declares(symbol)
+                                || (symbol.matches("=|<>|[<>]=?")
+                                        && !extension.types().isEmpty())))
+                .min(Comparator.comparing(extension -> !uses.contains(ObjectAddress.of(extension))))
+                .map(extension -> marker(new SqlReference.Name(ObjectAddress.of(extension), true, false, schema))
+                        .text())
+                .orElse(Identifiers.alwaysQuote(schema));
     }
 
     /** Looks up a name. Stored SQL may name the temporary objects of any session. */
@@ -184,25 +212,26 @@ class ObjectReferences implements SqlRewriter {
 
     @Override
     public String string(String text) {
-        if (coercer == null) {
+        SqlType type = coercer.typeOf(text);
+        if (type == null) {
             return text;
         }
-        Stream.ofNullable(coercer.typeOf(text)).map(TypeDef::addressesOf).forEach(uses::addAll);
-        return coercer.fixedText(text);
+        uses.addAll(TypeDef.addressesOf(type));
+        String fixed = coercer.fixedText(text);
+        return TypeDef.usedBy(List.of(type)).isEmpty()
+                ? fixed
+                : marker(SqlReference.Constant.of(type, fixed)).text();
     }
 
     /** Removes the schema of a built-in function, and qualifies the name of any other. */
     @Override
     public QualifiedName function(QualifiedName name) {
-        RoutineDef routine = coercer == null ? null : coercer.routineOf(name);
-        if (routine != null) {
-            uses.add(ObjectAddress.of(routine));
-            return qualified(routine.name());
-        }
         String last = name.last().text();
-        ExtensionDef extension = coercer == null ? null : coercer.references().extensionOf(name);
-        if (extension != null) {
-            return qualified(new ObjectName(extension.name().schema(), last));
+        ObjectAddress extension = coercer.references().addressOf(name);
+        SchemaObject owner =
+                extension == null ? coercer.routineOf(name) : names.catalog().containerOf(extension);
+        if (owner != null) {
+            return use(owner, last, false);
         }
         return name.texts().equals(List.of(Catalog.PG_CATALOG, last))
                 ? QualifiedName.of(
@@ -213,7 +242,7 @@ class ObjectReferences implements SqlRewriter {
     @Override
     public TypeName type(TypeName written) {
         // Stored SQL has no names of array types.
-        TypeName type = coercer == null ? written : TypeNames.expandArrayName(written, names);
+        TypeName type = TypeNames.expandArrayName(written, names);
         SchemaObject object = BuiltinTypes.hasName(type.builtinName()) ? null : find(type.name());
         if (object == null) {
             object = TypeNames.find(type, names);
@@ -221,11 +250,11 @@ class ObjectReferences implements SqlRewriter {
         if (object == null || !TypeNames.definesType(object)) {
             return type;
         }
-        if (!SystemDomains.contains(object)) {
-            uses.add(ObjectAddress.of(object));
-        }
+        String last = type.name().last().text();
         return new TypeName(
-                qualified(typeName(object, type.name())),
+                SystemDomains.contains(object)
+                        ? Identifiers.qualified(List.of(object.name().schema(), last))
+                        : use(object, last, false),
                 type.modifiers(),
                 type.interval(),
                 type.array(),
@@ -233,26 +262,14 @@ class ObjectReferences implements SqlRewriter {
     }
 
     @Override
-    public List<SelectItem> selectItem(SelectItem item) {
-        return List.of(ColumnLabels.preserve(item, this));
-    }
-
-    private ObjectName typeName(SchemaObject object, QualifiedName written) {
-        return object instanceof ExtensionDef
-                ? new ObjectName(nameOf(object).schema(), written.last().text())
-                : nameOf(object);
-    }
-
-    @Override
     public Expression expression(Expression expression) {
         // With its casts written out, a call in a dump keeps its meaning even if more overloads exist by then.
-        SqlType converted = coercer == null ? null : coercer.argumentType(expression);
+        SqlType converted = coercer.argumentType(expression);
         if (converted != null && withCast.add(expression)) {
             expression = implicitCast(expression, converted);
         }
         // A literal that is read as another type than a string has no collation.
-        if (coercer != null
-                && expression instanceof Cast cast
+        if (expression instanceof Cast cast
                 && cast.operand() instanceof Collate
                 && Collate.strip(cast.operand()) instanceof Literal.StringLiteral literal
                 && Stream.ofNullable(coercer.typeOf(literal.value()))
@@ -260,21 +277,19 @@ class ObjectReferences implements SqlRewriter {
             expression = new Cast(literal, cast.type(), cast.position());
         }
         // A field of a table's whole row is stored as a column, so that it follows a rename and prevents a drop.
-        if (coercer != null
-                && (expression instanceof FunctionCall
+        if ((expression instanceof FunctionCall
                         || (expression instanceof FieldSelection field && field.field() != null))
                 && coercer.references().expand(expression) instanceof ColumnReference column) {
             return column;
         }
-        // A rename does not bind the SQL, so it needs a cast to recognize a literal that names an object.
-        if (coercer != null && expression instanceof Literal.StringLiteral literal) {
+        // A literal that names an object is stored with a cast, however it got its type.
+        if (expression instanceof Literal.StringLiteral literal) {
             SqlType type = coercer.typeOf(literal.value());
             if (type != null && type.baseType().kind() == TypeKind.OID_ALIAS && !resolved.contains(literal)) {
                 expression = ColumnTypeDependents.cast(literal, type);
             }
         }
-        if (coercer != null
-                && expression instanceof FunctionCall call
+        if (expression instanceof FunctionCall call
                 && call.name().last().text().matches(OID_ALIASES)
                 && coercer.routineOf(call.name()) == null
                 && call.arguments().get(0) instanceof Literal.StringLiteral literal) {
@@ -307,8 +322,7 @@ class ObjectReferences implements SqlRewriter {
     /** Qualifies the names of users' objects in a literal of an OID alias type, or of an array of one. */
     private String objectNames(String text, TypeName type) {
         OidAlias alias = OidAlias.valueOf(type.builtinName().toUpperCase(Locale.ROOT));
-        UnaryOperator<String> store =
-                name -> objectName(coercer == null ? name : lookUp(name, alias, type.array()), type.builtinName());
+        UnaryOperator<String> store = name -> objectName(lookUp(name, alias, type.array()), type.builtinName());
         return type.array() ? OidCasts.mapElements(text, store) : store.apply(text);
     }
 
@@ -357,29 +371,34 @@ class ObjectReferences implements SqlRewriter {
         return switch (type) {
             case "regclass", "regtype" -> {
                 boolean isType = type.equals("regtype");
+                if (container != null
+                        && words.equals(List.of(container.schema(), container.name()))
+                        && find(name) == null) {
+                    yield qualified(ObjectAddress.table(0), container, true).toString();
+                }
                 SchemaObject object = isType && BuiltinTypes.parse(parts.group(1)) != null ? null : find(name);
                 if (object == null || (isType != TypeNames.definesType(object) && !object.hasRowType())) {
                     yield requireTrackable(
                             literal, !isType && names.catalog().isNameInUse(names.resolveIndex(name)), type);
                 }
-                uses.add(ObjectAddress.of(object));
-                yield NameResolver.print(typeName(object, name)) + parts.group(2);
+                yield use(object, name.last().text(), true) + parts.group(2);
             }
             case "regproc", "regprocedure" -> routineName(literal, name, parts.group(2), type);
-            case "regnamespace" ->
-                name.isSimple() ? Identifiers.quote(schemaName(name.last().text())) : literal;
+            case "regnamespace" -> name.isSimple() ? schemaName(name.last().text()) : literal;
             default -> requireTrackable(literal, type.equals("regrole"), type);
         };
     }
 
-    /** Records the use of a schema, and returns the name to print for it. */
-    String schemaName(String schema) {
+    /** Records the use of a schema in a literal, and returns the text to print for it. */
+    private String schemaName(String schema) {
         requireTrackable(schema, SearchPath.isTemporary(schema), "regnamespace");
-        if (coercer != null && !Catalog.isSystemSchema(schema)) {
-            names.requireSchema(schema);
-            uses.add(names.catalog().schemaLiteral(schema));
+        if (Catalog.isSystemSchema(schema)) {
+            return schema;
         }
-        return schema;
+        names.requireSchema(schema);
+        ObjectAddress address = names.catalog().schemaLiteral(schema);
+        uses.add(address);
+        return marker(new SqlReference.Name(address, false, true, schema)).text();
     }
 
     /** Qualifies a routine and its signature, which is empty or a list of types in parentheses. */
@@ -407,15 +426,15 @@ class ObjectReferences implements SqlRewriter {
                         && BuiltinFunctions.REGISTRY.contains(name.last().text()))) {
             return requireTrackable(literal, true, type);
         }
-        uses.add(ObjectAddress.of(found.get(0)));
+
         String inputs =
                 types.stream().map(text -> objectName(text, "regtype")).collect(Collectors.joining(",", "(", ")"));
-        return NameResolver.print(nameOf(found.get(0))) + (signature.isEmpty() ? "" : inputs);
+        return use(found.get(0), name.last().text(), true) + (signature.isEmpty() ? "" : inputs);
     }
 
     /** Rejects a name, such as that of an index, whose stored text would not follow a rename. */
     private String requireTrackable(String literal, boolean canBeRenamed, String type) {
-        if (canBeRenamed && coercer != null) {
+        if (canBeRenamed) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             "storing the " + type + " literal \"" + literal + "\" is not supported")
@@ -426,16 +445,19 @@ class ObjectReferences implements SqlRewriter {
 
     private FunctionCall call(FunctionCall call) {
         if (!SEQUENCE_FUNCTIONS.contains(call.name().toString().replace(Catalog.PG_CATALOG + ".", ""))
-                || (coercer != null && coercer.routineOf(call.name()) != null)
+                || coercer.routineOf(call.name()) != null
                 || call.arguments().isEmpty()
                 || !(withoutCast(call.arguments().get(0)) instanceof Literal.StringLiteral literal)) {
             return call;
         }
         QualifiedName name = NameResolver.parse(literal.value());
         SchemaObject sequence = find(name) instanceof SequenceDef found ? found : names.requireSequence(name);
-        uses.add(ObjectAddress.of(sequence));
+
         List<Expression> arguments = new ArrayList<>(call.arguments());
-        arguments.set(0, literal(nameOf(sequence)));
+        arguments.set(
+                0,
+                new Literal.StringLiteral(
+                        use(sequence, sequence.name().name(), true).toString(), Position.NONE));
         return FunctionCall.of(call.name(), arguments);
     }
 

@@ -3,7 +3,6 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,34 +10,20 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
-import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.SqlParser;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.AlterRoutine;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.RoutineOption;
 import org.tarndb.parser.ast.statement.SetVariable;
-import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.parser.print.SqlRewriter;
-import org.tarndb.parser.script.ScriptSplitter;
-import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.Coercer;
-import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.Routines;
-import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgRoutines;
-import org.tarndb.planner.function.Routine;
 import org.tarndb.planner.function.SessionServices;
-import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -48,11 +33,11 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Attributes;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /** The handler of functions and procedures, and ALTER FUNCTION. */
 public final class RoutineHandler extends ObjectHandler<RoutineDef> {
@@ -121,32 +106,17 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
         if (name.equals(routine.name())) {
             throw new TarnException(ErrorCode.DUPLICATE_FUNCTION, routine.describe() + " already exists");
         }
-        requireNoIndex(ddl, routine, "rename");
-        // Calls are rewritten by name. That is also right for a renamed schema, to which all overloads move.
-        if (ddl.names().catalog().schemas().contains(name.schema())) {
-            List<SchemaObject> users = ddl.catalog().usersOf(ObjectAddress.of(routine));
-            for (RoutineDef other : ddl.catalog().routines(routine.name())) {
-                if (other.id() != routine.id()
-                        && !Collections.disjoint(users, ddl.catalog().usersOf(ObjectAddress.of(other)))) {
-                    throw new TarnException(
-                            ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "cannot rename " + routine.describe() + " because an object uses both it and "
-                                    + other.describe());
-                }
-            }
+        // An index must stay computable, but a quoted body finds functions and parameters by name.
+        Pattern word = Pattern.compile("(?i)(?<!\\w)("
+                + Pattern.quote(routine.name().name()) + "|" + Pattern.quote(name.name()) + ")(?!\\w)|\"\"|U&");
+        if (ddl.catalog().embeddersOf(routine.id()).stream()
+                .flatMap(user -> user instanceof TableDef table ? table.indexes().stream() : Stream.empty())
+                .flatMap(index -> index.shape().routines().stream())
+                .anyMatch(copy -> copy.form() == RoutineDef.Form.STRING
+                        && word.matcher(copy.body().text()).find())) {
+            requireNoIndex(ddl, routine, "rename");
         }
-        rewrite(ddl, routine, new SqlRewriter() {
-            @Override
-            public QualifiedName column(QualifiedName column) {
-                List<String> parts = column.texts();
-                boolean isArgument = parts.size() == 2
-                        && parts.get(0).equals(routine.name().name())
-                        && routine.inputs().stream()
-                                .anyMatch(input -> input.name().equals(parts.get(1)));
-                return isArgument ? Identifiers.qualified(List.of(name.name(), parts.get(1))) : column;
-            }
-        });
-        super.rename(ddl, ddl.current(routine), name);
+        super.rename(ddl, routine, name);
     }
 
     /** Applies the clauses other than AS and LANGUAGE. */
@@ -219,50 +189,6 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
             session.checkSetting(name, value);
             settings.put(name, value);
         }
-    }
-
-    @Override
-    void rewrite(DdlContext ddl, RoutineDef routine, SqlRewriter rewriter) {
-        RoutineDef changed = routine.withValues(value -> value.expression() == null
-                ? value
-                : value.withDefault(value.expression()
-                        .rewrite(sql -> SqlPrinter.rewrite(new SqlParser().parseExpression(sql), rewriter))));
-        ddl.schema().replaceObject(rewriteBody(changed, statement -> SqlPrinter.rewrite(statement, rewriter)));
-    }
-
-    @Override
-    void rewriteBound(
-            DdlContext ddl, RoutineDef routine, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
-        BindContext context = planner.context();
-        SqlRewriter rewriter = rewriters.apply(context.coercer());
-        RoutineDef changed = routine.withValues(value -> value.expression() == null
-                ? value
-                : value.withDefault(value.expression().rewrite(sql -> {
-                    Expression node = new SqlParser().parseExpression(sql);
-                    ExpressionBinder binder = new ExpressionBinder(context, new RowScope(), "DEFAULT expressions");
-                    context.inStoredSql(() -> value.type().kind() == TypeKind.UNKNOWN
-                            ? binder.bindOperand(node)
-                            : binder.bind(node, value.type()));
-                    return SqlPrinter.rewrite(node, rewriter);
-                })));
-        Variables arguments =
-                Variables.ofArguments(routine.name().name(), Routine.of(routine).inputs());
-        ddl.schema()
-                .replaceObject(rewriteBody(
-                        changed,
-                        statement -> context.withVariables(arguments, () -> {
-                            CreateRoutinePlan.analyze(statement, planner);
-                            return SqlPrinter.rewrite(statement, rewriter);
-                        })));
-    }
-
-    private static RoutineDef rewriteBody(RoutineDef routine, Function<Statement, String> printer) {
-        return routine.form() == RoutineDef.Form.STRING
-                ? routine
-                : routine.withBody(routine.body()
-                        .rewrite(sql -> ScriptSplitter.split(sql).stream()
-                                .map(statement -> printer.apply(new SqlParser().parse(statement.text())))
-                                .collect(Collectors.joining(";\n"))));
     }
 
     @Override

@@ -4,10 +4,6 @@ import static org.tarndb.parser.Identifiers.quote;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
-import org.tarndb.parser.print.SqlRewriter;
-import org.tarndb.planner.analyzer.Coercer;
-import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -34,21 +30,6 @@ final class TableHandler extends ObjectHandler<TableDef> {
     @Override
     void rename(DdlContext ddl, TableDef table, ObjectName name) {
         ddl.schema().alterTable(table, new TableAlteration.Rename(name));
-    }
-
-    @Override
-    void rewrite(DdlContext ddl, TableDef table, SqlRewriter rewriter) {
-        StoredExpressions.rewrite(ddl.schema(), table, rewriter);
-        ViewHandler.rewriteQuery(ddl, ddl.current(table), rewriter);
-    }
-
-    @Override
-    void rewriteBound(DdlContext ddl, TableDef table, QueryPlanner planner, Function<Coercer, SqlRewriter> rewriters) {
-        StoredExpressions.rewriteBound(ddl, table, planner.context().names().catalog(), rewriters);
-        StoredSql query = table.query();
-        if (query != null) {
-            ddl.schema().setQuery(table, query.rewrite(sql -> ViewHandler.rewriteBound(sql, planner, rewriters)));
-        }
     }
 
     @Override
@@ -79,7 +60,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
                 query == null
                         ? script.ddl.createTable(table, columns, checks)
                         : "CREATE MATERIALIZED VIEW " + name + DdlGenerator.optionalColumnNames(columns) + " AS\n    "
-                                + query.text() + "\n    WITH NO DATA");
+                                + script.catalog.queryOf(table) + "\n    WITH NO DATA");
         List<IndexDef> beforeKey = table.indexesBeforeKey();
         if (!beforeKey.isEmpty()) {
             beforeKey.forEach(index -> script.create(table, DdlGenerator.createIndex(table, index)));

@@ -7,6 +7,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
@@ -135,16 +136,13 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
         int offset = table.columns().isEmpty()
                 ? 0
                 : copy.ordinalOf(table.columns().get(0).name());
+        UnaryOperator<ObjectAddress> renumber = used -> used.kind() == ObjectKind.COLUMN && used.id() == 0
+                ? ObjectAddress.of(ObjectKind.COLUMN, 0, copy.columnNumber(table.ordinalOfNumber(used.part()) + offset))
+                : used;
         IndexShape shape = index.shape()
                 .withOrdinals(ordinal -> ordinal + offset)
-                .withUses(index.shape().uses().stream()
-                        .map(used -> used.kind() == ObjectKind.COLUMN && used.id() == 0
-                                ? ObjectAddress.of(
-                                        ObjectKind.COLUMN,
-                                        0,
-                                        copy.columnNumber(table.ordinalOfNumber(used.part()) + offset))
-                                : used)
-                        .toList());
+                .withExpressions(sql -> sql.withAddresses(renumber))
+                .withUses(index.shape().uses().stream().map(renumber).toList());
         for (int part = 0; part < shape.columns().size(); part++) {
             shape = shape.withTuning(part, List.of());
         }

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -20,7 +19,6 @@ import org.tarndb.parser.ast.statement.CreateTrigger;
 import org.tarndb.parser.ast.statement.DropTrigger;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.RenameTrigger;
-import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Routines;
@@ -45,7 +43,6 @@ import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.lock.LockMode;
-import org.tarndb.txn.schema.SchemaEditor;
 
 /** The statements that create, alter and drop triggers. */
 public final class TriggerCommands {
@@ -212,8 +209,11 @@ public final class TriggerCommands {
         ObjectReferences references = new ObjectReferences(context.names(), context.coercer()) {
             @Override
             public QualifiedName column(QualifiedName name) {
-                uses.add(ObjectAddress.column(relation, name.last().text()));
-                return name;
+                ObjectAddress column =
+                        ObjectAddress.column(relation, name.last().text());
+                uses.add(column);
+                return new QualifiedName(
+                        List.of(name.parts().get(0), name(column, name.last().text())), name.position());
             }
 
             /** Writes {@code old} as {@code old.*}, which no later column can hide. */
@@ -225,7 +225,7 @@ public final class TriggerCommands {
                         : super.expression(expression);
             }
         };
-        StoredSql sql = new StoredSql(SqlPrinter.rewrite(condition, references), references.uses);
+        StoredSql sql = references.store(condition);
         ddl.lockSchemas(sql.uses());
         sql.uses().stream()
                 .filter(address -> address.id() != relation.id())
@@ -341,16 +341,6 @@ public final class TriggerCommands {
                                 .map(trigger -> named == null || trigger == named ? trigger.withMode(mode) : trigger)
                                 .toList(),
                         disabledKeys);
-    }
-
-    /** Rewrites the conditions of a locked relation's triggers. */
-    static void rewrite(SchemaEditor schema, SchemaObject relation, UnaryOperator<String> rewriter) {
-        List<TriggerDef> triggers = relation.triggers().stream()
-                .map(trigger -> trigger.rewrite(rewriter))
-                .toList();
-        if (!triggers.equals(relation.triggers())) {
-            schema.setTriggers(relation, triggers);
-        }
     }
 
     /** Adds a relation's triggers to a dump, after its rows. */

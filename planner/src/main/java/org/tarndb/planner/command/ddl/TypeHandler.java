@@ -2,21 +2,12 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.time.ZoneOffset;
-import java.util.List;
-import java.util.function.BiFunction;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.parser.print.SqlRewriter;
-import org.tarndb.planner.analyzer.Coercer;
-import org.tarndb.planner.analyzer.QueryPlanner;
-import org.tarndb.planner.exec.statement.CommandPlan;
-import org.tarndb.planner.exec.statement.StatementContext;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -25,8 +16,6 @@ import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.EnumDef;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.txn.view.ReadView;
 
 /** The handler of enums, with CREATE TYPE and the forms of ALTER TYPE that change the labels of an enum. */
 public final class TypeHandler extends ObjectHandler<TypeDef> {
@@ -60,35 +49,16 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
         ddl.schema().replaceObject(new TypeDef(type.withLabel(position, node.label())));
     }
 
-    /** Plans RENAME VALUE. {@code planners} creates query planners for the catalog at execution time. */
-    public static CommandPlan planRename(
-            RenameEnumValue node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
-        return DdlCommand.of(ddl -> renameValue(ddl, node, planners));
-    }
-
-    /** Renames a label in the type and in all stored SQL. The SQL is bound to find out which literals are labels. */
-    private static void renameValue(
-            DdlContext ddl, RenameEnumValue node, BiFunction<ReadView, StatementContext, QueryPlanner> planners) {
+    public static void renameValue(DdlContext ddl, RenameEnumValue node) {
         TypeDef type = lock(ddl, node.name());
         TypeDef renamed = new TypeDef(type.definition().withRenamedLabel(node.label(), node.newLabel()));
-        List<SchemaObject> users = ddl.renames().lockUsersOf(type);
-        for (SchemaObject user : users) {
+        ddl.schema().lockEmbedders(type.id());
+        for (SchemaObject user : ddl.catalog().embeddersOf(type.id())) {
             if (user instanceof RoutineDef routine) {
                 RoutineHandler.requireNoIndex(ddl, routine, "rename a label in");
             }
         }
-        List<QueryPlanner> before = users.stream()
-                .map(user -> planners.apply(ddl.scope().view(), ddl.session().context()))
-                .toList();
         ddl.schema().replaceObject(renamed);
-        for (int i = 0; i < users.size(); i++) {
-            ObjectHandler.of(users.get(i))
-                    .rewriteBound(
-                            ddl,
-                            users.get(i),
-                            before.get(i),
-                            coercer -> new LabelRewriter(coercer, type, ddl.catalog()));
-        }
     }
 
     @Override
@@ -104,16 +74,5 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
             return type;
         }
         throw errorAt(name, ErrorCode.WRONG_OBJECT_TYPE, "\"" + name + "\" is not an enum");
-    }
-
-    /** A rewriter that prints the literals of an enum, and of the types that contain it, with the new labels. */
-    private record LabelRewriter(Coercer coercer, TypeDef before, Catalog after) implements SqlRewriter {
-        @Override
-        public String string(String text) {
-            SqlType type = coercer.typeOf(text);
-            return type == null || type.withNestedTypes().noneMatch(before.type()::equals)
-                    ? text
-                    : TypeDef.refresh(type, after).format(type.parse(text, ZoneOffset.UTC), ZoneOffset.UTC);
-        }
     }
 }
