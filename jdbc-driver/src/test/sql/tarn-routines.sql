@@ -26,9 +26,9 @@ CREATE INDEX ON t (loops(id));
 CREATE FUNCTION fold(s anyelement) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT lower(s)';
 CREATE FUNCTION key(s text) RETURNS text IMMUTABLE LANGUAGE sql AS $$ SELECT public.fold(s) || '.' $$;
 CREATE UNIQUE INDEX by_key ON t (key(s)) ONLINE;
-CREATE OR REPLACE FUNCTION fold(s anyelement) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT upper(s)';
+CREATE OR REPLACE FUNCTION fold(s anyelement) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT s || random()';
 --> ERROR 0A000
-ALTER FUNCTION key STRICT;
+ALTER FUNCTION key SECURITY DEFINER;
 --> ERROR 0A000
 ALTER FUNCTION fold RENAME TO other;
 --> ERROR 0A000
@@ -40,6 +40,24 @@ INSERT INTO t VALUES (2, 'a');
 --> ERROR 23505
 SELECT id FROM t WHERE key(s) = 'A.';
 --> 1
+
+-- Replacing a function rebuilds its indexes, whereas PostgreSQL keeps the old entries.
+CREATE TABLE word (s text);
+INSERT INTO word VALUES ('ab'), ('ac');
+--> COUNT 2
+CREATE FUNCTION stem(s text) RETURNS text IMMUTABLE RETURN s;
+CREATE UNIQUE INDEX ON word (stem(s));
+CREATE OR REPLACE FUNCTION stem(s text) RETURNS text IMMUTABLE RETURN left(s, 1);
+--> ERROR 23505
+CREATE OR REPLACE FUNCTION stem(s text) RETURNS text IMMUTABLE RETURN right(s, 1);
+-- @reopen
+INSERT INTO word VALUES ('xb');
+--> ERROR 23505
+SELECT s FROM word WHERE stem(s) = 'c';
+--> ac
+CREATE FUNCTION joins(at timestamptz) RETURNS text IMMUTABLE RETURN concat(at, '.');
+CREATE INDEX ON t (joins(at));
+--> ERROR 0A000
 
 -- A job has no session, so it cannot call a function.
 ALTER TABLE t ADD CHECK (reads(id) > 0) ONLINE;

@@ -15,7 +15,7 @@ b: CREATE OR REPLACE FUNCTION f(n int) RETURNS int IMMUTABLE RETURN -n
 c: DROP FUNCTION g
 --> c waits
 a: COMMIT
---> b: error 0A000
+--> b: 0
 --> c: error 2BP01
 
 -- An index uses the body that is current when it gets its lock, and an online build does not wait.
@@ -72,3 +72,23 @@ a: ALTER TABLE w ALTER b TYPE numeric USING b / 100.0
 a: SELECT pg_advisory_unlock(1)
 --> a: [[true]]
 --> b: error 40001
+
+-- A newer routine can use labels and columns that differ in a read snapshot.
+a: CREATE TYPE e AS ENUM ('x'); CREATE TABLE t (gone int, n int); INSERT INTO t VALUES (1, 2)
+--> a: 1
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1
+--> b: [[1]]
+a: ALTER TYPE e ADD VALUE 'y'
+a: ALTER TABLE t DROP gone
+a: CREATE FUNCTION f() RETURNS text RETURN (SELECT 'y'::e::text || n FROM t)
+b: SELECT f()
+--> b: [[y2]]
+
+-- Renames of objects that one view uses do not wait for each other.
+a: CREATE TYPE e AS ENUM ('x'); CREATE FUNCTION f(v e) RETURNS text RETURN v::text; CREATE FUNCTION g() RETURNS int RETURN 1
+a: CREATE VIEW v AS SELECT f('x'), g()
+a: BEGIN; ALTER FUNCTION g RENAME TO h
+b: ALTER TYPE e RENAME VALUE 'x' TO 'y'
+a: COMMIT
+b: SELECT * FROM v
+--> b: [[y, 1]]

@@ -1,16 +1,13 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -30,7 +27,6 @@ import org.tarndb.parser.ast.expression.LogicalExpression;
 import org.tarndb.parser.ast.expression.Not;
 import org.tarndb.parser.ast.expression.UnaryExpression;
 import org.tarndb.parser.ast.statement.AlterTableAction;
-import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
@@ -51,12 +47,9 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 
 /**
@@ -141,34 +134,19 @@ final class ColumnTypeDependents {
     /** Drops the checks and indexes that have a matching expression, and returns the step that creates them again. */
     private static Runnable suspend(DdlContext ddl, TableDef table, BiPredicate<String, List<ObjectAddress>> matches) {
         List<Runnable> restore = new ArrayList<>();
-        BiConsumer<ObjectAddress, Supplier<ObjectAddress>> replace = (address, create) -> {
-            String comment = ddl.catalog().comment(address);
-            ddl.drop(List.of(address), false);
-            restore.add(() -> ddl.schema().setComment(create.get(), comment));
-        };
+
         for (IndexDef index : table.indexes()) {
             IndexShape shape = index.shape();
             if (shape.expressions().stream().anyMatch(sql -> matches.test(sql, shape.uses()))) {
-                if (!index.isActive()) {
-                    throw new TarnException(
-                            ErrorCode.OBJECT_IN_USE,
-                            "cannot convert index \"" + index.name() + "\" while it is being built");
-                }
-                CreateIndex node = (CreateIndex) new SqlParser().parse(DdlGenerator.createIndex(table, index));
-                replace.accept(ObjectAddress.index(index), () -> {
-                    TableDef current = ddl.current(table);
-                    IndexSpec spec = new IndexSpec(
-                            index.name(),
-                            new IndexShapeBuilder(current, ddl.session().context()).shape(node),
-                            false,
-                            Collections.emptySortedMap());
-                    return ObjectAddress.index(CreateIndexPlan.create(ddl, current, spec));
-                });
+                restore.add(CreateIndexPlan.suspend(ddl, table, index));
             }
         }
         for (CheckDef check : table.checks()) {
             if (!check.notNull() && matches.test(check.sql(), check.condition().uses())) {
-                replace.accept(ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), check.id()), () -> {
+                ObjectAddress address = ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), check.id());
+                String comment = ddl.catalog().comment(address);
+                ddl.drop(List.of(address), false);
+                restore.add(() -> {
                     TableDef current = ddl.current(table);
                     TableConstraint.Check node = new TableConstraint.Check(
                             Identifiers.of(check.name()), new SqlParser().parseExpression(check.sql()), Position.NONE);
@@ -177,8 +155,11 @@ final class ColumnTypeDependents {
                             .withValidated(check.validated());
                     ddl.schema()
                             .runAsOwner(table, () -> ddl.schema().constraints().addCheck(current, added));
-                    return Objects.requireNonNull(
-                            ddl.catalog().findPart(table.id(), Namespace.CONSTRAINT, check.name()));
+                    ddl.schema()
+                            .setComment(
+                                    Objects.requireNonNull(
+                                            ddl.catalog().findPart(table.id(), Namespace.CONSTRAINT, check.name())),
+                                    comment);
                 });
             }
         }

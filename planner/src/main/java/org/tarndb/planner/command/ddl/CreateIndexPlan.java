@@ -2,9 +2,11 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.CreateIndex;
@@ -15,6 +17,8 @@ import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -126,10 +130,32 @@ public final class CreateIndexPlan extends DdlCommand {
     }
 
     /** Locks the routines and extensions that an index uses, and builds it within the transaction. */
-    static IndexDef create(DdlContext ddl, TableDef table, IndexSpec spec) {
+    private static IndexDef create(DdlContext ddl, TableDef table, IndexSpec spec) {
         spec.shape().routines().forEach(routine -> ddl.lockUsed(routine, table.name()));
         ddl.lockExtensions(spec.shape().uses());
         return ddl.schema().indexes().createIndex(table, spec);
+    }
+
+    /** Drops an index on expressions, and returns the step that binds and builds it again after a change. */
+    static Runnable suspend(DdlContext ddl, TableDef table, IndexDef index) {
+        if (!index.isActive()) {
+            throw new TarnException(
+                    ErrorCode.OBJECT_IN_USE, "cannot convert index \"" + index.name() + "\" while it is being built");
+        }
+        CreateIndex node = (CreateIndex) new SqlParser().parse(DdlGenerator.createIndex(table, index));
+        String comment = ddl.catalog().comment(ObjectAddress.index(index));
+        ddl.drop(List.of(ObjectAddress.index(index)), false);
+        return () -> {
+            TableDef current = ddl.current(table);
+            IndexShape shape =
+                    new IndexShapeBuilder(current, ddl.catalog(), ddl.session().context()).shape(node);
+            for (int part = 0; part < shape.columns().size(); part++) {
+                shape = shape.withTuning(part, index.columns().get(part).tuning());
+            }
+            IndexDef created =
+                    create(ddl, current, new IndexSpec(index.name(), shape, false, Collections.emptySortedMap()));
+            ddl.schema().setComment(ObjectAddress.index(created), comment);
+        };
     }
 
     /** Returns the qualified index name. An index always belongs to the schema of its table. */
@@ -159,6 +185,13 @@ public final class CreateIndexPlan extends DdlCommand {
 
     private IndexSpec spec(TableDef table, ObjectName name, SessionControl session) {
         return new IndexSpec(
-                name.name(), new IndexShapeBuilder(table, session.context()).shape(node), false, settings.toOptions());
+                name.name(),
+                new IndexShapeBuilder(
+                                table,
+                                session.context().session().services().catalog().catalog(),
+                                session.context())
+                        .shape(node),
+                false,
+                settings.toOptions());
     }
 }

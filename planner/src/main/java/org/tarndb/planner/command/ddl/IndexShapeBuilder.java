@@ -61,12 +61,14 @@ import org.tarndb.storage.type.TypeKind;
 final class IndexShapeBuilder {
 
     private final TableDef table;
+    private final Catalog catalog;
     private final EvaluationContext statement;
     private final List<ObjectAddress> uses = new ArrayList<>();
     private final List<RoutineDef> routines = new ArrayList<>();
     private boolean inverted;
 
-    IndexShapeBuilder(TableDef table, EvaluationContext statement) {
+    IndexShapeBuilder(TableDef table, Catalog catalog, EvaluationContext statement) {
+        this.catalog = catalog;
         this.table = table;
         this.statement = statement;
     }
@@ -200,7 +202,7 @@ final class IndexShapeBuilder {
     /** Finds a class, or the default if {@code name} is null, and records the dependency on its extension. */
     private OperatorClass operatorClass(IndexMethod method, @Nullable QualifiedName name, SqlType type) {
         QualifiedName schema = name == null ? null : name.qualifier();
-        List<ExtensionDef> extensions = statement.session().services().catalog().catalog().extensions().stream()
+        List<ExtensionDef> extensions = catalog.extensions().stream()
                 .filter(extension -> schema == null
                         || schema.last().text().equals(extension.name().schema()))
                 .toList();
@@ -221,7 +223,7 @@ final class IndexShapeBuilder {
     /** Checks an expression, compiles it into the shared cache, and returns its stored form. */
     private StoredSql store(String description, Expression node, Consumer<RowExpressionBinder> check) {
         // Binding with the whole catalog first distinguishes a missing type from one that an index cannot name.
-        Catalog catalog = statement.session().services().catalog().catalog();
+
         BindContext whole = BindContext.of(catalog, statement.session().searchPath());
         whole.coercer().fixLiterals(statement);
         DomainBinder.checkConstants(

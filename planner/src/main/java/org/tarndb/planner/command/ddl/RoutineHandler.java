@@ -3,6 +3,7 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -74,8 +76,9 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
         replace(ddl, old, withOptions(ddl, old, node.options()));
     }
 
-    /** Replaces a locked routine. */
+    /** Replaces a locked routine, and rebuilds the indexes whose entries may change. */
     static void replace(DdlContext ddl, RoutineDef old, RoutineDef routine) {
+        List<Runnable> rebuilds = new ArrayList<>();
         // A migration may repeat a definition, or change attributes that do not affect the result.
         Attributes before = old.attributes();
         Attributes after = routine.attributes();
@@ -84,9 +87,20 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
                 || before.strict() != after.strict()
                 || before.securityDefiner() != after.securityDefiner()
                 || !before.settings().equals(after.settings())) {
-            requireNoIndex(ddl, old, "change");
+            for (Dependency edge : ddl.catalog().dependentsOf(ObjectAddress.of(old))) {
+                if (edge.dependent().kind() == ObjectKind.INDEX) {
+                    TableDef table = (TableDef) ddl.catalog().containerOf(edge.dependent());
+                    ddl.latestAuthorizer().requireOwner(table); // An error of the build can reveal a row.
+                    ddl.schema().lock(table);
+                    IndexDef index = ddl.current(table).index(edge.dependent().part());
+                    if (index != null) {
+                        rebuilds.add(CreateIndexPlan.suspend(ddl, table, index));
+                    }
+                }
+            }
         }
         ddl.schema().replaceObject(routine);
+        rebuilds.forEach(Runnable::run);
     }
 
     static void requireNoIndex(DdlContext ddl, RoutineDef routine, String action) {
