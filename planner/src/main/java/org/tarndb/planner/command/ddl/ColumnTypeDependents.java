@@ -1,16 +1,13 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -30,11 +27,13 @@ import org.tarndb.parser.ast.expression.LogicalExpression;
 import org.tarndb.parser.ast.expression.Not;
 import org.tarndb.parser.ast.expression.UnaryExpression;
 import org.tarndb.parser.ast.statement.AlterTableAction;
-import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.constraint.RowExpressionService;
@@ -46,13 +45,11 @@ import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
-import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
 
 /**
@@ -102,10 +99,17 @@ final class ColumnTypeDependents {
     private static void addCasts(DdlContext ddl, TableDef table, Set<String> columns) {
         PgObjects objects =
                 ddl.session().context().session().services().catalog().describe(ddl.catalog());
-        UnaryOperator<String> print = sql -> Deparser.withImplicitCasts(sql, table, objects);
+        UnaryOperator<StoredSql> print = sql -> {
+            Expression node = Deparser.withImplicitCasts(sql.text(), table, objects);
+            BindContext context = ddl.forStoredSql().newBindContext().withoutInlining();
+            return context.inStoredSql(sql, () -> {
+                new ExpressionBinder(context, RowScope.of(table, null), "stored expressions").bindOperand(node);
+                return ObjectReferences.inRowExpression(node, table.name(), table, context.names(), context.coercer());
+            });
+        };
         List<CheckDef> checks = table.checks().stream()
                 .filter(check -> !check.notNull() && countColumns(check.sql(), columns) > 0)
-                .map(check -> check.rewrite(print))
+                .map(check -> check.withCondition(print.apply(check.condition())))
                 .toList();
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();
         for (IndexDef index : table.indexes()) {
@@ -130,34 +134,19 @@ final class ColumnTypeDependents {
     /** Drops the checks and indexes that have a matching expression, and returns the step that creates them again. */
     private static Runnable suspend(DdlContext ddl, TableDef table, BiPredicate<String, List<ObjectAddress>> matches) {
         List<Runnable> restore = new ArrayList<>();
-        BiConsumer<ObjectAddress, Supplier<ObjectAddress>> replace = (address, create) -> {
-            String comment = ddl.catalog().comment(address);
-            ddl.drop(List.of(address), false);
-            restore.add(() -> ddl.schema().setComment(create.get(), comment));
-        };
+
         for (IndexDef index : table.indexes()) {
             IndexShape shape = index.shape();
             if (shape.expressions().stream().anyMatch(sql -> matches.test(sql, shape.uses()))) {
-                if (!index.isActive()) {
-                    throw new TarnException(
-                            ErrorCode.OBJECT_IN_USE,
-                            "cannot convert index \"" + index.name() + "\" while it is being built");
-                }
-                CreateIndex node = (CreateIndex) new SqlParser().parse(DdlGenerator.createIndex(table, index));
-                replace.accept(ObjectAddress.index(index), () -> {
-                    TableDef current = ddl.current(table);
-                    IndexSpec spec = new IndexSpec(
-                            index.name(),
-                            new IndexShapeBuilder(current, ddl.session().context()).shape(node),
-                            false,
-                            Collections.emptySortedMap());
-                    return ObjectAddress.index(CreateIndexPlan.create(ddl, current, spec));
-                });
+                restore.add(CreateIndexPlan.suspend(ddl, table, index));
             }
         }
         for (CheckDef check : table.checks()) {
             if (!check.notNull() && matches.test(check.sql(), check.condition().uses())) {
-                replace.accept(ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), check.id()), () -> {
+                ObjectAddress address = ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), check.id());
+                String comment = ddl.catalog().comment(address);
+                ddl.drop(List.of(address), false);
+                restore.add(() -> {
                     TableDef current = ddl.current(table);
                     TableConstraint.Check node = new TableConstraint.Check(
                             Identifiers.of(check.name()), new SqlParser().parseExpression(check.sql()), Position.NONE);
@@ -166,8 +155,11 @@ final class ColumnTypeDependents {
                             .withValidated(check.validated());
                     ddl.schema()
                             .runAsOwner(table, () -> ddl.schema().constraints().addCheck(current, added));
-                    return Objects.requireNonNull(
-                            ddl.catalog().findPart(table.id(), Namespace.CONSTRAINT, check.name()));
+                    ddl.schema()
+                            .setComment(
+                                    Objects.requireNonNull(
+                                            ddl.catalog().findPart(table.id(), Namespace.CONSTRAINT, check.name())),
+                                    comment);
                 });
             }
         }
