@@ -145,6 +145,11 @@ public final class ExecutionContext implements PooledContext {
      * @throws TarnException SCHEMA_CHANGED if the row layout or the indexes differ from those used for planning
      */
     public TableView table(TableDef table) {
+        return table(view, table);
+    }
+
+    /** Opens a table of a plan in a view. Throws SCHEMA_CHANGED if the plan is outdated. */
+    public static TableView table(ReadView view, TableDef table) {
         TableDef stored = view.catalog().table(table.id());
         // Above READ COMMITTED, the plan can have newer enum labels and domain constraints than the read snapshot.
         if (stored != table

@@ -1,5 +1,6 @@
 package org.tarndb.planner.expr;
 
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -23,6 +24,12 @@ public record ColumnRef(int index, SqlType type, boolean nullable) implements Ex
         @Override
         public ColumnVector evaluate(Batch input, EvaluationContext context) {
             return input.column(index);
+        }
+
+        @Override
+        @Nullable
+        Object scalar(@Nullable Object[] row, EvaluationContext context) {
+            return row[index];
         }
     }
 }

@@ -86,7 +86,7 @@ public abstract class CompiledExpr {
                 : scalar(NO_COLUMNS, context);
     }
 
-    /** Evaluates the expression for one row. */
+    /** Evaluates the expression for one row. The context must account for the memory of computed values. */
     public final @Nullable Object value(@Nullable Object[] row, EvaluationContext context) {
         return scalar(row, context);
     }
@@ -96,9 +96,6 @@ public abstract class CompiledExpr {
     Object scalar(@Nullable Object[] row, EvaluationContext context) {
         if (row.length == 0) {
             return evaluate(ONE_ROW, context).get(0);
-        }
-        if (source instanceof ColumnRef column) {
-            return row[column.index()];
         }
         List<ColumnRef> known = references;
         if (known == null) {

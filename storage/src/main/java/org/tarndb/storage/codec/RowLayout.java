@@ -362,7 +362,7 @@ public final class RowLayout implements RowReader {
     public BiFunction<byte[], @Nullable Object, byte[]> copierTo(RowLayout target, int column) {
         boolean splices = column >= 0 && target.current.canSplice(current, column);
         return (row, value) -> {
-            if (splices && value != null && schemaId(row) == schemaId && !LargeValue.isReferencedBy(row)) {
+            if (splices && value != null && isUpdatable(row)) {
                 return target.current.splice(target.schemaId, current, row, column, value);
             }
             @Nullable Object[] values = valuesToCopy(row, target);

@@ -4,8 +4,8 @@ import java.util.Arrays;
 
 /**
  * The LZ4 block format (Y. Collet, "LZ4 Block Format Description"). The loops use plain array accesses, because the
- * variable handles of lz4-java are slow until the optimizing compiler has run, which is most of a migration. Not
- * thread-safe.
+ * variable handles of lz4-java are slow until the optimizing compiler has run, which can take most of a migration.
+ * Not thread-safe.
  */
 final class Lz4 {
     private static final int MIN_MATCH = 4;

@@ -17,7 +17,7 @@ public final class TreeEditor<V> {
     /** Null until a node is copied. */
     private @Nullable Owner owner;
 
-    /** It grows with the insertions, so that a single one wastes no space. */
+    /** The extra capacity of a growing node, which increases with each insertion. */
     private int slack;
 
     /** Whether the last change has appended an entry to the last leaf, to which the path still leads. */

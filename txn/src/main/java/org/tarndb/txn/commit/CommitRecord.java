@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.format.Crc32c;
@@ -112,7 +113,12 @@ public final class CommitRecord {
                     .putByte((writeSet.isTruncated(writeSet.tableId(i)) ? TRUNCATED : 0) | (hasBlocks ? HAS_BLOCKS : 0))
                     .putVarint(writeSet.changes(i).size());
             if (hasBlocks) {
-                for (Run run : writeSet.changes(i).runs()) {
+                SortedStore spilled = writeSet.changes(i);
+                if (spilled.heapBytes() > 0
+                        || spilled.runs().stream().mapToLong(Run::entries).sum() != spilled.size()) {
+                    throw TarnException.internal("spilled rows have not been flattened");
+                }
+                for (Run run : spilled.runs()) {
                     run.forEachStoredBlock(block ->
                             writer.putBytes(block).putVarint(checksum(block)).drainTo(Objects.requireNonNull(sink)));
                 }
@@ -202,7 +208,9 @@ public final class CommitRecord {
             StoreSpace space = table == null
                     ? sorts.stores().diskSpace(null)
                     : sorts.stores().space(table);
-            try (StoreLoader rows = space.loader(2 * sorts.spillBytes() - writeSet.bytes())) {
+            // Callers bound the heap by the size of records, which says little about compressed rows.
+            long heapBytes = (flags & HAS_BLOCKS) != 0 ? 0 : 2 * sorts.spillBytes() - writeSet.bytes();
+            try (StoreLoader rows = space.loader(heapBytes)) {
                 writeSet = writeSet.with(
                         tableId, (flags & HAS_BLOCKS) != 0 ? readBlocks(reader, rows) : readRows(reader, rows));
             }

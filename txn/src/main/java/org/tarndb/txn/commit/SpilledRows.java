@@ -177,12 +177,12 @@ final class SpilledRows {
 
     /** Returns a reader for the rows that the changes replace. */
     private AscendingLookup oldRows(SortedStore before) {
-        boolean onlyInserts = writeSet.isStoredForm(tableId) && writeSet.addedRows(tableId) == changes.size();
+        boolean onlyInserts = writeSet.isAdoptable(tableId) && writeSet.addedRows(tableId) == changes.size();
         return new AscendingLookup((onlyInserts ? SortedStore.empty() : before).cursor(KeyRange.all()));
     }
 
     private void writeRows(TableDef table, SortedStore before) {
-        if (writeSet.isStoredForm(tableId)) {
+        if (writeSet.isAdoptable(tableId)) {
             rowLayer = rows -> rows.withAll(changes, writeSet.addedRows(tableId));
             return;
         }

@@ -158,12 +158,7 @@ public final class ForeignKeyEnforcer {
             if (oldRow != null
                     && mapping.haveSameReference(oldRow, newRow)
                     && !((foreignKey.state() == ForeignKeyState.NOT_VALID || foreignKey.deferrable())
-                            && statement
-                                            .changes()
-                                            .writeSet()
-                                            .changesOf(table.id())
-                                            .get(rowKey)
-                                    != null)) {
+                            && statement.transaction().ownRow(table.id(), rowKey) != null)) {
                 continue;
             }
             byte[] key = mapping.referencedBy(newRow);

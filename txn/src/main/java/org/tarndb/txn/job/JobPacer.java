@@ -27,7 +27,7 @@ import org.tarndb.txn.index.RowGate;
 class JobPacer implements RowGate {
     /** The longest scan of one step, which bounds how long the step retains an old version. */
     static final long MAX_SCAN_NANOS = TimeUnit.MINUTES.toNanos(1);
-    /** The shortest scan without a rate limit. Saving less work would cost more than repeating it after a crash. */
+    /** The shortest scan without a rate limit. A shorter one costs more to save than to repeat after a crash. */
     static final long MIN_UNLIMITED_SCAN_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** The minimum work between sleeps, which amortizes the context switch. */

@@ -127,7 +127,8 @@ public final class Recovery {
             properties.outcomes().markCommitted(commit.id());
         }
         unmeasuredBytes += record.sizeBytes();
-        if (unmeasuredBytes > maintenance.stores().memtableBytes() / MEASUREMENTS_PER_MEMTABLE) {
+        if (commit.rows().isSpilled()
+                || unmeasuredBytes > maintenance.stores().memtableBytes() / MEASUREMENTS_PER_MEMTABLE) {
             unmeasuredBytes = 0;
             limitMemtables();
         }

@@ -528,7 +528,9 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Replaces the changes. Throws OUT_OF_MEMORY, without any effect, if they exceed the memory limit. */
     public void setChanges(Changes changed) {
-        assert batch == null : "the changes lack the latest rows";
+        if (batch != null) {
+            throw TarnException.internal("changes lack the latest rows");
+        }
         memory.ensureReserved(bytesInStatement(changed));
         changes = changed;
     }

@@ -34,7 +34,7 @@ public final class WriteSet {
             @Nullable TableVersion base,
             SortedStore rows,
             long addedRows,
-            boolean isStoredForm,
+            boolean isAdoptable,
             long heapBytes) {
         boolean isTruncated() {
             return base == TableVersion.empty();
@@ -92,9 +92,9 @@ public final class WriteSet {
      * Returns whether a table can adopt its changes without reading them: {@link #addedRows} is exact, no row is
      * deleted, and no old or new row has large values.
      */
-    public boolean isStoredForm(long tableId) {
+    public boolean isAdoptable(long tableId) {
         int position = positionOf(tableId);
-        return position == tables.length || tables[position].isStoredForm;
+        return position == tables.length || tables[position].isAdoptable;
     }
 
     /** Returns the changes to a table, or an empty store. */
@@ -166,7 +166,7 @@ public final class WriteSet {
         WriteSet result = this;
         for (TableWrites table : tables) {
             if (table.rows.heapBytes() != table.heapBytes) {
-                result = result.with(table.tableId, table.base, table.rows, table.addedRows, table.isStoredForm, 0);
+                result = result.with(table.tableId, table.base, table.rows, table.addedRows, table.isAdoptable, 0);
             }
         }
         return result;
@@ -208,7 +208,7 @@ public final class WriteSet {
         WriteSet result = EMPTY;
         for (TableWrites table : tables) {
             if (retained.test(table.tableId)) {
-                result = result.with(table.tableId, table.base, table.rows, table.addedRows, table.isStoredForm, 0);
+                result = result.with(table.tableId, table.base, table.rows, table.addedRows, table.isAdoptable, 0);
             } else if (table.isTruncated()) {
                 result = result.truncate(table.tableId);
             }
@@ -221,7 +221,7 @@ public final class WriteSet {
             @Nullable TableVersion base,
             SortedStore rows,
             long addedRows,
-            boolean isStoredForm,
+            boolean isAdoptable,
             long addedBytes) {
         int position = positionOf(tableId);
         boolean isNew = position == tables.length;
@@ -231,7 +231,7 @@ public final class WriteSet {
             ids[position] = tableId;
         }
         TableWrites[] copy = Arrays.copyOf(tables, ids.length);
-        copy[position] = new TableWrites(tableId, base, rows, addedRows, isStoredForm, rows.heapBytes());
+        copy[position] = new TableWrites(tableId, base, rows, addedRows, isAdoptable, rows.heapBytes());
         long growthBytes = copy[position].heapBytes - (isNew ? 0 : tables[position].heapBytes);
         return new WriteSet(ids, copy, heapBytes + growthBytes, writtenBytes + addedBytes);
     }
@@ -247,18 +247,18 @@ public final class WriteSet {
         private SortedStore rows;
         /** Null until the second write, because most statements write one row. */
         private @Nullable StoreEditor batch;
-        /** In a batch, a key that no key exceeds. Rows usually arrive in ascending order, and then need no search. */
+        /** An upper bound of the keys in a batch. Rows usually arrive in ascending order, and then need no search. */
         private byte @Nullable [] upperBound;
 
         private long addedBytes;
         private long addedRows;
-        private boolean isStoredForm;
+        private boolean isAdoptable;
 
         private Editor(long tableId) {
             this.tableId = tableId;
             this.rows = changesOf(tableId);
             this.addedRows = addedRows(tableId);
-            this.isStoredForm = isStoredForm(tableId);
+            this.isAdoptable = isAdoptable(tableId);
         }
 
         public long tableId() {
@@ -292,7 +292,7 @@ public final class WriteSet {
             }
             addedBytes += ENTRY_BYTES + rowKey.length + row.length;
             addedRows += (row == DELETED ? 0 : 1) - (oldRow == null ? 0 : 1);
-            isStoredForm &= row != DELETED && !LargeValue.isReferencedBy(row) && !LargeValue.isReferencedBy(oldRow);
+            isAdoptable &= row != DELETED && !LargeValue.isReferencedBy(row) && !LargeValue.isReferencedBy(oldRow);
             return this;
         }
 
@@ -303,7 +303,7 @@ public final class WriteSet {
         /** Returns the write set with the edited rows. Reads no file. */
         public WriteSet build() {
             SortedStore edited = batch == null ? rows : batch.build();
-            return with(tableId, ownBase(tableId), edited, addedRows, isStoredForm, addedBytes);
+            return with(tableId, ownBase(tableId), edited, addedRows, isAdoptable, addedBytes);
         }
     }
 }

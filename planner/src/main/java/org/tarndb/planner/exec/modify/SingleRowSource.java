@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.modify;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
@@ -59,7 +60,7 @@ final class SingleRowSource {
             KeyLookup lookup, StatementScope scope, StatementContext context) {
         TableDef table = lookup.table();
         byte[] key = lookup.encodeKey(context);
-        TableView view = scope.view().table(table);
+        TableView view = ExecutionContext.table(scope.view(), table);
         byte[] row = key == null ? null : view.get(key);
         context.activity().onLookup(table, null, row != null);
         if (row == null) {

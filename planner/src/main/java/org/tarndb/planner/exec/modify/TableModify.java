@@ -151,6 +151,7 @@ public record TableModify(
             return writer.result();
         }
         if (operation != Operation.INSERT && !context.isProfiled() && SingleRowSource.accepts(operators, table())) {
+            context.statementTime(); // Must precede any lock wait.
             TableWriter writer = new TableWriter(this, scope, context);
             writer.process(operators, scope, context);
             return writer.result();
