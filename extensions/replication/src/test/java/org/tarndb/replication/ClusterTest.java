@@ -251,10 +251,14 @@ class ClusterTest {
         cluster.run(leader, "CREATE INDEX ON g (twice(n)) ONLINE");
         assertFails("0A000", "", () -> cluster.run(leader, "CREATE INDEX ON g (lies(n))"));
         assertFails(
-                "0A000", "", () -> cluster.run(leader, "CREATE OR REPLACE FUNCTION twice(n int) RETURNS int RETURN n"));
+                "0A000",
+                "",
+                () -> cluster.run(
+                        leader, "CREATE OR REPLACE FUNCTION twice(n int) RETURNS int IMMUTABLE RETURN lies(n)"));
+        cluster.run(leader, "CREATE OR REPLACE FUNCTION twice(n int) RETURNS int IMMUTABLE RETURN -2 * n");
         assertFails("0A000", "supports only the database", () -> cluster.run(leader, "CREATE DATABASE other"));
         cluster.run(leader, "INSERT INTO g VALUES (2)");
-        String drawn = "SELECT sum(drawn) FROM g WHERE twice(n) IN (2, 4)";
+        String drawn = "SELECT sum(drawn) FROM g WHERE twice(n) IN (-2, -4)";
         assertEquals(cluster.run(leader, "SELECT sum(drawn) FROM g"), cluster.run(follower, drawn));
         cluster.run(leader, """
                 CREATE EXTENSION citext; CREATE EXTENSION hstore; CREATE EXTENSION pg_trgm;

@@ -417,25 +417,33 @@ public final class MigrationGuard implements VersionReadView.Guard {
      *
      * @param failure the error of the call, which the new schema may have caused, or null
      */
-    @SuppressWarnings("ReferenceEquality") // It avoids comparing the bodies in each call.
     public void afterCall(RoutineDef routine, @Nullable TarnException failure) {
         TransactionContext context = transaction.context();
-        SchemaObject newest = context.pipeline.tip().catalog().object(routine.id());
-        if (newest == routine || routine.equals(newest)) {
+        String state = failure == null ? null : failure.code().sqlState();
+        if (state != null && state.matches("(08|40|5.|XX)...")) {
+            return; // The routine's definition has not caused the error.
+        }
+        boolean lacksObject = state != null && state.matches("(42|3F)...");
+        // A transaction with a read snapshot runs the newest body, but lacks the tables that were created for it.
+        DatabaseVersion snapshot = lacksObject ? transaction.snapshot() : null;
+        Catalog tip = context.pipeline.tip().catalog();
+        if ((isIn(transaction.withOwnChanges(tip), routine) && (snapshot == null || isIn(snapshot.catalog(), routine)))
+                // Otherwise, the transaction may have replaced the routine itself.
+                || context.locks.holds(
+                        transaction.owner(), LockKey.table(routine.id()), LockMode.SHARE_UPDATE_EXCLUSIVE)) {
             return;
         }
-        String state = failure == null ? "" : failure.code().sqlState();
-        if (state.matches("(08|40|5.|XX)...")) {
-            return; // The old body has not caused the error.
-        }
-        boolean lacksObject = state.matches("(42|3F)...");
         for (long id : context.exclusiveCommits.tablesReplacedWith(routine.id())) {
             if (lacksObject || context.locks.holds(transaction.owner(), LockKey.table(id), LockMode.ACCESS_SHARE)) {
                 throw TarnException.migrationConflict(failure)
-                        .withDetail("The migration has replaced " + routine.describe() + " while it was running.")
+                        .withDetail("The migration has replaced " + routine.describe() + " while it was in use.")
                         .withHint("Retry the transaction.");
             }
         }
+    }
+
+    private static boolean isIn(Catalog catalog, RoutineDef routine) {
+        return Objects.equals(catalog.object(routine.id()), routine);
     }
 
     /** Ends a migration whose DDL has all been rolled back, unless it would have to return to a read snapshot. */

@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -134,6 +135,20 @@ public final class CreateIndexPlan extends DdlCommand {
         spec.shape().routines().forEach(routine -> ddl.lockUsed(routine, table.name()));
         ddl.lockExtensions(spec.shape().uses());
         return ddl.schema().indexes().createIndex(table, spec);
+    }
+
+    /** Throws FEATURE_NOT_SUPPORTED if {@link #suspend} would bind an index to other routines than it uses. */
+    static void requireSameRoutines(DdlContext ddl, TableDef table, IndexDef index) {
+        CreateIndex node = (CreateIndex) new SqlParser().parse(DdlGenerator.createIndex(table, index));
+        IndexShape shape =
+                new IndexShapeBuilder(table, ddl.catalog(), ddl.session().context()).shape(node);
+        if (!Set.copyOf(shape.uses()).equals(Set.copyOf(index.shape().uses()))) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "cannot rebuild index \"" + index.name()
+                                    + "\" because its names now denote other functions")
+                    .withHint("Drop the index first.");
+        }
     }
 
     /** Drops an index on expressions, and returns the step that binds and builds it again after a change. */

@@ -276,6 +276,11 @@ class ObjectReferences implements SqlRewriter {
                         .anyMatch(type -> !type.baseType().kind().isCharacter())) {
             expression = new Cast(literal, cast.type(), cast.position());
         }
+        // After a rename, field(row) could denote a function.
+        if (expression instanceof FunctionCall
+                && coercer.references().expand(expression) instanceof FieldSelection selection) {
+            return selection;
+        }
         // A field of a table's whole row is stored as a column, so that it follows a rename and prevents a drop.
         if ((expression instanceof FunctionCall
                         || (expression instanceof FieldSelection field && field.field() != null))

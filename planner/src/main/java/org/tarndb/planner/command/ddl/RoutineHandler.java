@@ -94,7 +94,8 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
                     ddl.schema().lock(table);
                     IndexDef index = ddl.current(table).index(edge.dependent().part());
                     if (index != null) {
-                        rebuilds.add(CreateIndexPlan.suspend(ddl, table, index));
+                        CreateIndexPlan.requireSameRoutines(ddl, ddl.current(table), index);
+                        rebuilds.add(CreateIndexPlan.suspend(ddl, ddl.current(table), index));
                     }
                 }
             }
