@@ -69,7 +69,7 @@ public final class AggregateBinder {
 
     /** Rejects a function that accepts a polymorphic argument only because of the actual type in this call. */
     private static void requirePolymorphic(FunctionCall node, Expr bound, BindContext context) {
-        RoutineDef stored = context.coercer().routineOf(node.name());
+        RoutineDef stored = context.tree().routineOf(node.name());
         for (int i = 0; i < node.arguments().size(); i++) {
             PseudoType given =
                     PseudoType.find(((Cast) node.arguments().get(i)).type().builtinName());
@@ -109,7 +109,7 @@ public final class AggregateBinder {
             Expr initial = binder.bind(body.initial());
             Expr step = binder.bind(withColumns(body.step(), columns));
             requirePolymorphic(body.step(), step, context);
-            RoutineDef stored = context.coercer().routineOf(body.step().name());
+            RoutineDef stored = context.tree().routineOf(body.step().name());
             boolean strict = stored != null
                     ? stored.attributes().strict()
                     : step instanceof Call call && call.function().nullPolicy().isStrict();

@@ -16,10 +16,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.CurrentOf;
-import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -101,15 +99,15 @@ public final class BindContext {
     private final Cancellation cancellation;
     private final Coercer coercer;
     private final PrivilegeCollector privileges;
-    private final ExpressionDomains domains = new ExpressionDomains();
+
     private final Map<NamedTable, WriteTarget> targets = new IdentityHashMap<>(1);
     private NameResolver names;
-    private References references = new References();
+    private ResolvedTree tree = new ResolvedTree(null);
     private @Nullable EvaluationContext statement;
     private @Nullable PlanGuards guards;
     private @Nullable SessionLiterals literals;
     private @Nullable VariableBinder variables;
-    private @Nullable Bindings bindings;
+
     private int depth;
 
     /** The search path and user of the statement, which apply to the bodies of functions even in stored SQL. */
@@ -199,31 +197,13 @@ public final class BindContext {
         return root == this && !isIndex;
     }
 
-    /** Starts to record what each node is bound to. */
-    public BindContext withBindings() {
-        bindings = new Bindings();
+    /** Makes the {@link #tree} complete, so that the SQL that is bound next can be stored or printed. */
+    public BindContext withCompleteTree() {
+        tree = new ResolvedTree(names.catalog());
         return this;
     }
 
-    public @Nullable Bindings bindings() {
-        return bindings;
-    }
-
-    /** Records the outputs of a query or the columns of a FROM item, if {@link #bindings} are recorded. */
-    public void recordColumns(Node node, List<OutputColumn> columns) {
-        if (bindings != null) {
-            bindings.columns().put(node, columns);
-        }
-    }
-
-    Expr record(Expression node, Expr bound) {
-        if (bindings != null) {
-            bindings.expressions().put(node, bound);
-        }
-        return bound;
-    }
-
-    /** Treats the whole statement as stored SQL. Unlike {@link #inStoredSql}, it still records the references. */
+    /** Treats the whole statement as stored SQL. Unlike {@link #inStoredSql}, it keeps the tree. */
     public BindContext forStoredSql() {
         names = names.forStoredSql();
         storedCalls = routine -> true;
@@ -261,8 +241,9 @@ public final class BindContext {
         return parameters;
     }
 
-    public References references() {
-        return references;
+    /** Returns the tree of the SQL that is being bound. */
+    public ResolvedTree tree() {
+        return tree;
     }
 
     public PrivilegeCollector privileges() {
@@ -300,10 +281,6 @@ public final class BindContext {
         return select == cursorQuery;
     }
 
-    public ExpressionDomains domains() {
-        return domains;
-    }
-
     public Coercer coercer() {
         return coercer;
     }
@@ -335,7 +312,7 @@ public final class BindContext {
 
     /**
      * Analyzes SQL that is stored in the catalog, such as a view definition. Its names are resolved in the default
-     * schema and are not added to {@link #references}.
+     * schema, and it has a {@link #tree} of its own.
      */
     public <T> T inStoredSql(Supplier<T> analysis) {
         return inStoredSql(routine -> true, analysis);
@@ -350,14 +327,14 @@ public final class BindContext {
         Predicate<SchemaObject> outerCalls = storedCalls;
         storedCalls = calls;
         NameResolver outerNames = names;
-        References outerReferences = references;
+        ResolvedTree outerTree = tree;
         names = names.forStoredSql();
-        references = new References();
+        tree = new ResolvedTree(null);
         try {
             return withVariables(null, analysis);
         } finally {
             names = outerNames;
-            references = outerReferences;
+            tree = outerTree;
             storedCalls = outerCalls;
         }
     }
@@ -534,7 +511,7 @@ public final class BindContext {
         }
         // The check runs only if the constraints change after the session has checked the argument, during a lock wait.
         Expr value = declared.domain() == null ? parameter : coercer.coerce(parameter, declared.type());
-        return domains.set(node, declared.domain(), DomainBinder.check(value, declared, this));
+        return tree.setDomain(node, declared.domain(), DomainBinder.check(value, declared, this));
     }
 
     /** Analyzes the body of an aggregate, in which the names of polymorphic types stand for actual types. */
@@ -617,10 +594,8 @@ public final class BindContext {
     public ResolvedCall resolve(QualifiedName name, List<Expr> arguments, List<String> argumentNames) {
         ResolvedCall call =
                 extensions().function(schemaOf(name), name.last().text(), Exprs.types(arguments), argumentNames);
-        ExtensionDef extension = use(call);
-        if (extension != null) {
-            references.setExtension(name, extension);
-        }
+        use(call);
+        tree.record(name).call = call;
         return checked(call, arguments, argumentNames);
     }
 
@@ -641,18 +616,16 @@ public final class BindContext {
     /** Checks a literal that names the dictionary {@code unaccent}, and records the dependency on its extension. */
     void useUnaccent(String text) {
         extensions().requireUnaccent(text);
-        references.addExtension(RegconfigType.UNACCENT.name());
+        tree.use(ExtensionDef.address(RegconfigType.UNACCENT.name()));
     }
 
-    /** Records the dependency on the extension of a function, and returns the extension if the catalog has it. */
-    private @Nullable ExtensionDef use(ResolvedCall call) {
+    /** Records the dependency on the extension of a function. */
+    private void use(ResolvedCall call) {
         String name = call.definition().extension();
-        if (name == null) {
-            return null;
+        if (name != null) {
+            tree.use(ExtensionDef.address(name));
+            privileges.addBuiltIn(catalog -> false);
         }
-        references.addExtension(name);
-        privileges.addBuiltIn(catalog -> false);
-        return names.catalog().extension(name);
     }
 
     /** Returns whether a built-in function accepts any type without giving one to a parameter. */

@@ -16,7 +16,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.planner.expr.Call;
@@ -55,10 +54,6 @@ public final class Coercer {
     private final BindContext context;
     private final ParameterTypes parameters;
     private final Set<Expr> typedFields = Collections.newSetFromMap(new IdentityHashMap<>(0));
-    private final IdentityHashMap<Object, SqlType> literalTypes = new IdentityHashMap<>(0);
-    private final IdentityHashMap<Object, String> fixedLiterals = new IdentityHashMap<>(0);
-    private final IdentityHashMap<QualifiedName, Routine> routines = new IdentityHashMap<>(0);
-    private final IdentityHashMap<Expression, SqlType> argumentTypes = new IdentityHashMap<>(0);
     private final IdentityHashMap<Expr, Expr> wholeRows = new IdentityHashMap<>(0);
     private final List<RoutineDef> called = new ArrayList<>(0);
     private @Nullable EvaluationContext definingStatement;
@@ -68,9 +63,8 @@ public final class Coercer {
         this.parameters = context.parameters();
     }
 
-    /** Returns the objects that the bound SQL relies on. */
-    public References references() {
-        return context.references();
+    private ResolvedTree tree() {
+        return context.tree();
     }
 
     public static boolean isUnknown(Expr expr) {
@@ -88,7 +82,7 @@ public final class Coercer {
             return converted;
         }
         if (expr instanceof Literal || expr.type().baseType().kind() == TypeKind.ROW) {
-            context.references().addConstructor(type);
+            tree().addConstructor(type);
         }
         return DomainBinder.checkFields(converted, value.type(), context);
     }
@@ -115,7 +109,7 @@ public final class Coercer {
             SqlType source = from.isInteger() || from == TypeKind.OID_ALIAS ? SqlType.OID : SqlType.TEXT;
             Expr name = coerce(expr, type.kind() == TypeKind.ARRAY ? SqlType.array(source) : source);
             if (isUnknown(expr) && expr instanceof Literal literal && literal.value() instanceof String text) {
-                literalTypes.put(text, type);
+                tree().literal(text).literalType = type;
                 if (context.hasCheckedNames()) {
                     return Call.of("$" + type.shortName(), name); // This variant needs no USAGE on the schema.
                 }
@@ -206,7 +200,7 @@ public final class Coercer {
         if (text == null) {
             return Literal.ofNull(type);
         }
-        literalTypes.put(text, type);
+        tree().literal(text).literalType = type;
         Expr expr = relativeTime((String) text, type);
         if (expr == null && TextStyle.isAmbiguous((String) text, type)) {
             expr = new CastExpr(new Literal(SqlType.TEXT, text), type);
@@ -232,7 +226,8 @@ public final class Coercer {
             return context.sessionLiteral(text, expr);
         }
         Object value = Objects.requireNonNull(ExprCompiler.compile(expr).value(definingStatement));
-        fixedLiterals.put(text, type.format(value, definingStatement.session().zone()));
+        tree().literal(text).fixedText =
+                type.format(value, definingStatement.session().zone());
         return new Literal(type, value);
     }
 
@@ -251,15 +246,6 @@ public final class Coercer {
     }
 
     /**
-     * Returns text with which a bound literal has the same value in every statement. See {@link #fixLiterals}.
-     *
-     * @param literal the string instance in the syntax tree
-     */
-    public String fixedText(String literal) {
-        return fixedLiterals.getOrDefault(literal, literal);
-    }
-
-    /**
      * Returns the expression for a literal such as {@code 'today'}, or null if the text does not depend on the clock.
      */
     private @Nullable Expr relativeTime(String text, SqlType type) {
@@ -274,15 +260,6 @@ public final class Coercer {
         return word.equals("now") ? coerce(Call.of("now"), type) : null;
     }
 
-    /**
-     * Returns the type that an untyped literal was given, or null.
-     *
-     * @param literal the string instance in the syntax tree, which distinguishes literals with the same text
-     */
-    public @Nullable SqlType typeOf(String literal) {
-        return literalTypes.get(literal);
-    }
-
     /** Returns the stored routines that the bound SQL calls, including those in the bodies of inlined functions. */
     public Set<RoutineDef> routines() {
         return new LinkedHashSet<>(called);
@@ -292,29 +269,9 @@ public final class Coercer {
         called.addAll(inlined.called);
     }
 
-    void setArgumentType(Expression argument, SqlType type) {
-        argumentTypes.put(argument, type);
-    }
-
-    /** Returns the type to which an argument of a routine or cast function is converted implicitly, or null. */
-    public @Nullable SqlType argumentType(Expression argument) {
-        return argumentTypes.get(argument);
-    }
-
     void setRoutine(QualifiedName name, Routine routine) {
-        routines.put(name, routine);
+        tree().of(name).routine = routine;
         called.add(routine.definition());
-    }
-
-    /** Returns the routine of a bound call, or null for a built-in function. Names are compared by identity. */
-    public @Nullable RoutineDef routineOf(QualifiedName name) {
-        Routine routine = routines.get(name);
-        return routine == null ? null : routine.definition();
-    }
-
-    /** Returns the routine of a bound call with its actual types. */
-    Routine instanceOf(QualifiedName name) {
-        return Objects.requireNonNull(routines.get(name));
     }
 
     /** Treats an untyped literal or parameter as text. */
@@ -374,11 +331,15 @@ public final class Coercer {
                     ErrorCode.DATATYPE_MISMATCH,
                     "argument of " + construct + " must be type " + type + ", not type " + expr.type());
         }
+        if (tree().isComplete()) {
+            tree().of(node).target = ParameterTypes.declaration(type);
+        }
         return StatementErrors.locate(node, () -> coerce(expr, type));
     }
 
     /** Checks that a value can be stored in a column. The value is converted to the column's type during execution. */
     public Expr assign(Expr value, ColumnDef target, Node node) {
+        tree().record(node).target = target;
         Expr typed = parameters.assign(value, target);
         Expr expr = StatementErrors.locate(
                 node, () -> requireConstructor(typed, target.type(), Coercions.Context.ASSIGNMENT));

@@ -86,7 +86,7 @@ public final class ColumnPart {
         if (position < 0) {
             throw errorAt(node, ErrorCode.UNDEFINED_COLUMN, problem + "type " + row + " has no such field");
         }
-        context.references().addField(row, node.field());
+        context.tree().addField(row, node.field());
         add(
                 Kind.FIELD,
                 List.of(position, row.fields().size()),

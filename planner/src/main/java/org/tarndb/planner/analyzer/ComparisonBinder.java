@@ -73,7 +73,7 @@ final class ComparisonBinder {
 
     private OutputColumn comparand(Expression node) {
         return OutputColumn.of("", binder.bindComparand(node))
-                .withDomain(context.domains().of(Collate.strip(node)));
+                .withDomain(context.tree().domainOf(Collate.strip(node)));
     }
 
     private static List<OutputColumn> withoutDomains(List<Expr> values) {
@@ -121,7 +121,7 @@ final class ComparisonBinder {
                                         a.values().get(i), b.values().get(i)))
                 : printAsRows(left, right);
         if (found) {
-            context.references().setUnprintable(Unprintable.ROW_AS_VALUE);
+            context.tree().setUnprintable(Unprintable.ROW_AS_VALUE);
         }
     }
 
@@ -278,6 +278,7 @@ final class ComparisonBinder {
         if (all.stream().anyMatch(Coercer::isUnknown)) {
             resolveList(all);
         }
+        convertToCommonType(all, node);
         // A literal gets a type in each comparison, and a time becomes an interval only as the operand of an operator.
         if (Coercer.isUnknown(all.get(0))
                 || (all.stream().anyMatch(value -> value.type().kind() == TypeKind.TIME)
@@ -291,14 +292,13 @@ final class ComparisonBinder {
             context.overload("=", List.of(all.get(0).type(), type));
             requireSimilar(all.get(0).type(), type);
         });
-        convertToCommonType(all);
         if (all.get(0).type().isVector()
                 && all.stream()
                                 .skip(1)
                                 .filter(value -> !Exprs.usesColumns(value))
                                 .count()
                         > 1) {
-            context.references().setUnprintable(Unprintable.VECTOR_LIST);
+            context.tree().setUnprintable(Unprintable.VECTOR_LIST);
         }
         List<Expr> values = context.coercer().matchOids(all);
         return reuse(values.get(0), operand -> new InSet(operand, values.subList(1, values.size())));
@@ -308,17 +308,25 @@ final class ComparisonBinder {
      * Converts the values without columns in an IN list, if there are several, to their common type with the operand,
      * which comes first. Unlike a separate comparison, this can round a number or remove trailing spaces.
      */
-    private void convertToCommonType(List<Expr> all) {
+    private void convertToCommonType(List<Expr> all, InList node) {
         List<Expr> values = all.subList(1, all.size());
         List<SqlType> types = Stream.concat(
                         Stream.of(all.get(0)), values.stream().filter(value -> !Exprs.usesColumns(value)))
                 .map(Expr::type)
                 .toList();
         SqlType common = types.size() > 2 ? Coercions.findCommonType(types) : null;
-        if (common != null) {
-            values.replaceAll(value -> Exprs.usesColumns(value) || comparesAlike(value.type(), common)
-                    ? value
-                    : context.coercer().coerce(value, common.unconstrained()));
+        for (int i = 0; common != null && i < values.size(); i++) {
+            Expr value = values.get(i);
+            if (!Exprs.usesColumns(value)) {
+                if (context.tree().isComplete() && common.kind() != TypeKind.ARRAY) {
+                    context.tree().of(node.values().get(i)).target = ParameterTypes.declaration(common.unconstrained());
+                }
+                values.set(
+                        i,
+                        comparesAlike(value.type(), common)
+                                ? value
+                                : context.coercer().coerce(value, common.unconstrained()));
+            }
         }
     }
 
@@ -401,8 +409,9 @@ final class ComparisonBinder {
         }
         SqlType element =
                 Coercer.isUnknown(right) ? SqlType.UNKNOWN : right.type().element();
-        List<SqlType> types =
-                context.overload(node.operator(), List.of(left.type(), element)).argumentTypes();
+        ResolvedCall overload = context.overload(node.operator(), List.of(left.type(), element));
+        context.tree().addOperator(node, overload, List.of(node.left(), node.array()), List.of(left.type(), element));
+        List<SqlType> types = overload.argumentTypes();
         Expr operand = context.coercer().resolveComparand(left, types.get(0));
         right = context.parameters().inferFrom(right, SqlType.array(Coercer.operandType(types.get(1))));
         Expr array = context.coercer().resolveLike(right, SqlType.array(types.get(1)));
@@ -436,20 +445,27 @@ final class ComparisonBinder {
             // PostgreSQL prints a single field without ROW.
             Expression field = left instanceof RowConstructor row ? row.values().get(0) : left;
             if (printsAsRow(field instanceof Cast cast ? cast.operand() : field)) {
-                context.references().setUnprintable(Unprintable.ROW_AS_VALUE);
+                context.tree().setUnprintable(Unprintable.ROW_AS_VALUE);
             }
         }
         for (int i = 0; i < fields.size(); i++) {
-            SqlType type = context.overload(operator, List.of(fields.get(i).type(), columns.get(i)))
-                    .argumentTypes()
-                    .get(0);
+            ResolvedCall overload =
+                    context.overload(operator, List.of(fields.get(i).type(), columns.get(i)));
             List<Expr> pair = Arrays.asList(fields.get(i), Literal.ofNull(columns.get(i)));
-            unify(
-                    operator,
-                    pair,
-                    Arrays.asList(
-                            declared.get(i).domain(), subquery.columns().get(i).domain()));
-            fields.set(i, context.coercer().resolveComparand(pair.get(0), type));
+            List<DomainDef.@Nullable Use> domains = Arrays.asList(
+                    declared.get(i).domain(), subquery.columns().get(i).domain());
+            if (context.tree().isComplete()) {
+                List<Expression> nodes =
+                        left instanceof RowConstructor row ? context.tree().expand(row.values()) : List.of(left);
+                context.tree()
+                        .addArguments(overload, nodes.subList(i, i + 1), DomainBinder.declarations(pair, domains));
+            }
+            unify(operator, pair, domains);
+            fields.set(
+                    i,
+                    context.coercer()
+                            .resolveComparand(
+                                    pair.get(0), overload.argumentTypes().get(0)));
         }
         return fields;
     }

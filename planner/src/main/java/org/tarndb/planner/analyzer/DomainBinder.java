@@ -156,7 +156,7 @@ public final class DomainBinder {
         return check(
                 result,
                 new ColumnDef("", result.type(), true, null)
-                        .withDomain(arguments.size() > 1 ? context.domains().of(arguments.get(0)) : null),
+                        .withDomain(arguments.size() > 1 ? context.tree().domainOf(arguments.get(0)) : null),
                 context);
     }
 

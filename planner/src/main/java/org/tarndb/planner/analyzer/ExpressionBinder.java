@@ -96,7 +96,9 @@ public final class ExpressionBinder {
     public Expr bindOperand(Expression node) {
         context.enter();
         try {
-            return context.record(node, node.accept(new NodeBinder(this, context)));
+            Expr value = node.accept(new NodeBinder(this, context));
+            context.tree().record(node).value = value;
+            return value;
         } catch (TarnException e) {
             throw StatementErrors.locate(node, e);
         } finally {
@@ -127,12 +129,17 @@ public final class ExpressionBinder {
         return operands;
     }
 
-    /** Gives the untyped arguments of a polymorphic built-in function the domain of the others, in {@code bound}. */
-    public void inferDomains(ResolvedCall call, List<Expression> nodes, List<Expr> bound) {
+    /**
+     * Records the conversions of the arguments of a built-in function. Also gives the untyped arguments of a polymorphic one the domain of the others, in {@code bound}.
+     */
+    public void resolveArguments(ResolvedCall call, List<Expression> nodes, List<Expr> bound) {
         List<DomainDef.@Nullable Use> domains = domainsOf(nodes);
         String name = call.definition().sqlName();
         if (ARRAY_COMPARISONS.contains(name)) {
             DomainBinder.requireSameArrays(name.equals("nullif") ? "=" : name, bound, domains, context);
+        }
+        if (context.tree().isComplete()) {
+            context.tree().addArguments(call, nodes, DomainBinder.declarations(bound, domains));
         }
         if (domains.stream().allMatch(Objects::isNull)) {
             return;
@@ -142,14 +149,14 @@ public final class ExpressionBinder {
             ColumnDef type = Coercer.isUnknown(bound.get(i)) ? ExpressionDomains.ofParameter(call, i, types) : null;
             if (type != null) {
                 bound.set(i, DomainBinder.input(bound.get(i), type, context));
-                context.domains().set(nodes.get(i), type.domain());
+                context.tree().setDomain(nodes.get(i), type.domain());
             }
         }
     }
 
     List<DomainDef.@Nullable Use> domainsOf(List<Expression> nodes) {
         return nodes.stream()
-                .<DomainDef.@Nullable Use>map(context.domains()::of)
+                .<DomainDef.@Nullable Use>map(context.tree()::domainOf)
                 .toList();
     }
 
@@ -179,8 +186,9 @@ public final class ExpressionBinder {
                                 : column.withLabel(selected.alias().text()));
             } else {
                 List<OutputColumn> expanded = expand(((SelectItem.AllColumns) item).qualifier(), item);
-                context.references().addStar(item, expanded, scope.row());
-                context.recordColumns(item, expanded);
+                if (context.tree().isComplete()) {
+                    context.tree().addStar((SelectItem.AllColumns) item, expanded, scope.row());
+                }
                 columns.addAll(expanded);
             }
             BindContext.checkLimit(columns.size(), BindContext.MAX_COLUMNS, "columns in a select list");
@@ -222,9 +230,9 @@ public final class ExpressionBinder {
             fields = List.of(field);
         }
         if (relation != null) {
-            context.references().addColumns(node, relation, fields);
+            context.tree().addColumns(node, relation, fields);
         } else {
-            context.references().addFields(node, row.type(), fields);
+            context.tree().addFields(node, row.type(), fields);
         }
         return fields;
     }
@@ -252,7 +260,7 @@ public final class ExpressionBinder {
             return row;
         }
         values(new RowConstructor(stars, row.position()));
-        return (RowConstructor) context.references().expand(row);
+        return new RowConstructor(context.tree().expand(row.values()), row.position());
     }
 
     /** Binds the values of a row constructor, which may remain untyped. */
@@ -266,7 +274,7 @@ public final class ExpressionBinder {
         for (Expression value : row.values()) {
             if (value instanceof WholeRow all) {
                 List<OutputColumn> columns = expand(all.table(), all);
-                context.references().addColumns(all, all.table(), columns);
+                context.tree().addColumns(all, all.table(), columns);
                 values.addAll(columns);
             } else if (value instanceof FieldSelection all && all.field() == null) {
                 values.addAll(fields(all));
@@ -275,10 +283,10 @@ public final class ExpressionBinder {
                 Expr bound = context.parameters().inferFrom(bindFor(value, field.type()), field);
                 values.add(OutputColumn.of(
                                 "", StatementErrors.locate(value, () -> coercer.resolveLike(bound, field.type())))
-                        .withDomain(context.domains().of(value)));
+                        .withDomain(context.tree().domainOf(value)));
             } else {
                 values.add(OutputColumn.of("", bindOperand(value))
-                        .withDomain(context.domains().of(value)));
+                        .withDomain(context.tree().domainOf(value)));
             }
         }
         return values;
@@ -305,12 +313,12 @@ public final class ExpressionBinder {
     public OutputColumn bindItem(Expression node, @Nullable ColumnDef target) {
         if (target == null && node instanceof ColumnReference reference) {
             OutputColumn column = column(reference);
-            context.record(node, context.domains().set(node, column.domain(), column.expr()));
+            context.tree().record(node).value = context.tree().setDomain(node, column.domain(), column.expr());
             return column;
         }
         Expr value = target == null ? bindOperand(node) : bindAssigned(node, target);
         return OutputColumn.of(ColumnLabels.of(node, subqueryLabels), value)
-                .withDomain(context.domains().of(node));
+                .withDomain(context.tree().domainOf(node));
     }
 
     List<OutputColumn> expand(@Nullable QualifiedName relation, Node node) {
@@ -319,10 +327,9 @@ public final class ExpressionBinder {
             requireExpandable(variable.expr(), node);
         }
         List<OutputColumn> columns = columnsOf(relation, node);
-        columns.forEach(column -> context.references().add(column, node));
+        columns.forEach(column -> context.tree().addColumn(column, node));
         if (variable != null) {
-            columns.forEach(
-                    field -> context.references().addField(variable.expr().type(), Identifiers.of(field.label())));
+            columns.forEach(field -> context.tree().addField(variable.expr().type(), Identifiers.of(field.label())));
         }
         return columns;
     }
@@ -367,7 +374,7 @@ public final class ExpressionBinder {
             return computed;
         }
         if (column != null) {
-            context.references().add(column, node);
+            context.tree().addColumn(column, node);
             return column;
         }
         if (scope.columns(name) != null) {
@@ -386,7 +393,7 @@ public final class ExpressionBinder {
             return null;
         }
         try {
-            context.references().addEquivalent(node, call);
+            context.tree().of(node).expansion = List.of(call);
             return bindItem(call, null);
         } catch (TarnException e) {
             if (e.code() != ErrorCode.UNDEFINED_FUNCTION) {
@@ -412,7 +419,7 @@ public final class ExpressionBinder {
             return variable;
         }
         List<OutputColumn> columns = columnsOf(relation, relation);
-        context.references().addWholeRow(columns);
+        context.tree().addWholeRow(columns);
         OutputColumn row = Objects.requireNonNull(scope.wholeRow(relation));
         if (Coercer.isRecord(row.expr().type())) {
             coercer.addWholeRow(row.expr(), columns);
@@ -472,9 +479,10 @@ public final class ExpressionBinder {
         if (result == null) {
             throw kind.notAllowedIn(clause, node);
         }
-        RoutineDef routine = context.coercer().routineOf(node.name());
+        RoutineDef routine = context.tree().routineOf(node.name());
         if (routine != null && routine.isAggregate()) {
-            return AggregateBinder.bind(context.coercer().instanceOf(node.name()), result, context);
+            return AggregateBinder.bind(
+                    Objects.requireNonNull(context.tree().of(node.name()).routine), result, context);
         } else if (routine != null) {
             RoutineBinder.requireDefinedResult(result.type(), node);
         }

@@ -1,44 +1,24 @@
 package org.tarndb.planner.analyzer;
 
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef.Use;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
-/** The domains of a statement's bound expressions, whose own types are always base types. Not thread-safe. */
+/** The rules for the domains of expressions, whose own types are always base types. */
 public final class ExpressionDomains {
     private static final Set<String> POLYMORPHIC =
             Set.of("ANYELEMENT", "ANYARRAY", "ANYCOMPATIBLE", "ANYCOMPATIBLEARRAY");
 
-    private final Map<Expression, @Nullable Use> domains = new IdentityHashMap<>(2);
-
-    /** Returns the domain of an expression that has been bound, or null. */
-    public @Nullable Use of(Expression node) {
-        return domains.get(node);
-    }
-
-    /** Records the domain of an expression and returns its bound form. */
-    Expr set(Expression node, @Nullable Use domain, Expr bound) {
-        set(node, domain);
-        return bound;
-    }
-
-    public void set(Expression node, @Nullable Use domain) {
-        if (domain != null || domains.containsKey(node)) {
-            domains.put(node, domain);
-        }
-    }
+    private ExpressionDomains() {}
 
     /** Returns the domain of a construct such as CASE or UNION, which has one only if all its alternatives do. */
     public static @Nullable Use common(Stream<@Nullable Use> alternatives) {
@@ -100,27 +80,25 @@ public final class ExpressionDomains {
     }
 
     /** Returns the domain of a call's result. Only functions that return their arguments or elements have one. */
-    public @Nullable Use ofCall(String function, List<Expression> arguments, TypeKind result) {
-        Stream<Expression> all = arguments.stream();
+    public static @Nullable Use ofCall(
+            String function, List<Expression> arguments, TypeKind result, ResolvedTree tree) {
+        Stream<@Nullable Use> all = arguments.stream().map(tree::domainOf);
         return switch (function) {
-            case "greatest", "least", "any_value", "mode" -> common(all.map(this::of));
+            case "greatest", "least", "any_value", "mode" -> common(all);
             case "first_value",
                     "last_value",
                     "nth_value",
                     "json_populate_record",
                     "jsonb_populate_record",
                     "json_populate_recordset",
-                    "jsonb_populate_recordset" -> common(all.limit(1).map(this::of));
+                    "jsonb_populate_recordset" -> common(all.limit(1));
             case "lag", "lead" ->
-                common(Stream.concat(all.limit(1), arguments.stream().skip(2)).map(this::of));
+                common(Stream.concat(all.limit(1), arguments.stream().skip(2).map(tree::domainOf)));
             case "array_agg", "array_append", "array_prepend", "array_cat", "array_remove", "array_replace" ->
                 ofElements(all, true);
             case "||", "min", "max" -> result == TypeKind.ARRAY ? ofElements(all, true) : null;
             case "nullif" -> result == TypeKind.ARRAY ? ofElements(all.limit(1), true) : null;
-            case "percentile_disc" ->
-                result == TypeKind.ARRAY
-                        ? ofElements(all.skip(1), true)
-                        : common(all.skip(1).map(this::of));
+            case "percentile_disc" -> result == TypeKind.ARRAY ? ofElements(all.skip(1), true) : common(all.skip(1));
             case "[:]", "array_fill", "array_reverse", "array_sample", "array_shuffle", "array_sort", "trim_array" ->
                 ofElements(all.limit(1), true);
             case "[]", "unnest" -> ofElements(all.limit(1), false);
@@ -128,8 +106,8 @@ public final class ExpressionDomains {
         };
     }
 
-    private @Nullable Use ofElements(Stream<Expression> arguments, boolean array) {
-        return common(arguments.map(argument -> element(of(argument), array)));
+    private static @Nullable Use ofElements(Stream<@Nullable Use> arguments, boolean array) {
+        return common(arguments.map(argument -> element(argument, array)));
     }
 
     /** Returns the domain of a scalar or of the elements of an array, in scalar or array form. */

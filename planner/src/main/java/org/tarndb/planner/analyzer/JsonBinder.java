@@ -70,8 +70,8 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
         }
         List<Expr> operands =
                 List.of(document, context.coercer().coerce(path, SqlType.JSONPATH), variables(query.passing()));
-        return context.domains()
-                .set(node, result.domain(), query(query.function(), operands, result, query.handling(), node));
+        return context.tree()
+                .setDomain(node, result.domain(), query(query.function(), operands, result, query.handling(), node));
     }
 
     /** Returns the function that computes a column of JSON_TABLE. */
@@ -292,8 +292,11 @@ public record JsonBinder(ExpressionBinder binder, BindContext context) {
             }
             default -> parse(arguments.get(0), false, node);
         };
-        return context.domains()
-                .set(node, result.domain(), DomainBinder.check(serialize(value, result.type(), node), result, context));
+        return context.tree()
+                .setDomain(
+                        node,
+                        result.domain(),
+                        DomainBinder.check(serialize(value, result.type(), node), result, context));
     }
 
     private Expr parse(Expr value, boolean uniqueKeys, Node node) {

@@ -111,24 +111,26 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     private final ExpressionBinder binder;
     private final BindContext context;
     private final Coercer coercer;
-    private final ExpressionDomains domains;
+    private final ResolvedTree tree;
     private final ComparisonBinder comparisons;
 
     NodeBinder(ExpressionBinder binder, BindContext context) {
         this.binder = binder;
         this.context = context;
         this.coercer = context.coercer();
-        this.domains = context.domains();
+        this.tree = context.tree();
         this.comparisons = new ComparisonBinder(binder, context);
     }
 
-    private Expr call(String name, Expression... operands) {
+    private Expr call(Expression node, String name, Expression... operands) {
         List<Expr> bound = binder.bindOperands(List.of(operands));
-        return call(context.resolve(name, bound), List.of(operands), bound);
+        ResolvedCall overload = context.resolve(name, bound);
+        tree.record(node).call = overload;
+        return call(overload, List.of(operands), bound);
     }
 
     private Expr call(ResolvedCall overload, List<Expression> nodes, List<Expr> bound) {
-        binder.inferDomains(overload, nodes, bound);
+        binder.resolveArguments(overload, nodes, bound);
         return context.call(overload, bound);
     }
 
@@ -171,24 +173,24 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     private Expr reference(Expression node, OutputColumn column) {
-        return domains.set(node, column.domain(), column.expr());
+        return tree.setDomain(node, column.domain(), column.expr());
     }
 
     private Expr withDomain(Expression node, String function, List<Expression> arguments, Expr call) {
-        RoutineDef stored = node instanceof FunctionCall named ? coercer.routineOf(named.name()) : null;
+        RoutineDef stored = node instanceof FunctionCall named ? tree.routineOf(named.name()) : null;
         if (stored != null) {
             return call; // RoutineBinder has recorded the domain.
         }
-        return domains.set(
+        return tree.setDomain(
                 node,
-                domains.ofCall(function, arguments, call.type().kind()),
+                ExpressionDomains.ofCall(function, arguments, call.type().kind(), tree),
                 DomainBinder.checkResult(function, arguments, call, context));
     }
 
     @Override
     public Expr visitWholeRow(WholeRow node) {
         OutputColumn row = binder.wholeRow(node.table());
-        return domains.set(node, row.domain(), row.expr());
+        return tree.setDomain(node, row.domain(), row.expr());
     }
 
     @Override
@@ -203,7 +205,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitSpecialValue(SpecialValue node) {
-        Expr value = call(node.kind().name().toLowerCase(Locale.ROOT));
+        Expr value = call(node, node.kind().name().toLowerCase(Locale.ROOT));
         Integer precision = node.precision();
         return precision == null
                 ? value
@@ -214,7 +216,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitUnaryExpression(UnaryExpression node) {
-        return call(node.operator(), node.operand());
+        return call(node, node.operator(), node.operand());
     }
 
     @Override
@@ -223,7 +225,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                 node,
                 node.operator(),
                 List.of(node.left(), node.right()),
-                call(node.operator(), node.left(), node.right()));
+                call(node, node.operator(), node.left(), node.right()));
     }
 
     @Override
@@ -247,12 +249,12 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             value = cast(array, declared.type(), known);
         } else {
             value = domain == null ? cast(node, declared.type()) : castToDomain(node, declared.type());
-            known = domains.of(node.operand());
+            known = tree.domainOf(node.operand());
         }
         if (domain != null && !domain.equals(known) && context.isPartial() && !(value instanceof Literal)) {
             throw StatementErrors.unsupported("a cast to a domain in a table's check constraint or index", node);
         }
-        return domains.set(node, domain, domain == null ? value : DomainBinder.check(value, known, domain, context));
+        return tree.setDomain(node, domain, domain == null ? value : DomainBinder.check(value, known, domain, context));
     }
 
     /** Gives the domain of a cast to an untyped parameter that is its operand, or an element of its operand. */
@@ -320,7 +322,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                     i,
                     required == null || node instanceof ArrayConstructor
                             ? item
-                            : DomainBinder.check(item, domains.of(node), required, context));
+                            : DomainBinder.check(item, tree.domainOf(node), required, context));
         }
         return items.isEmpty() ? new Literal(type, List.of()) : cast(context.call("array", items), type);
     }
@@ -328,7 +330,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     private Expr cast(Expr value, SqlType type) {
         Expr operand = coercer.requireConstructor(value, type, Coercions.Context.EXPLICIT);
         if (operand instanceof RowValue row && row.type().isPseudoType() && type.compositeDef() != null) {
-            context.references().addConstructor(type);
+            tree.addConstructor(type);
             List<Expr> fields = new ArrayList<>();
             type.fields().forEach(field -> fields.add(cast(row.children().get(fields.size()), field.type())));
             return DomainBinder.checkFields(new RowValue(fields, type), row.type(), context);
@@ -344,7 +346,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         Expr operand = binder.bind(node.operand());
         SqlType type = TypeNames.collate(
                 operand.type(), Collation.named(node.collation()).explicit());
-        return domains.set(node, domains.of(node.operand()), coercer.coerce(operand, type));
+        return tree.setDomain(node, tree.domainOf(node.operand()), coercer.coerce(operand, type));
     }
 
     @Override
@@ -352,7 +354,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         FunctionCall reduced = context.parameters().withoutVoid(node);
         if (reduced != node) {
             Expr call = visitFunctionCall(reduced);
-            return domains.set(node, domains.of(reduced), call);
+            return tree.setDomain(node, tree.domainOf(reduced), call);
         }
         CallKind kind = binder.kindOf(node);
         if (kind != null) {
@@ -393,7 +395,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                 names.add(named.name().text());
             }
         }
-        DomainDef.Use domain = function.equals("pg_typeof") && bound.size() == 1 ? domains.of(arguments.get(0)) : null;
+        DomainDef.Use domain =
+                function.equals("pg_typeof") && bound.size() == 1 ? tree.domainOf(arguments.get(0)) : null;
         if (domain != null) {
             return new Let(bound.get(0), Call.of("regtype", new Literal(SqlType.BIGINT, domain.oid())));
         }
@@ -406,14 +409,12 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                     node.name().last());
             if (field != null && node.name().isSimple() && !exists(node.name(), bound)) {
                 if (relation != null) {
-                    context.references().addColumns(node, relation, List.of(field));
+                    tree.addColumns(node, relation, List.of(field));
                     return field.expr();
                 }
-                context.references().addField(bound.get(0).type(), node.name().last());
-                context.references()
-                        .addEquivalent(
-                                node,
-                                new FieldSelection(arguments.get(0), node.name().last(), node.position()));
+                tree.addField(bound.get(0).type(), node.name().last());
+                tree.of(node).expansion =
+                        List.of(new FieldSelection(arguments.get(0), node.name().last(), node.position()));
                 return field.expr();
             }
             if (relation != null && node.name().isSimple() && !exists(node.name(), bound)) {
@@ -433,13 +434,17 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (target != null
                 && bound.get(0).type().kind() != TypeKind.ROW
                 && Casts.exists(bound.get(0).type(), target)) {
+            if (target.kind() == TypeKind.OID_ALIAS
+                    && bound.get(0).type().kind().isCharacter()) {
+                tree.record(arguments.get(0)).target = ParameterTypes.declaration(SqlType.TEXT);
+            }
             return cast(bound.get(0), target);
         }
         TypeKind source = CAST_PARAMETERS.get(function);
         if (target != null
                 && source != null
                 && Coercions.isAllowed(bound.get(0).type(), SqlType.of(source), Coercions.Context.IMPLICIT)) {
-            coercer.setArgumentType(arguments.get(0), SqlType.of(source));
+            tree.record(arguments.get(0)).storedCast = SqlType.of(source);
             return cast(coercer.coerce(bound.get(0), SqlType.of(source)), target);
         }
         if (function.equals("nullif") && mixesSystemStrings(Exprs.types(bound))) {
@@ -554,7 +559,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         for (Expression argument : node.arguments()) {
             operands.add(binder.bindConditional(argument, "COALESCE"));
         }
-        domains.set(node, DomainBinder.unify(operands, binder.domainsOf(node.arguments()), context));
+        tree.setDomain(node, DomainBinder.unify(operands, binder.domainsOf(node.arguments()), context));
         List<Expr> unified = coercer.unify("COALESCE", operands);
         return new Coalesce(unified, unified.get(0).type());
     }
@@ -590,14 +595,14 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                         ? Literal.ofNull(SqlType.UNKNOWN)
                         : binder.bindConditional(node.otherwise(), "CASE"));
         List<DomainDef.@Nullable Use> alternatives = new ArrayList<>();
-        alternatives.add(node.otherwise() == null ? null : domains.of(node.otherwise()));
-        node.branches().forEach(branch -> alternatives.add(domains.of(branch.then())));
+        alternatives.add(node.otherwise() == null ? null : tree.domainOf(node.otherwise()));
+        node.branches().forEach(branch -> alternatives.add(tree.domainOf(branch.then())));
         DomainDef.Use domain = DomainBinder.unify(results, alternatives, context);
         List<Expr> unified = coercer.unify("CASE", results);
         List<Case.When> branches = IntStream.range(0, conditions.size())
                 .mapToObj(i -> new Case.When(conditions.get(i), unified.get(i + 1)))
                 .toList();
-        return domains.set(
+        return tree.setDomain(
                 node, domain, new Case(branches, unified.get(0), unified.get(0).type()));
     }
 
@@ -663,8 +668,15 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         Expr operand = binder.bindOperand(node.ignoreCase() ? node.operand() : Collate.strip(node.operand()));
         Expr pattern = node.escape() == null
                 ? binder.bindOperand(node.pattern())
-                : call("like_escape", node.pattern(), node.escape());
-        return negateIf(node.negated(), context.call(node.ignoreCase() ? "~~*" : "~~", List.of(operand, pattern)));
+                : call(node, "like_escape", node.pattern(), node.escape());
+        List<Expr> operands = List.of(operand, pattern);
+        ResolvedCall overload = context.resolve(node.ignoreCase() ? "~~*" : "~~", operands);
+        tree.addOperator(
+                node,
+                overload,
+                node.escape() == null ? List.of(node.operand(), node.pattern()) : List.of(node.operand()),
+                Exprs.types(operands));
+        return negateIf(node.negated(), context.call(overload, operands));
     }
 
     @Override
@@ -710,14 +722,14 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     @Override
     public Expr visitScalarSubquery(ScalarSubquery node) {
         Scope.BoundSubquery subquery = binder.singleColumnSubquery(node.query(), node);
-        return domains.set(node, subquery.columns().get(0).domain(), subquery.scalar());
+        return tree.setDomain(node, subquery.columns().get(0).domain(), subquery.scalar());
     }
 
     @Override
     public Expr visitArraySubquery(ArraySubquery node) {
         Scope.BoundSubquery subquery = binder.singleColumnSubquery(node.query(), node);
         rejectArrayDomain(subquery.columns().get(0).domain(), node);
-        return domains.set(
+        return tree.setDomain(
                 node, ExpressionDomains.element(subquery.columns().get(0).domain(), true), subquery.array());
     }
 
@@ -731,7 +743,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         DomainDef.Use domain = DomainBinder.unify(items, binder.domainsOf(node.values()), context);
         Expr array = context.call("array", coercer.unify("ARRAY", items));
         rejectArrayDomain(domain, node);
-        return domains.set(node, ExpressionDomains.element(domain, true), array);
+        return tree.setDomain(node, ExpressionDomains.element(domain, true), array);
     }
 
     /** Rejects items that PostgreSQL would keep as elements of their own, instead of adding a dimension. */

@@ -204,7 +204,7 @@ public final class RoutineBinder {
                 argument = named.value();
             }
             types.add(new ColumnDef("", values.get(types.size()).type(), true, null)
-                    .withDomain(context.domains().of(argument)));
+                    .withDomain(context.tree().domainOf(argument)));
         }
         RoutineMatch.CallSite site =
                 new RoutineMatch.CallSite(node.name().toString(), types, names, variadic, procedure);
@@ -248,13 +248,12 @@ public final class RoutineBinder {
                     && definition.parameters().get(position).pseudo() == null
                     && target.domain() == null
                     && !all.get(i).type().unconstrained().equals(target.type().unconstrained())) {
-                context.coercer().setArgumentType(nodes.get(i), target.type());
+                context.tree().record(nodes.get(i)).storedCast = target.type();
             }
-            Bindings bindings = context.bindings();
-            if (bindings != null && i < nodes.size()) {
-                bindings.parameters().put(nodes.get(i), target);
+            if (i < nodes.size()) {
+                context.tree().record(nodes.get(i)).target = target;
             }
-            DomainDef.Use domain = i < nodes.size() ? context.domains().of(nodes.get(i)) : null;
+            DomainDef.Use domain = i < nodes.size() ? context.tree().domainOf(nodes.get(i)) : null;
             byParameter.computeIfAbsent(position, unused -> new ArrayList<>()).add(convert(all.get(i), domain, target));
         }
         List<Expr> arguments = new ArrayList<>();
@@ -262,7 +261,7 @@ public final class RoutineBinder {
                 arguments.add(isExpanded(match, position) ? context.call("array", converted) : converted.get(0)));
         context.coercer().setRoutine(node.name(), routine);
         context.privileges().addCall(definition);
-        context.domains().set(node, routine.result().domain());
+        context.tree().setDomain(node, routine.result().domain());
         return new Bound(routine, arguments, positions.subList(0, values.size()));
     }
 
@@ -277,7 +276,7 @@ public final class RoutineBinder {
                     && pseudo.isPolymorphic()
                     && pseudo.isCompatible() == compatible
                     && !Coercer.isUnknown(values.get(i))) {
-                DomainDef.Use domain = i < nodes.size() ? context.domains().of(nodes.get(i)) : null;
+                DomainDef.Use domain = i < nodes.size() ? context.tree().domainOf(nodes.get(i)) : null;
                 domains.add(
                         pseudo.isArray() && !isExpanded(match, position)
                                 ? ExpressionDomains.element(domain, false)

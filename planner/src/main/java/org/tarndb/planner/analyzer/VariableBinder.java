@@ -31,7 +31,7 @@ record VariableBinder(Variables variables, BindContext context) {
         if (variable == null) {
             throw errorAt(node, ErrorCode.UNDEFINED_PARAMETER, "there is no parameter " + name);
         }
-        return context.domains().set(node, variable.domain(), variable.expr());
+        return context.tree().setDomain(node, variable.domain(), variable.expr());
     }
 
     /** Returns the variable or field that a name denotes, or null if the name must be looked up in the scope. */
@@ -43,7 +43,7 @@ record VariableBinder(Variables variables, BindContext context) {
         if (record != null && record.expr().type().kind() == TypeKind.ROW) {
             variable = RowScope.find(OutputColumn.fieldsOf(record.expr()), name.last());
             if (variable != null) {
-                context.references().addField(record.expr().type(), name.last());
+                context.tree().addField(record.expr().type(), name.last());
             }
         }
         if (variable == null) {

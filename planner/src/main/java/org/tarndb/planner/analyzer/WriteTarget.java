@@ -8,13 +8,13 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -223,27 +223,25 @@ public record WriteTarget(
         return Objects.requireNonNull(base).relation.ordinalOfNumber(number);
     }
 
-    /** Returns the scope of one table row, under the names of this relation. */
-    public RowScope scope(@Nullable Identifier alias) {
-        return scope(alias, null, List.of());
-    }
-
     /** Returns the scope of a scan of the table, whose rows satisfy the conditions of the views. */
     public RowScope scanScope(NamedTable item) {
         int count = table.columns().size();
         RowScope scope = scope(
-                item.alias() == null ? null : item.alias().name(),
                 item,
                 List.of(new ColumnRef(count, SqlType.BYTEA, false), new ColumnRef(count + 1, SqlType.BYTEA, false)));
         views().forEach(view -> scope.where(view.condition));
         return scope;
     }
 
-    private RowScope scope(@Nullable Identifier alias, @Nullable NamedTable item, List<Expr> hidden) {
+    /** Returns the scope of one table row, under the names of this relation. */
+    public RowScope scope(NamedTable item, List<Expr> hidden) {
+        TableAlias alias = item.alias();
         return new RowScope()
                 .add(
                         new RowScope.Relation(
-                                alias == null ? relation.name().name() : alias.text(),
+                                alias == null
+                                        ? relation.name().name()
+                                        : alias.name().text(),
                                 alias == null ? relation.name().schema() : null,
                                 table,
                                 item,

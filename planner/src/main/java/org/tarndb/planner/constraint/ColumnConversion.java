@@ -64,7 +64,7 @@ public final class ColumnConversion implements RowExpression {
             TableDef table, Expression value, ColumnDef column, BindContext names, EvaluationContext context) {
         Expr bound = new ExpressionBinder(names, RowScope.of(table, null), "transform expressions")
                 .bindAssigned(value, column);
-        return new ColumnConversion(table, bound, names.domains().of(value), column, names, context);
+        return new ColumnConversion(table, bound, names.tree().domainOf(value), column, names, context);
     }
 
     /** Returns whether a background job, which knows only the time and the time zone, gets the same results. */

@@ -41,7 +41,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TextStyle;
 
 /**
- * The printer of stored SQL in PostgreSQL's form. It analyzes the text again to learn the types and the implicit casts.
+ * The printer of stored SQL in PostgreSQL's form. It binds the text, and prints the resulting tree.
  *
  * @param names the names under the reader's search path
  * @param zone the time zone in which constants are printed
@@ -69,11 +69,17 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         Expression node = new SqlParser().parseExpression(sql);
         BindContext context = context(owner);
         ExpressionBinder binder = new ExpressionBinder(context, scopeOf(owner), "a stored expression");
-        context.inStoredSql(() -> target == null ? binder.bindOperand(node) : binder.bindAssigned(node, target));
         Output out = new Output(pretty, true);
-        ExpressionDeparser expressions = new QueryDeparser(this, context, out, owner).expressions;
-        return context.inStoredSql(() -> out.add(expressions.assigned(node, target)))
-                .toString();
+        return context.inStoredSql(() -> {
+            context.withCompleteTree();
+            if (target == null) {
+                binder.bindOperand(node);
+            } else {
+                binder.bindAssigned(node, target);
+            }
+            return out.add(new QueryDeparser(this, context, out, owner).expressions.assigned(node, target))
+                    .toString();
+        });
     }
 
     @Override
@@ -86,7 +92,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         out.wrap = wrap;
         List<String> labels = view.columns().stream().map(ColumnDef::name).toList();
         boolean printed = tryPrint(() -> context.inStoredSql(stored, () -> {
-            new QueryCompilation(context, sources.get()).analyze(query);
+            new QueryCompilation(context.withCompleteTree(), sources.get()).analyze(query);
             new QueryDeparser(this, context, out, view).query(query, labels, List.of(), true);
             return out;
         }));
@@ -112,7 +118,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
             boolean printed = tryPrint(() -> context.inStoredSql(
                     routine.body(),
                     () -> context.withVariables(arguments, () -> {
-                        QueryCompilation compilation = new QueryCompilation(context, sources.get());
+                        QueryCompilation compilation = new QueryCompilation(context.withCompleteTree(), sources.get());
                         if (node instanceof Query query) {
                             compilation.analyze(query);
                         } else {
@@ -162,7 +168,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         if (owner != null && owner.name().isTemporary()) {
             path = path.withTemporarySchema(owner.name().schema());
         }
-        return BindContext.of(names.objects().catalog(), path).withoutInlining().withBindings();
+        return BindContext.of(names.objects().catalog(), path).withoutInlining();
     }
 
     /** Returns the columns of a relation, which a trigger's condition qualifies with OLD or NEW. */

@@ -7,7 +7,6 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.RowConstructor;
-import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.Values;
@@ -21,10 +20,7 @@ import org.tarndb.parser.ast.statement.Merge.MergeAction;
 import org.tarndb.parser.ast.statement.Merge.MergeBranch;
 import org.tarndb.parser.ast.statement.Merge.MergeBranch.Match;
 import org.tarndb.parser.ast.statement.Update;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /** The printer of one INSERT, UPDATE, DELETE or MERGE, up to its RETURNING clause. */
 record DmlDeparser(
@@ -60,13 +56,12 @@ record DmlDeparser(
         if (node.source() == null) {
             out.add(" DEFAULT VALUES");
         } else if (node.source() instanceof Values values) {
-            List<ColumnTarget> columns =
-                    columns(node.columns(), values.rows().get(0).values().size(), node.overriding());
+            columns(node.columns(), values.rows().get(0).values().size(), node.overriding());
             if (values.rows().size() == 1) {
                 out.clause("VALUES ", 2);
-                row(columns, values.rows().get(0).values(), ", ");
+                row(values.rows().get(0).values(), ", ");
             } else {
-                out.add(" VALUES ").list(values.rows(), ", ", row -> row(columns, row.values(), ","));
+                out.add(" VALUES ").list(values.rows(), ", ", row -> row(row.values(), ","));
             }
         } else {
             columns(node.columns(), queries.columnsOf(node.source()).size(), node.overriding());
@@ -118,16 +113,15 @@ record DmlDeparser(
                 out.add("INSERT DEFAULT VALUES");
             } else {
                 out.add("INSERT");
-                List<ColumnTarget> columns =
-                        columns(insert.columns(), insert.values().size(), insert.overriding());
+                columns(insert.columns(), insert.values().size(), insert.overriding());
                 out.clause(" VALUES ", 4);
-                row(columns, insert.values(), ", ");
+                row(insert.values(), ", ");
             }
         }
     }
 
-    /** Prints and returns the columns that receive values, which are the first ones if none are listed. */
-    private List<ColumnTarget> columns(List<ColumnTarget> listed, int count, Insert.Overriding overriding) {
+    /** Prints the columns that receive values, which are the first ones if none are listed. */
+    private void columns(List<ColumnTarget> listed, int count, Insert.Overriding overriding) {
         List<ColumnTarget> columns = listed.isEmpty()
                 ? relation.columns().stream()
                         .limit(count)
@@ -138,17 +132,11 @@ record DmlDeparser(
                 .list(columns, ", ", this::column)
                 .add(columns.isEmpty() ? "" : ")")
                 .add(overriding == Insert.Overriding.UNSPECIFIED ? "" : " OVERRIDING " + overriding + " VALUE");
-        return columns;
     }
 
-    private void row(List<ColumnTarget> columns, List<Expression> values, String separator) {
-        Iterator<ColumnTarget> column = columns.iterator();
+    private void row(List<Expression> values, String separator) {
         out.add("(")
-                .list(
-                        values,
-                        separator,
-                        value -> out.add(
-                                expressions.selected(value, expressions.assigned(value, typeOf(column.next())))))
+                .list(values, separator, value -> out.add(expressions.selected(value, expressions.assigned(value))))
                 .add(")");
     }
 
@@ -168,13 +156,12 @@ record DmlDeparser(
                     .iterator();
             out.list(columns, ", ", column -> {
                 column(column);
-                out.add(" = ").add(expressions.assigned(value.next(), typeOf(column)));
+                out.add(" = ").add(expressions.assigned(value.next()));
             });
         });
     }
 
     private void column(ColumnTarget column) {
-        SqlType declared = typeOf(new ColumnTarget(column.column())).type();
         out.add(expressions.names.quote(column.column().text()));
         for (Expression step : column.steps()) {
             if (step instanceof FieldSelection selection) {
@@ -182,29 +169,8 @@ record DmlDeparser(
                         + expressions.names.quote(
                                 Objects.requireNonNull(selection.field()).text()));
             } else {
-                expressions.subscript(step, false, declared);
+                expressions.subscript(step, false);
             }
         }
-    }
-
-    private ColumnDef typeOf(ColumnTarget column) {
-        SqlType type = relation.columns()
-                .get(relation.ordinalOf(column.column().text()))
-                .type();
-        boolean sliced = false;
-        for (Expression step : column.steps()) {
-            sliced |= step instanceof Slice;
-            if (step instanceof FieldSelection selection) {
-                String name = Objects.requireNonNull(selection.field()).text();
-                type = type.fields().stream()
-                        .filter(field -> field.name().equals(name))
-                        .findFirst()
-                        .orElseThrow()
-                        .type();
-            } else if (type.kind() == TypeKind.ARRAY) {
-                type = type.element();
-            }
-        }
-        return ExpressionDeparser.of(sliced ? SqlType.array(type) : type);
     }
 }

@@ -60,17 +60,16 @@ import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.ExpressionDomains;
-import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.catalog.PgNames;
-import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.function.Coercions;
+import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.function.builtin.OidCasts;
+import org.tarndb.planner.function.builtin.PgSignatures;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -88,8 +87,8 @@ import org.tarndb.storage.type.TypeOids;
 
 /**
  * The printer of expressions. It converts each node to the operation that PostgreSQL would store: IN becomes a
- * comparison with an array, BETWEEN becomes two comparisons, and operands get casts to the types of PostgreSQL's
- * operators.
+ * comparison with an array, BETWEEN becomes two comparisons, and operands get the casts that the binder has
+ * recorded.
  */
 final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.Term> {
     private static final ColumnDef BOOLEAN = of(SqlType.BOOLEAN);
@@ -148,7 +147,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     private final Deparser deparser;
     final PgNames names;
     private final BindContext context;
-    private final Bindings bindings;
+    private final ResolvedTree tree;
     private final Output out;
     private final QueryDeparser queries;
 
@@ -156,13 +155,19 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         this.deparser = deparser;
         this.names = deparser.names();
         this.context = context;
-        this.bindings = Objects.requireNonNull(context.bindings());
+        this.tree = context.tree();
         this.out = out;
         this.queries = queries;
     }
 
     static ColumnDef of(SqlType type) {
         return new ColumnDef("", type, true, null);
+    }
+
+    /** Returns the printer of a value that the binder has assigned to a column or used as a subscript. */
+    Runnable assigned(Expression node) {
+        ColumnDef target = tree.of(node).target;
+        return assigned(node, target == null ? null : of(target.type()));
     }
 
     /** Returns the printer of a value whose conversion to the target is not shown, except for an untyped literal. */
@@ -214,12 +219,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private boolean isWholeRow(Expression node) {
-        return node instanceof WholeRow
-                || (node instanceof Cast cast
-                        && isWholeRow(cast.operand())
-                        && typeOf(cast).equals(typeOf(cast.operand())))
-                || (node instanceof ColumnReference column
-                        && queries.column(column.name(), false).endsWith("*"));
+        return node instanceof Cast cast
+                ? isWholeRow(cast.operand()) && typeOf(cast).equals(typeOf(cast.operand()))
+                : queries.isWholeRow(node);
     }
 
     /** Returns a term for a list in which a whole row would be expanded unless it has a cast. */
@@ -357,9 +359,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private ColumnDef typeOf(Expression node) {
-        Expr bound = bindings.expressions().get(node);
-        return of(bound == null ? SqlType.UNKNOWN : bound.type())
-                .withDomain(context.domains().of(node));
+        Expr bound = tree.of(node).value;
+        return of(bound == null ? SqlType.UNKNOWN : bound.type()).withDomain(tree.domainOf(node));
     }
 
     private Term make(Form form, Expression node, Runnable printer) {
@@ -430,7 +431,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Gives an untyped literal the type that the analyzer chose for it. */
     private Term resolve(Term term) {
-        SqlType type = term.literal == null ? null : context.coercer().typeOf(term.literal);
+        SqlType type = term.literal == null ? null : tree.literal(term.literal).literalType;
         return term.isUnknown() ? convert(term, type == null ? SqlType.TEXT : type) : term;
     }
 
@@ -516,49 +517,40 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                                 || from.equals(SqlType.NAME)));
     }
 
-    /** Converts alternatives to their common type, which is a domain only if all of them have it. */
-    private List<Term> unify(List<Term> terms) {
-        if (terms.stream()
-                .allMatch(term -> term.type.domain() != null
-                        && term.type.typeOid() == terms.get(0).type.typeOid())) {
-            return terms;
-        }
-        ColumnDef array = ExpressionDomains.commonArray(typesOf(terms));
-        SqlType common =
-                Coercions.commonType("CASE", terms.stream().map(Term::base).toList());
-        return terms.stream()
-                .map(term -> array != null ? convert(term, array) : convert(term, common))
+    /** Returns an argument or operand with the conversion that the binder has recorded. */
+    private Term converted(Expression node, Term term) {
+        ColumnDef target = tree.of(node instanceof NamedArgument named ? named.value() : node).target;
+        return target == null ? resolve(term) : toParameter(term, target);
+    }
+
+    private Term converted(Expression node) {
+        return converted(node, term(node));
+    }
+
+    /** Converts the alternatives of a construct, such as CASE, to its type. */
+    private List<Term> unify(List<Term> terms, ColumnDef type) {
+        // An array of vectors has no type of its own in Tarn.
+        List<ColumnDef> typed = terms.stream()
+                .filter(term -> !term.isUnknown())
+                .map(Term::type)
+                .distinct()
                 .toList();
-    }
-
-    private static List<ColumnDef> typesOf(List<Term> terms) {
-        return terms.stream().map(Term::type).toList();
-    }
-
-    /** Converts arguments to the parameter types of a built-in function or operator. */
-    private List<Term> arguments(String name, List<Term> terms) {
-        return arguments(context.resolve(name, placeholders(terms)), terms);
-    }
-
-    private static List<Expr> placeholders(List<Term> terms) {
-        return terms.stream()
-                .<Expr>map(term -> new ColumnRef(0, term.base(), true))
-                .toList();
+        ColumnDef common = typed.size() == 1
+                        && typed.get(0).type().isVector()
+                        && typed.get(0).domain() == null
+                ? typed.get(0)
+                : type;
+        return terms.stream().map(term -> toParameter(term, common)).toList();
     }
 
     /** Returns an operator, with the schema of its extension unless that is in the search path. */
-    private String operatorName(String symbol, List<Term> operands) {
+    private String operatorName(String symbol, Term left, @Nullable ResolvedCall call) {
         if (symbol.contains(".")) {
             return qualifiedOperator(symbol);
         }
-        String extension = operands.get(0).base() instanceof ExtensionType type && COMPARISONS.contains(symbol)
-                ? type.name().extension()
-                : COMPARISONS.contains(symbol)
-                                || names.objects().catalog().extensions().isEmpty()
-                        ? null
-                        : context.resolve(symbol.replace("!~~", "~~"), placeholders(operands))
-                                .definition()
-                                .extension();
+        String extension = call != null && !COMPARISONS.contains(symbol)
+                ? call.definition().extension()
+                : left.base() instanceof ExtensionType type ? type.name().extension() : null;
         ExtensionDef installed =
                 extension == null ? null : names.objects().catalog().extension(extension);
         return installed == null ? symbol : qualifiedOperator(installed.name().schema() + "." + symbol);
@@ -572,102 +564,14 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         return prefix.isEmpty() ? symbol : "OPERATOR(" + prefix + symbol + ")";
     }
 
-    private List<Term> arguments(ResolvedCall call, List<Term> terms) {
-        String name = call.definition().sqlName();
-        List<Term> converted = new ArrayList<>();
-        for (Term term : terms) {
-            String declared = call.definition().parameterType(converted.size());
-            SqlType type = call.argumentTypes().get(converted.size());
-            SqlType ofName = call.nameType(converted.size());
-            ColumnDef domain = ExpressionDomains.ofParameter(call, converted.size(), typesOf(terms));
-            if (domain != null && (term.isUnknown() || !declared.equals("ANYELEMENT"))) {
-                converted.add(convert(term, domain));
-            } else if (term.base().isVector()
-                    && name.matches(
-                            "array_(n?dims|lower|upper|length|to_.*)|cardinality|unnest|generate_subscripts|oidvectortypes|_pg_expandarray")) {
-                converted.add(term);
-            } else if (type.kind() == TypeKind.TEXT
-                    && term.base().kind() == TypeKind.CHAR
-                    && name.matches("(char_|character_|octet_)?length")) {
-                converted.add(convert(term, SqlType.BPCHAR));
-            } else if (ofName != null) {
-                boolean byName = term.isUnknown()
-                        || term.base().baseType().kind().isCharacter()
-                        || ofName.kind() == TypeKind.OID_ALIAS;
-                converted.add(convert(term, byName ? ofName : SqlType.OID));
-            } else if (name.equals("pg_size_pretty")
-                    || (name.equals("timestamptz") && term.base().kind() == TypeKind.TIME)) {
-                converted.add(term.isUnknown() ? convert(term, type) : term);
-            } else if (declared.equals("text")
-                    || ((term.isUnknown() || type.kind().isCharacter()) && name.matches("quote_(literal|nullable)"))
-                    || (type.kind() == TypeKind.VARCHAR && name.matches("m(in|ax)"))) {
-                converted.add(convert(term, SqlType.TEXT));
-            } else {
-                boolean accepted =
-                        declared.equals("ANY") || (declared.matches("ANY(ELEMENT|NONARRAY|ENUM)") && !term.isUnknown());
-                converted.add(
-                        accepted
-                                ? term
-                                : convert(term, declared.equals("ANYCOMPATIBLEARRAY") ? type.unconstrained() : type));
-            }
-        }
-        return converted;
-    }
-
-    /** Converts operands to the types of PostgreSQL's operator. Some operators take two types of one family. */
-    private List<Term> operands(String operator, Term left, Term right) {
-        SqlType a = (left.isUnknown() ? right : left).base();
-        SqlType b = (right.isUnknown() ? left : right).base();
-        boolean compares = COMPARISONS.contains(operator);
-        if ((compares || operator.matches("[-+*/]"))
-                && a.kind().isNumeric()
-                && b.kind().isNumeric()
-                && !a.equals(SqlType.OID)
-                && !b.equals(SqlType.OID)) {
-            boolean approximate = a.kind().isApproximate() || b.kind().isApproximate();
-            UnaryOperator<SqlType> promote = type -> approximate
-                    ? (type.kind().isApproximate() ? type : SqlType.DOUBLE)
-                    : a.kind().isInteger() && b.kind().isInteger() ? type : SqlType.NUMERIC;
-            return List.of(convert(left, promote.apply(a)), convert(right, promote.apply(b)));
-        }
-        if (!compares) {
-            boolean like = operator.matches("!?~~?\\*?") && (a.kind() == TypeKind.CHAR || a.equals(SqlType.NAME));
-            return like
-                    ? List.of(convert(left, a), convert(right, SqlType.TEXT))
-                    : arguments(operator.replace("!~~", "~~"), List.of(left, right));
-        }
+    /** Converts the operands of a comparison. The tree lacks their types, because one node can occur in several. */
+    private List<Term> comparands(Term left, Term right) {
         ColumnDef array = ExpressionDomains.commonArray(List.of(left.type, right.type));
         if (array != null) {
-            return List.of(convert(left, array), convert(right, array));
+            return unify(List.of(left, right), array);
         }
-        if ((a.kind().isDateTime() && b.kind().isDateTime())
-                || (a.isVector() && a.equals(b))
-                || a.kind() == TypeKind.ROW
-                || a.equals(SystemType.XID)) {
-            return List.of(convert(left, a), convert(right, b.equals(SqlType.SMALLINT) ? SqlType.INTEGER : b));
-        }
-        if (a.kind().isNamedOid() || b.kind().isNamedOid()) {
-            return List.of(convert(left, SqlType.OID), convert(right, SqlType.OID));
-        }
-        if (a.kind() == TypeKind.UNKNOWN || (a.kind().isCharacter() && b.kind().isCharacter())) {
-            boolean padded = (a.kind() == TypeKind.CHAR || b.kind() == TypeKind.CHAR)
-                    && a.kind() != TypeKind.TEXT
-                    && b.kind() != TypeKind.TEXT;
-            UnaryOperator<SqlType> promote = type -> padded
-                    ? SqlType.BPCHAR
-                    : type.equals(SqlType.NAME) || (type.equals(SqlType.BYTE_CHAR) && a.equals(b))
-                            ? type
-                            : SqlType.TEXT;
-            return List.of(convert(left, promote.apply(a)), convert(right, promote.apply(b)));
-        }
-        // Only the preferred type of these families has operators for mixed operands.
-        SqlType common = a.kind().isNetwork()
-                ? SqlType.of(TypeKind.INET)
-                : Stream.of(a, b)
-                        .filter(type -> type.kind() == TypeKind.VARBIT || type.kind() == TypeKind.INTERVAL)
-                        .findFirst()
-                        .orElseGet(() -> Coercions.commonType(operator, List.of(a, b)));
-        return List.of(convert(left, common), convert(right, common));
+        List<SqlType> types = ComparisonType.operandTypes(left.base(), right.base());
+        return List.of(convert(left, types.get(0)), convert(right, types.get(1)));
     }
 
     // Parentheses
@@ -702,12 +606,20 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         });
     }
 
-    private Term binary(String operator, Term left, Term right, ColumnDef type) {
-        Form form = operator.matches("[-+]")
-                ? Form.ADDITIVE
-                : operator.matches("[*/%]") ? Form.MULTIPLICATIVE : Form.PREDICATE;
-        List<Term> operands = operands(operator, asValue(left, right), right);
-        return operation(form, type, "", operands, " " + operatorName(operator, operands) + " ", "");
+    private Term binary(Expression node, String operator, Term left, Term right) {
+        Form form = switch (operator) {
+            case "+", "-" -> Form.ADDITIVE;
+            case "*", "/", "%" -> Form.MULTIPLICATIVE;
+            default -> Form.PREDICATE;
+        };
+        String infix = " " + operatorName(operator, left, tree.of(node).call) + " ";
+        return operation(form, typeOf(node), "", List.of(left, right), infix, "");
+    }
+
+    private Term comparison(String operator, Term left, Term right) {
+        List<Term> operands = comparands(asValue(left, right), right);
+        return operation(
+                Form.PREDICATE, BOOLEAN, "", operands, " " + operatorName(operator, operands.get(0), null) + " ", "");
     }
 
     /**
@@ -820,13 +732,19 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitUnaryExpression(UnaryExpression node) {
-        List<Term> operand = arguments(node.operator(), terms(List.of(node.operand())));
-        return operation(Form.PREDICATE, typeOf(node), operatorName(node.operator(), operand) + " ", operand, "", "");
+        Term operand = converted(node.operand());
+        return operation(
+                Form.PREDICATE,
+                typeOf(node),
+                operatorName(node.operator(), operand, tree.of(node).call) + " ",
+                List.of(operand),
+                "",
+                "");
     }
 
     @Override
     public Term visitBinaryExpression(BinaryExpression node) {
-        return binary(node.operator(), term(node.left()), term(node.right()), typeOf(node));
+        return binary(node, node.operator(), converted(node.left()), converted(node.right()));
     }
 
     @Override
@@ -836,20 +754,20 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     private Term compare(String operator, Expression left, Expression right) {
         if (left instanceof RowConstructor row && right instanceof ScalarSubquery query) {
-            return withSubquery(row, operator, " " + operator + " ", query.query());
+            return withSubquery(row, " " + operator + " ", query.query());
         }
         if (!(left instanceof RowConstructor a && right instanceof RowConstructor b)) {
-            return binary(operator, term(left), term(right), BOOLEAN);
+            return comparison(operator, term(left), term(right));
         }
         List<List<Term>> pairs = IntStream.range(0, a.values().size())
-                .mapToObj(i -> operands(
-                        operator, term(a.values().get(i)), term(b.values().get(i))))
+                .mapToObj(
+                        i -> comparands(term(a.values().get(i)), term(b.values().get(i))))
                 .toList();
         if (operator.equals("=") || operator.equals("<>")) {
             return logical(
                     operator.equals("=") ? Form.AND : Form.OR,
                     pairs.stream()
-                            .map(pair -> binary(operator, pair.get(0), pair.get(1), BOOLEAN))
+                            .map(pair -> comparison(operator, pair.get(0), pair.get(1)))
                             .toList());
         }
         return test(Form.OTHER, () -> {
@@ -904,7 +822,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private Term distinct(Term left, Term right) {
-        return operation(Form.PREDICATE, BOOLEAN, "", operands("=", left, right), " IS DISTINCT FROM ", "");
+        return operation(Form.PREDICATE, BOOLEAN, "", comparands(left, right), " IS DISTINCT FROM ", "");
     }
 
     @Override
@@ -925,54 +843,42 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitLike(Like node) {
-        Term pattern = term(node.pattern());
+        Term pattern = converted(node.pattern());
         if (node.escape() != null) {
-            SqlType type = typeOf(node.operand()).type().kind() == TypeKind.BYTEA ? SqlType.BYTEA : SqlType.TEXT;
-            List<Term> arguments = List.of(convert(pattern, type), convert(term(node.escape()), type));
-            pattern = new Term(Form.CALL, of(type), null, () -> list(names.quote("like_escape") + "(", arguments, ")"));
+            List<Term> arguments = List.of(pattern, converted(node.escape()));
+            pattern = new Term(
+                    Form.CALL, pattern.type, null, () -> list(names.quote("like_escape") + "(", arguments, ")"));
         }
         return binary(
+                node,
                 (node.negated() ? "!~~" : "~~") + (node.ignoreCase() ? "*" : ""),
-                term(node.operand()),
-                pattern,
-                BOOLEAN);
+                converted(node.operand()),
+                pattern);
     }
 
-    /** Collects the values that read no column in an array, and compares the others one by one. */
+    /** Collects the values that have a common type in an array, and compares the others one by one. */
     @Override
     public Term visitInList(InList node) {
         String operator = node.negated() ? "<>" : "=";
-        List<Expression> rest = new ArrayList<>();
-        List<Term> all = new ArrayList<>(List.of(term(node.operand())));
-        SqlType shared = Coercions.findCommonType(Stream.concat(Stream.of(node.operand()), node.values().stream())
-                .map(value -> typeOf(value).type())
-                .toList());
-        boolean formsArray = shared != null && shared.kind() != TypeKind.ARRAY;
-        for (Expression value : node.values()) {
-            Expr bound = bindings.expressions().get(value);
-            if (bound == null || Exprs.usesColumns(bound) || !formsArray) {
-                rest.add(value);
-            } else {
-                all.add(term(value));
-            }
-        }
+        List<Term> elements = node.values().stream()
+                .filter(value -> tree.of(value).target != null)
+                .map(this::converted)
+                .toList();
         Term result = null;
-        if (all.size() > 2) {
-            SqlType common = Coercions.commonType(
-                            "IN", all.stream().map(Term::base).toList())
-                    .unconstrained();
+        if (!elements.isEmpty()) {
+            Term operand = term(node.operand());
+            SqlType common = elements.get(0).base().unconstrained();
+            List<SqlType> types = ComparisonType.operandTypes(operand.base(), common);
             result = withArray(
-                    all.get(0),
+                    convert(operand, types.get(0)),
                     operator,
+                    null,
                     node.negated() ? "ALL" : "ANY",
-                    array(
-                            all.stream()
-                                    .skip(1)
-                                    .map(term -> convert(term, common))
-                                    .toList(),
-                            of(SqlType.array(common))));
+                    convert(array(elements, of(SqlType.array(common))), SqlType.array(types.get(1))));
         }
-        for (Expression value : all.size() > 2 ? rest : node.values()) {
+        for (Expression value : node.values().stream()
+                .filter(value -> tree.of(value).target == null)
+                .toList()) {
             Term next = compare(operator, node.operand(), value);
             result = result == null ? next : logical(node.negated() ? Form.AND : Form.OR, List.of(result, next));
         }
@@ -988,43 +894,39 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         && array.form == Form.PREDICATE
                 ? labeled(array)
                 : array;
-        return withArray(term(node.left()), node.operator(), node.quantifier().name(), shown);
+        SqlType element = Objects.requireNonNull(tree.of(node.array()).target).type();
+        return withArray(
+                converted(node.left()),
+                node.operator(),
+                tree.of(node).call,
+                node.quantifier().name(),
+                element.equals(SqlType.UNKNOWN) ? shown : convert(shown, SqlType.array(element)));
     }
 
-    private Term withArray(Term left, String operator, String quantifier, Term array) {
-        Term element = array.isUnknown()
-                ? constant(null, SqlType.UNKNOWN)
-                : new Term(Form.SIMPLE, of(array.base().element()), null, () -> {});
-        List<Term> pair = operands(operator, left, element);
+    private Term withArray(Term left, String operator, @Nullable ResolvedCall call, String quantifier, Term array) {
         return test(Form.OTHER, () -> {
             out.strict("(");
-            operand(pair.get(0), Form.OTHER, true);
-            out.add(" " + operatorName(operator, pair) + " " + quantifier + " (");
-            operand(convert(array, SqlType.array(pair.get(1).base())), Form.OTHER, false);
+            operand(left, Form.OTHER, true);
+            out.add(" " + operatorName(operator, left, call) + " " + quantifier + " (");
+            operand(array, Form.OTHER, false);
             out.add(")").strict(")");
         });
     }
 
     @Override
     public Term visitInQuery(InQuery node) {
-        return negate(node.negated(), withSubquery(node.operand(), "=", " IN ", node.query()));
+        return negate(node.negated(), withSubquery(node.operand(), " IN ", node.query()));
     }
 
     @Override
     public Term visitQuantifiedComparison(QuantifiedComparison node) {
         String words = " " + qualifiedOperator(node.operator()) + " " + node.quantifier() + " ";
-        return withSubquery(node.left(), node.operator(), words.equals(" = ANY ") ? " IN " : words, node.query());
+        return withSubquery(node.left(), words.equals(" = ANY ") ? " IN " : words, node.query());
     }
 
-    private Term withSubquery(Expression left, String operator, String words, Query query) {
-        List<Term> operands = new ArrayList<>();
-        for (Expression value : left instanceof RowConstructor row ? row.values() : List.of(left)) {
-            OutputColumn column =
-                    Objects.requireNonNull(bindings.columns().get(query)).get(operands.size());
-            ColumnDef type = of(column.expr().type()).withDomain(column.domain());
-            operands.add(operands(operator, term(value), new Term(Form.SIMPLE, type, null, () -> {}))
-                    .get(0));
-        }
+    private Term withSubquery(Expression left, String words, Query query) {
+        List<Term> operands = (left instanceof RowConstructor row ? row.values() : List.of(left))
+                .stream().map(this::converted).toList();
         // PostgreSQL prints a single field without ROW, and then cannot read it if the field is itself a row.
         boolean nested = operands.size() == 1
                 && operands.get(0).base().kind() == TypeKind.ROW
@@ -1064,18 +966,6 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     @Override
     public Term visitCast(Cast node) {
         ColumnDef type = typeOf(node);
-        if (bindings.parameters().containsKey(node)) {
-            // Stored SQL has these two forms for the implicit conversion of a routine's argument.
-            if (node.operand() instanceof FunctionCall call
-                    && call.name().texts().equals(List.of("coalesce"))
-                    && call.arguments().size() == 1
-                    && call.arguments().get(0) instanceof ArrayConstructor array) {
-                return convert(term(array), type);
-            }
-            if (node.operand() instanceof Cast inner && isSameType(typeOf(inner), type) && type.domain() == null) {
-                return implicitRow(inner.operand(), term(inner), type.type());
-            }
-        }
         if (node.operand() instanceof ArrayConstructor array && type.type().kind() == TypeKind.ARRAY) {
             ColumnDef base = Objects.requireNonNullElse(ExpressionDomains.commonArray(List.of(type)), of(type.type()));
             return type.scalarDomain() == null ? castArray(array, type) : cast(castArray(array, base), type);
@@ -1097,9 +987,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             // An array constructor takes its modifier from its elements.
             return cast(array(List.of(), of(type.type().unconstrained())), type);
         }
-        DomainDef.Use domain = type.domain();
-        ColumnDef element = of(type.type().element())
-                .withDomain(domain == null ? null : new DomainDef.Use(domain.definition(), false));
+        ColumnDef element = elementOf(type);
         boolean nested = array.values().stream()
                 .anyMatch(value ->
                         value instanceof ArrayConstructor || term(value).base().kind() == TypeKind.ARRAY);
@@ -1113,6 +1001,12 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                                         : explicit(term(value), nested ? type : element))
                         .toList(),
                 type);
+    }
+
+    private static ColumnDef elementOf(ColumnDef array) {
+        DomainDef.Use domain = array.domain();
+        return of(array.type().element())
+                .withDomain(domain == null ? null : new DomainDef.Use(domain.definition(), false));
     }
 
     private Term explicit(Term operand, ColumnDef type) {
@@ -1137,10 +1031,15 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitCaseExpression(CaseExpression node) {
-        List<Term> results = unify(Stream.concat(
-                        Stream.of(node.otherwise() == null ? constant(null, SqlType.UNKNOWN) : term(node.otherwise())),
-                        node.branches().stream().map(branch -> term(branch.then())))
-                .toList());
+        List<Term> results = unify(
+                Stream.concat(
+                                Stream.of(
+                                        node.otherwise() == null
+                                                ? constant(null, SqlType.UNKNOWN)
+                                                : term(node.otherwise())),
+                                node.branches().stream().map(branch -> term(branch.then())))
+                        .toList(),
+                typeOf(node));
         Term subject = node.operand() == null ? null : resolve(term(node.operand()));
         int step = Output.STEP / 2;
         return make(Form.SIMPLE, node, () -> {
@@ -1154,7 +1053,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         .add((subject == null
                                         ? convert(when, BOOLEAN)
                                         : when.isUnknown()
-                                                ? operands("=", subject, when).get(1)
+                                                ? comparands(subject, when).get(1)
                                                 : when)
                                 .printer)
                         .add(" THEN ")
@@ -1174,7 +1073,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitArrayConstructor(ArrayConstructor node) {
-        return array(unify(terms(node.values())), typeOf(node));
+        ColumnDef type = typeOf(node);
+        List<Term> values = terms(node.values());
+        boolean nested = values.stream().anyMatch(value -> value.base().kind() == TypeKind.ARRAY);
+        return array(unify(values, nested ? type : elementOf(type)), type);
     }
 
     @Override
@@ -1210,22 +1112,19 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         boolean sliced = steps.stream().anyMatch(Slice.class::isInstance);
         return make(Form.SIMPLE, last, () -> {
             out.add(bare ? "" : "(").add(container.printer).add(bare ? "" : ")");
-            steps.forEach(step -> subscript(step, sliced, container.base()));
+            steps.forEach(step -> subscript(step, sliced));
         });
     }
 
     /** Prints the brackets of a subscript or slice. Beside a slice, a subscript is an upper bound. */
-    void subscript(Expression step, boolean sliced, SqlType container) {
-        boolean isArray = container.kind() == TypeKind.ARRAY || container.kind() == TypeKind.ROW;
+    void subscript(Expression step, boolean sliced) {
         out.add(sliced && step instanceof Subscript ? "[1:" : "[")
                 .list(
                         step instanceof Slice slice
                                 ? Arrays.asList(slice.lower(), slice.upper())
                                 : List.of(((Subscript) step).index()),
                         ":",
-                        bound -> Stream.ofNullable(bound)
-                                .forEach(value ->
-                                        out.add(isArray ? assigned(value, of(SqlType.INTEGER)) : typed(value, TEXT))))
+                        bound -> Stream.ofNullable(bound).forEach(value -> out.add(assigned(value))))
                 .add("]");
     }
 
@@ -1278,29 +1177,36 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     @Override
     public Term visitFunctionCall(FunctionCall node) {
         String name = node.name().last().text();
-        RoutineDef routine = context.coercer().routineOf(node.name());
-        List<Term> given = terms(node.arguments());
+        RoutineDef routine = tree.routineOf(node.name());
         if (routine != null) {
-            List<Term> arguments = routineArguments(node, given);
+            List<Term> given =
+                    node.arguments().stream().map(this::routineArgument).toList();
+            List<Term> arguments = arguments(node, given);
             String printed = functionName(routine.name().schema(), name, names.isVisible(routine), arguments);
-            return call(node, printed, given, arguments, variadicStart(node, routine));
+            int variadic = routine.inputs().stream()
+                    .map(RoutineDef.Parameter::mode)
+                    .toList()
+                    .indexOf(RoutineDef.Mode.VARIADIC);
+            return call(node, printed, given, arguments, variadic);
         }
-        if (name.matches("coalesce|greatest|least|nullif|grouping|json_scalar|merge_action")) {
-            List<Term> operands = switch (name) {
-                case "nullif" -> operands("=", given.get(0), given.get(1));
-                case "grouping", "merge_action" -> given;
-                case "json_scalar" -> List.of(resolve(given.get(0)));
-                default -> unify(given);
-            };
+        List<Term> given = terms(node.arguments());
+        ColumnDef type = typeOf(node);
+        List<Term> operands = switch (name) {
+            case "coalesce", "greatest", "least" -> unify(given, type);
+            case "nullif" -> comparands(given.get(0), given.get(1));
+            case "grouping", "merge_action" -> given;
+            case "json_scalar" -> List.of(resolve(given.get(0)));
+            default -> null;
+        };
+        if (operands != null) {
             return make(Form.SIMPLE, node, () -> list(name.toUpperCase(Locale.ROOT) + "(", operands, ")"));
         }
-        ColumnDef type = typeOf(node);
         if (given.size() == 1
                 && type.type().shortName().equals(name)
                 && !hasCastFunction(given.get(0).base(), type.type())) {
             return explicit(given.get(0), type); // A cast that is written as a call
         }
-        List<Term> arguments = builtInArguments(node, given);
+        List<Term> arguments = arguments(node, given);
         // Keyword syntax does not show implicit casts.
         List<Term> shown = IntStream.range(0, given.size())
                 .mapToObj(i ->
@@ -1325,7 +1231,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     () -> syntax.chars().forEach(c -> {
                         if (!Character.isDigit(c)) {
                             out.add(Character.toString(c));
-                        } else if (name.matches("timezone|is_normalized")) {
+                        } else if (name.equals("timezone") || name.equals("is_normalized")) {
                             operand(shown.get(c - '0'), Form.OTHER, false);
                         } else {
                             out.add(hiddenCast(shown.get(c - '0'), arguments.get(c - '0').type).printer);
@@ -1341,7 +1247,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                                 && names.precedes(other.name().schema(), schema));
         String printed =
                 name.equals("unnest") && given.size() > 1 ? "UNNEST" : functionName(schema, name, visible, arguments);
-        return call(node, printed, given, arguments, variadicStart(node, null));
+        ResolvedCall overload = tree.of(node.name()).call;
+        return call(node, printed, given, arguments, overload == null ? -1 : overload.variadicStart());
     }
 
     /** Returns the keyword syntax of a call, in which digits stand for the arguments, or null for function notation. */
@@ -1362,13 +1269,17 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 + names.quote(name);
     }
 
-    private boolean isBuiltIn(String name, List<Term> arguments) {
+    /** Returns whether a built-in function has exactly these parameter types. */
+    private static boolean isBuiltIn(String name, List<Term> arguments) {
         try {
-            ResolvedCall call = context.resolve(name, placeholders(arguments));
-            return call.definition().extension() == null
-                    && IntStream.range(0, arguments.size())
-                            .noneMatch(i -> call.definition().parameterType(i).startsWith("ANY"))
-                    && oidsOf(arguments(call, arguments)).equals(oidsOf(arguments));
+            List<SqlType> types = arguments.stream().map(Term::base).toList();
+            ResolvedCall call = BuiltinFunctions.REGISTRY.resolve(name, types);
+            return PgSignatures.parameterTypes(call, types).stream()
+                            .map(type -> of(type).typeOid())
+                            .toList()
+                            .equals(oidsOf(arguments))
+                    && IntStream.range(0, types.size())
+                            .allMatch(i -> call.definition().pseudoTypeOf(i) == null);
         } catch (TarnException e) {
             return false;
         }
@@ -1385,16 +1296,19 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 && (isConvertedByFunction(from, to)
                         || from.kind().isNetwork()
                         || (from.kind().isCharacter()
-                                && to.shortName().matches(from.equals(SqlType.NAME) ? "char" : "name|char|regclass")));
+                                && (to.equals(SqlType.BYTE_CHAR)
+                                        || (!from.equals(SqlType.NAME)
+                                                && (to.equals(SqlType.NAME) || to.equals(OidAlias.REGCLASS.type()))))));
     }
 
     /**
      * Returns a call in function notation.
      *
      * @param given the arguments without their implicit casts
-     * @param variadic the position from which the arguments are collected in an array, or -1
+     * @param start the position from which the arguments are collected in an array, or -1
      */
-    private Term call(FunctionCall node, String name, List<Term> given, List<Term> arguments, int variadic) {
+    private Term call(FunctionCall node, String name, List<Term> given, List<Term> arguments, int start) {
+        int variadic = node.arguments().stream().anyMatch(NamedArgument.class::isInstance) ? -1 : start;
         return make(Form.CALL, node, () -> {
             out.add(name).add(node.distinct() ? "(DISTINCT " : node.star() ? "(*" : "(");
             for (int i = 0; i < arguments.size(); i++) {
@@ -1429,13 +1343,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             out.add(node.withinGroup().isEmpty() ? "" : ") WITHIN GROUP (ORDER BY ")
                     .list(node.withinGroup(), ", ", item -> {
                         Term key = term(item.expression());
-                        Term converted = isHypothetical(node)
-                                ? toParameter(
-                                        key, arguments.get(node.withinGroup().indexOf(item)).type)
-                                : name.equals("percentile_cont")
-                                                && key.base().kind().isNumeric()
-                                        ? convert(key, SqlType.DOUBLE)
-                                        : key;
+                        Term converted = converted(item.expression(), key);
                         if (converted != key) {
                             key(item.expression(), converted);
                         } else {
@@ -1461,61 +1369,31 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         }
     }
 
-    /** Returns the position from which PostgreSQL collects the arguments in an array, or -1. */
-    private static int variadicStart(FunctionCall node, @Nullable RoutineDef routine) {
-        if (node.arguments().stream().anyMatch(NamedArgument.class::isInstance)) {
-            return -1;
-        }
-        if (routine != null) {
-            return routine.inputs().stream()
-                    .map(RoutineDef.Parameter::mode)
-                    .toList()
-                    .indexOf(RoutineDef.Mode.VARIADIC);
-        }
-        String name = node.name().last().text();
-        return name.matches("jsonb?_extract_path(_text)?")
-                ? 1
-                : name.endsWith("multirange") && node.arguments().size() > 1 ? 0 : -1;
-    }
-
-    /** Adds the casts to domains and polymorphic types. The stored text has the other casts. */
-    private List<Term> routineArguments(FunctionCall node, List<Term> given) {
+    private List<Term> arguments(FunctionCall node, List<Term> given) {
         return IntStream.range(0, given.size())
-                .mapToObj(i -> {
-                    Expression argument = node.arguments().get(i);
-                    Expression value = argument instanceof NamedArgument named ? named.value() : argument;
-                    ColumnDef parameter = bindings.parameters().get(value);
-                    return parameter == null
-                            ? resolve(given.get(i))
-                            : toParameter(implicitRow(value, given.get(i), parameter.type()), parameter);
-                })
+                .mapToObj(i -> converted(node.arguments().get(i), given.get(i)))
                 .toList();
     }
 
-    private static boolean isHypothetical(FunctionCall node) {
-        return !node.withinGroup().isEmpty() && node.name().last().text().matches("(dense_|percent_)?rank|cume_dist");
-    }
-
-    private List<Term> builtInArguments(FunctionCall node, List<Term> given) {
-        if (isHypothetical(node)) {
-            return IntStream.range(0, given.size())
-                    .mapToObj(i -> unify(List.of(term(node.withinGroup().get(i).expression()), given.get(i)))
-                            .get(1))
-                    .toList();
+    /** Returns the argument of a routine, without the forms in which stored SQL writes its implicit conversion. */
+    private Term routineArgument(Expression argument) {
+        Expression node = argument instanceof NamedArgument named ? named.value() : argument;
+        ColumnDef target = tree.of(node).target;
+        if (target == null) {
+            return term(node);
         }
-        List<String> labels = node.arguments().stream()
-                .flatMap(argument ->
-                        argument instanceof NamedArgument named ? Stream.ofNullable(named.name()) : Stream.empty())
-                .map(Identifier::text)
-                .toList();
-        try {
-            List<Term> all = Stream.concat(
-                            given.stream(), node.withinGroup().stream().map(key -> term(key.expression())))
-                    .toList();
-            return arguments(context.resolve(node.name(), placeholders(all), labels), all)
-                    .subList(0, given.size());
-        } catch (TarnException e) {
-            return given.stream().map(this::resolve).toList(); // The analyzer has a rule of its own for this call.
+        if (node instanceof Cast cast) {
+            ColumnDef type = typeOf(cast);
+            if (cast.operand() instanceof FunctionCall call
+                    && call.name().texts().equals(List.of("coalesce"))
+                    && call.arguments().size() == 1
+                    && call.arguments().get(0) instanceof ArrayConstructor array) {
+                return convert(term(array), type);
+            }
+            if (cast.operand() instanceof Cast inner && isSameType(typeOf(inner), type) && type.domain() == null) {
+                return implicitRow(inner.operand(), term(inner), type.type());
+            }
         }
+        return implicitRow(node, term(node), target.type());
     }
 }

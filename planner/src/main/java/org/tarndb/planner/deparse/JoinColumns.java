@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ArraySubquery;
 import org.tarndb.parser.ast.expression.BinaryExpression;
@@ -27,9 +26,8 @@ import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
-import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -39,18 +37,16 @@ import org.tarndb.storage.catalog.ColumnDef;
  * clauses that follow grouping, PostgreSQL prints the computation instead of the name, except within a grouping key.
  */
 final class JoinColumns {
-    private final BindContext context;
-    private final Bindings bindings;
+    private final ResolvedTree tree;
     private final Set<Expression> expanded = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Map<Expression, Expression> equalKeys = new IdentityHashMap<>();
 
-    JoinColumns(BindContext context) {
-        this.context = context;
-        this.bindings = Objects.requireNonNull(context.bindings());
+    JoinColumns(ResolvedTree tree) {
+        this.tree = tree;
     }
 
     private Stream<OutputColumn> find(TableReference item, String label) {
-        return bindings.columnsOf(item).stream().filter(column -> column.label().equals(label));
+        return tree.of(item).columns.stream().filter(column -> column.label().equals(label));
     }
 
     ColumnDef typeOf(TableReference item, String label) {
@@ -60,27 +56,15 @@ final class JoinColumns {
 
     /** Returns the labels of the columns that a join merges. */
     List<String> usingOf(Join join) {
-        return join.natural()
-                ? bindings.columnsOf(join.left()).stream()
-                        .map(OutputColumn::label)
-                        .filter(label -> find(join.right(), label).findAny().isPresent())
-                        .toList()
-                : join.using().stream().map(Identifier::text).toList();
+        return List.copyOf(tree.of(join).merged.keySet());
     }
 
     /** Returns the sides that supply the value of a join's column. */
     List<TableReference> inputs(Join join, String label) {
-        List<TableReference> sides = Stream.of(join.left(), join.right())
-                .filter(side -> find(side, label).findAny().isPresent())
-                .toList();
-        if (sides.size() == 1 || join.type() == Join.Type.FULL) {
-            return sides;
-        }
-        boolean right = join.type() == Join.Type.RIGHT
-                || (join.type() == Join.Type.INNER
-                        && converts(join, join.left(), label)
-                        && !converts(join, join.right(), label));
-        return List.of(right ? join.right() : join.left());
+        return tree.of(join)
+                .merged
+                .getOrDefault(
+                        label, List.of(find(join.left(), label).findAny().isPresent() ? join.left() : join.right()));
     }
 
     private boolean converts(Join join, TableReference side, String label) {
@@ -99,8 +83,10 @@ final class JoinColumns {
     /** Returns the origin of a column name, or null if it belongs to no FROM item. */
     @Nullable
     TableReference origin(QualifiedName name) {
-        TableReference source = bindings.sources().get(name);
-        return source == null ? null : origin(source, name.last().text());
+        TableReference source = tree.of(name).source;
+        return source == null || !tree.of(name).isColumn
+                ? null
+                : origin(source, name.last().text());
     }
 
     boolean computesColumn(Join join) {
@@ -172,11 +158,11 @@ final class JoinColumns {
     }
 
     private boolean isSameValue(Expression key, Expression node) {
-        Expr value = bindings.expressions().get(key);
+        Expr value = tree.of(key).value;
         return value != null
                 && Exprs.usesColumns(value)
-                && value.equals(bindings.expressions().get(node))
-                && Objects.equals(context.domains().of(key), context.domains().of(node));
+                && value.equals(tree.of(node).value)
+                && Objects.equals(tree.domainOf(key), tree.domainOf(node));
     }
 
     private static Stream<Join> joinsIn(TableReference item) {

@@ -33,7 +33,6 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.JsonExpression;
-import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.expression.Window;
@@ -64,12 +63,12 @@ import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.analyzer.ResolvedNode;
+import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.expr.CorrelationRef;
@@ -84,27 +83,17 @@ import org.tarndb.storage.type.SqlType;
 /** The printer of queries and column names. */
 final class QueryDeparser {
     /**
-     * A FROM item with its name in the stored text, and a name that is unique among the enclosing queries.
+     * A FROM item with a name that is unique among the enclosing queries.
      *
      * @param item the FROM item, or null for one that only PostgreSQL's form of the query has
-     * @param stored the name in the stored text, or an empty string if that cannot refer to the item
      * @param labels the columns in the stored text. A label is empty if the query cannot refer to the column, and has a
      *     unique suffix if it repeats an earlier one.
      * @param columns the names to print for those columns
      */
     private record Alias(
-            @Nullable TableReference item,
-            String stored,
-            String printed,
-            int depth,
-            List<String> labels,
-            List<String> columns) {
+            @Nullable TableReference item, String printed, int depth, List<String> labels, List<String> columns) {
         String column(String label) {
             return labels.contains(label) ? columns.get(labels.indexOf(label)) : label;
-        }
-
-        Alias withStored(String name) {
-            return new Alias(item, name, printed, depth, labels, columns);
         }
     }
 
@@ -115,7 +104,7 @@ final class QueryDeparser {
     final JoinColumns joins;
     private final PgNames names;
     private final BindContext context;
-    private final Bindings bindings;
+    private final ResolvedTree tree;
     private final Output out;
     private final @Nullable SchemaObject owner;
     /** The FROM items of the current query and the enclosing ones, outermost first. */
@@ -148,16 +137,16 @@ final class QueryDeparser {
 
     private List<Select.NamedWindow> windows = List.of();
 
-    /** The target of the current query if that is an INSERT, for whose columns the analyzer records no source. */
-    private @Nullable Alias inserted;
+    /** The target of the current DML statement, whose columns EXCLUDED, OLD, NEW and the conflict target also have. */
+    private @Nullable Alias modified;
 
     QueryDeparser(Deparser deparser, BindContext context, Output out, @Nullable SchemaObject owner) {
         this.names = deparser.names();
         this.context = context;
-        this.bindings = Objects.requireNonNull(context.bindings());
+        this.tree = context.tree();
         this.out = out;
         this.owner = owner;
-        this.joins = new JoinColumns(context);
+        this.joins = new JoinColumns(tree);
         this.expressions = new ExpressionDeparser(deparser, context, out, this);
     }
 
@@ -170,10 +159,10 @@ final class QueryDeparser {
         }
         if (source != null) {
             return qualifier(source, qualified) + column;
+        } else if (modified != null && tree.of(name).isColumn) {
+            return names.quote(name.texts().get(0)) + "." + column;
         }
-        if (owner instanceof RoutineDef routine
-                && !bindings.sources().containsKey(name)
-                && aliases.stream().noneMatch(alias -> name.texts().equals(List.of(alias.stored)))) {
+        if (owner instanceof RoutineDef routine && !tree.of(name).isColumn && named(name) == null) {
             List<String> all = name.texts();
             List<String> parts = all.subList(
                     all.size() > 1 && all.get(0).equals(routine.name().name()) ? 1 : 0, all.size());
@@ -182,7 +171,7 @@ final class QueryDeparser {
             }
             return parts.size() == 1 ? parameter(parts.get(0)) : "(" + parameter(parts.get(0)) + ")." + column;
         }
-        if (name.isSimple() && depth > 0 && !bindings.sources().containsKey(name)) {
+        if (name.isSimple() && depth > 0 && !tree.of(name).isColumn) {
             return wholeRow(name, qualified);
         }
         return owner instanceof DomainDef
@@ -192,9 +181,6 @@ final class QueryDeparser {
 
     private @Nullable Alias sourceOf(QualifiedName name) {
         TableReference source = joins.origin(name);
-        if (source == null && inserted != null && bindings.sources().containsKey(name)) {
-            return name.isSimple() || name.texts().get(0).equals(inserted.stored) ? inserted : null;
-        }
         return source == null ? null : aliasFor(source);
     }
 
@@ -215,6 +201,7 @@ final class QueryDeparser {
                     .get(joins.usingOf(join).indexOf(name.last().text()));
         }
         Alias source = sourceOf(name);
+        source = source == null && (omitsQualifiers || tree.of(name).isColumn) ? modified : source;
         return source == null ? name.last().text() : source.column(name.last().text());
     }
 
@@ -256,16 +243,12 @@ final class QueryDeparser {
     }
 
     private void modify(QueryExpression.@Nullable With with, DmlStatement statement, boolean namesMatter) {
-        Map.Entry<NamedTable, WriteTarget> target = context.targets().entrySet().stream()
-                .filter(entry ->
-                        entry.getKey().position().equals(statement.table().position()))
-                .findFirst()
-                .orElseThrow();
+        NamedTable target = (NamedTable) Objects.requireNonNull(tree.of(statement).source);
         nested(() -> {
-            declare(target.getKey());
+            declare(target);
             declare(DmlDeparser.sources(statement));
             with(with);
-            inserted = statement instanceof Insert ? aliasFor(target.getKey()) : null;
+            modified = aliasFor(target);
             insertedRows = statement instanceof Insert insert && insert.source() != null
                     ? clausesOf(insert.source()).body()
                     : null;
@@ -274,15 +257,16 @@ final class QueryDeparser {
                             out,
                             this,
                             expressions,
-                            target.getKey(),
-                            target.getValue().relation())
+                            target,
+                            Objects.requireNonNull(context.targets().get(target))
+                                    .relation())
                     .print(statement);
             if (!statement.returning().isEmpty()) {
                 out.clause(" RETURNING", 1);
                 selectList(
                         targets(statement.returning(), columnsOf(statement)), List.of(), List.of(), false, namesMatter);
             }
-            inserted = null;
+            modified = null;
         });
     }
 
@@ -313,7 +297,7 @@ final class QueryDeparser {
 
     /** Runs a printer in a subquery that has one FROM item, and passes it a unique name for that item. */
     void withAlias(String name, Consumer<String> printer) {
-        nested(() -> printer.accept(add(null, "", name, List.of(), List.of()).printed));
+        nested(() -> printer.accept(add(null, name, List.of(), List.of()).printed));
     }
 
     private List<Target> targets(List<SelectItem> items, List<OutputColumn> columns) {
@@ -339,27 +323,26 @@ final class QueryDeparser {
 
     private List<Expression> references(Alias source, List<OutputColumn> columns, Node place) {
         Iterator<OutputColumn> column = columns.iterator();
-        List<Expression> values = new ArrayList<>();
-        for (String label : source.labels) {
-            if (!label.isEmpty()) {
-                QualifiedName name = Identifiers.qualified(List.of(source.stored, label));
-                ColumnReference value = new ColumnReference(name, place.position());
-                bindings.sources().put(name, source.item);
-                OutputColumn bound = column.next();
-                bindings.expressions().put(value, bound.expr());
-                context.domains().set(value, bound.domain());
-                values.add(value);
-            }
-        }
-        return values;
+        return source.labels.stream()
+                .filter(label -> !label.isEmpty())
+                .map(label -> reference(source.item, label, column.next(), place))
+                .toList();
     }
 
-    /** Returns the innermost FROM item with a name in the stored text, or null. */
+    /** Adds a reference to a column to the tree. */
+    private Expression reference(@Nullable TableReference item, String label, OutputColumn column, Node place) {
+        ColumnReference node = new ColumnReference(QualifiedName.of(Identifiers.of(label)), place.position());
+        tree.of(node.name()).isColumn = true;
+        tree.of(node.name()).source = item;
+        tree.of(node).value = column.expr();
+        tree.of(node).domain = column.domain();
+        return node;
+    }
+
+    /** Returns the FROM item that the name of a whole row denotes, or null. */
     private @Nullable Alias named(QualifiedName name) {
-        return aliases.stream()
-                .filter(alias -> alias.stored.equals(name.last().text()))
-                .reduce((outer, inner) -> inner)
-                .orElse(null);
+        ResolvedNode node = tree.of(name);
+        return node.source == null || node.isColumn ? null : aliasFor(node.source);
     }
 
     String wholeRow(QualifiedName table, boolean qualified) {
@@ -367,7 +350,7 @@ final class QueryDeparser {
         if (source == null) {
             return names.quote(table.last().text()) + (depth == 0 ? ".*" : "");
         }
-        return bindings.scalarFunctions().contains(source.item)
+        return tree.of(table).isScalar
                 ? qualifier(source, qualified) + names.quote(source.columns.get(0))
                 : names.quote(source.printed) + ".*";
     }
@@ -383,7 +366,7 @@ final class QueryDeparser {
     }
 
     List<OutputColumn> columnsOf(Node node) {
-        return bindings.columnsOf(node);
+        return tree.of(node).columns;
     }
 
     void subquery(Query query, boolean namesMatter) {
@@ -436,18 +419,16 @@ final class QueryDeparser {
             values((Values) clauses.body(), targets, labels, columns, sortsByExpression);
         }
         if (!clauses.orderBy().isEmpty()) {
-            List<String> outputLabels =
-                    columns.stream().map(OutputColumn::label).toList();
             Set<Integer> sorted = new HashSet<>();
             List<SortItem> keys =
                     distinct(clauses.orderBy(), item -> resolve(item.expression(), targets), targets).stream()
                             .filter(item -> {
-                                int position = position(item.expression(), outputLabels);
+                                int position = tree.of(item.expression()).output;
                                 return position < 0 || sorted.add(position);
                             })
                             .toList();
             out.clause(" ORDER BY ", 1).list(keys, ", ", item -> {
-                int position = position(item.expression(), outputLabels);
+                int position = tree.of(item.expression()).output;
                 if (position >= 0 && targets.isEmpty()) {
                     out.add(Integer.toString(position + 1));
                 } else {
@@ -468,7 +449,7 @@ final class QueryDeparser {
 
     /** Passes the clauses of a grouped query to {@link JoinColumns#group}. */
     private void group(Select select, List<SortItem> order, List<Target> targets) {
-        List<FunctionCall> aggregates = bindings.aggregates().get(select);
+        List<FunctionCall> aggregates = tree.of(select).aggregates;
         if (aggregates == null) {
             return;
         }
@@ -485,7 +466,7 @@ final class QueryDeparser {
                 .flatMap(QueryDeparser::flatten)
                 .flatMap(element -> setsOf(element).stream())
                 .flatMap(set -> set.expressions().stream())
-                .map(key -> resolveGrouped(key, targets))
+                .map(key -> resolve(key, targets))
                 .toList();
         joins.group(select, aggregates, keys, results);
     }
@@ -564,9 +545,7 @@ final class QueryDeparser {
         if (join != null) {
             int first = aliases.size();
             declare(join);
-            List<Alias> inner = aliases.subList(first, aliases.size());
-            hidden.put(join, List.copyOf(inner));
-            inner.replaceAll(child -> child.withStored(""));
+            hidden.put(join, List.copyOf(aliases.subList(first, aliases.size())));
             // The query cannot refer to the columns that the joined tables have gained.
             List<Expr> selected = selectedBy((DerivedTable) item);
             Iterator<OutputColumn> column = columnsOf(join).iterator();
@@ -586,7 +565,7 @@ final class QueryDeparser {
             }
         }
         makeUnique(columns, labels, using, reservedNames.getOrDefault(item, Set.of()));
-        add(item, stored, written > 0 || item instanceof TableFunction ? stored : ownName(item), labels, columns);
+        add(item, written > 0 || item instanceof TableFunction ? stored : ownName(item), labels, columns);
     }
 
     private String storedName(TableReference item) {
@@ -594,10 +573,9 @@ final class QueryDeparser {
         return alias != null ? alias.name().text() : ownName(item);
     }
 
-    private Alias add(
-            @Nullable TableReference item, String stored, String name, List<String> labels, List<String> columns) {
+    private Alias add(@Nullable TableReference item, String name, List<String> labels, List<String> columns) {
         Set<String> taken = aliases.stream().map(Alias::printed).collect(Collectors.toSet());
-        aliases.add(new Alias(item, stored, unique(name, taken::contains), depth, labels, columns));
+        aliases.add(new Alias(item, unique(name, taken::contains), depth, labels, columns));
         return aliases.get(aliases.size() - 1);
     }
 
@@ -606,9 +584,8 @@ final class QueryDeparser {
             List<String> columns, List<String> labels, Map<String, String> using, Set<String> reserved) {
         // After a rename, a column of a subquery could capture the name of an outer computed column.
         Map<String, String> outer = new HashMap<>();
-        bindings.expressions().forEach((node, value) -> {
-            if (value instanceof CorrelationRef
-                    && node instanceof ColumnReference column
+        tree.find(ColumnReference.class).forEach(column -> {
+            if (tree.of(column).value instanceof CorrelationRef
                     && joins.origin(column.name()) instanceof Join join
                     && usingNames.containsKey(join)) {
                 outer.put(columnName(column.name()), column.name().last().text());
@@ -686,10 +663,7 @@ final class QueryDeparser {
         return ((Select) join.query())
                 .items().stream()
                         .flatMap(item -> item instanceof SelectExpression selected
-                                ? Stream.of(
-                                        selected.alias() == null
-                                                ? bindings.expressions().get(selected.expression())
-                                                : null)
+                                ? Stream.of(selected.alias() == null ? tree.of(selected.expression()).value : null)
                                 : OutputColumn.exprs(columnsOf(item)).stream())
                         .toList();
     }
@@ -756,7 +730,7 @@ final class QueryDeparser {
         SqlPrinter.rewrite(reader.query(), new SqlRewriter() {
             @Override
             public NamedTable table(NamedTable table) {
-                found[0] |= bindings.commonTables().get(table) == other;
+                found[0] |= tree.of(table).commonTable == other;
                 return table;
             }
         });
@@ -771,23 +745,20 @@ final class QueryDeparser {
     private List<Target> declareValues(QueryExpression clauses, List<OutputColumn> columns) {
         List<String> labels = columns.stream().map(OutputColumn::label).toList();
         DerivedTable item = new DerivedTable(false, clauses.body(), null, null, clauses.position());
-        add(item, "", "*VALUES*", labels, labels);
+        add(item, "*VALUES*", labels, labels);
         clauses.orderBy()
                 .forEach(key -> SqlPrinter.rewrite(key.expression(), new SqlRewriter() {
                     @Override
                     public QualifiedName column(QualifiedName name) {
-                        if (name.isSimple() && labels.contains(name.last().text())) {
-                            bindings.sources().putIfAbsent(name, item);
+                        if (name.isSimple() && labels.contains(name.last().text()) && tree.of(name).source == null) {
+                            tree.of(name).isColumn = true;
+                            tree.of(name).source = item;
                         }
                         return name;
                     }
                 }));
-        return labels.stream()
-                .map(label -> {
-                    QualifiedName name = QualifiedName.of(Identifiers.of(label));
-                    bindings.sources().put(name, item);
-                    return new Target(new ColumnReference(name, item.position()), label);
-                })
+        return columns.stream()
+                .map(column -> new Target(reference(item, column.label(), column, item), column.label()))
                 .toList();
     }
 
@@ -874,11 +845,10 @@ final class QueryDeparser {
         for (int i = 0; i < targets.size(); i++) {
             Expression value = joins.shown(targets.get(i).value);
             String label = labels.isEmpty() ? targets.get(i).label : labels.get(i);
-            String implied = value instanceof ColumnReference column
-                            && isColumn(value)
-                            && bindings.sources().containsKey(column.name())
-                    ? columnName(column.name())
-                    : namesMatter ? null : "?column?";
+            String implied =
+                    value instanceof ColumnReference column && isColumn(value) && tree.of(column.name()).isColumn
+                            ? columnName(column.name())
+                            : namesMatter ? null : "?column?";
             String printed = value instanceof FieldSelection field ? columnOf(field, false) : null;
             boolean isBare =
                     label.equals(implied) || (printed != null && ("." + printed).endsWith("." + names.quote(label)));
@@ -908,26 +878,10 @@ final class QueryDeparser {
         }
     }
 
-    /** Returns the position of the output that a number or a name denotes, or -1. */
-    private static int position(Expression key, List<String> labels) {
-        return key instanceof Literal.ExactNumber number && number.integer()
-                ? number.value().intValue() - 1
-                : key instanceof ColumnReference column && column.name().isSimple()
-                        ? labels.indexOf(column.name().last().text())
-                        : -1;
-    }
-
     /** Returns the select list expression that a key refers to by name or position, or else the key itself. */
-    private static Expression resolve(Expression key, List<Target> targets) {
-        int position = position(key, targets.stream().map(Target::label).toList());
+    private Expression resolve(Expression key, List<Target> targets) {
+        int position = tree.of(key).output;
         return position < 0 || position >= targets.size() ? key : targets.get(position).value;
-    }
-
-    /** Resolves a grouping key, in which an input column hides an output. */
-    private Expression resolveGrouped(Expression key, List<Target> targets) {
-        return key instanceof ColumnReference column && bindings.sources().containsKey(column.name())
-                ? key
-                : resolve(key, targets);
     }
 
     /** Removes the items whose key repeats an earlier one. */
@@ -998,12 +952,15 @@ final class QueryDeparser {
                 + names.quote(source.column(node.field().text()));
     }
 
+    boolean isWholeRow(Expression node) {
+        return node instanceof WholeRow || rowSource(node) != null;
+    }
+
     /** Returns the FROM item whose whole row an expression is, or null. */
     private @Nullable Alias rowSource(Expression node) {
         return node instanceof WholeRow whole
                 ? named(whole.table())
-                : node instanceof ColumnReference column
-                                && column(column.name(), false).endsWith("*")
+                : node instanceof ColumnReference column && !tree.of(column.name()).isScalar
                         ? named(column.name())
                         : null;
     }
@@ -1012,7 +969,7 @@ final class QueryDeparser {
     boolean isVariable(QualifiedName name) {
         return owner instanceof DomainDef
                 || (owner instanceof RoutineDef
-                        && !bindings.sources().containsKey(name)
+                        && !tree.of(name).isColumn
                         && !column(name, false).startsWith("("));
     }
 
@@ -1040,13 +997,12 @@ final class QueryDeparser {
                 return elements.stream()
                         .filter(other -> !(other instanceof GroupingElement.GroupingSet key)
                                 || key.expressions().size() != 1
-                                || seen.add(
-                                        keyText(resolveGrouped(key.expressions().get(0), targets))))
+                                || seen.add(keyText(resolve(key.expressions().get(0), targets))))
                         .toList();
             }
             keys.addAll(set.expressions());
         }
-        return distinct(keys, key -> resolveGrouped(key, targets), targets).stream()
+        return distinct(keys, key -> resolve(key, targets), targets).stream()
                 .<GroupingElement>map(key -> new GroupingElement.GroupingSet(List.of(key), key.position()))
                 .toList();
     }
@@ -1059,10 +1015,10 @@ final class QueryDeparser {
 
     private void grouping(GroupingElement element, List<Target> targets, boolean mayOmitParentheses) {
         if (element instanceof GroupingElement.GroupingSet set) {
-            List<Expression> keys = distinct(set.expressions(), key -> resolveGrouped(key, targets), targets);
+            List<Expression> keys = distinct(set.expressions(), key -> resolve(key, targets), targets);
             boolean bare = mayOmitParentheses && keys.size() == 1;
             out.add(bare ? "" : "(")
-                    .list(keys, ", ", key -> expressions.key(resolveGrouped(key, targets)))
+                    .list(keys, ", ", key -> expressions.key(resolve(key, targets)))
                     .add(bare ? "" : ")");
         } else if (element instanceof GroupingElement.GroupingSets sets) {
             out.add("GROUPING SETS (")
@@ -1171,12 +1127,11 @@ final class QueryDeparser {
                 if (name == null) {
                     return node;
                 }
-                TableReference source = bindings.sources().get(name);
+                TableReference source = tree.of(name).source;
                 while (source instanceof Join join) {
                     source = join.left();
                 }
-                Alias item =
-                        source != null ? aliasFor(source) : bindings.sources().containsKey(name) ? null : named(name);
+                Alias item = source == null ? null : aliasFor(source);
                 lateral[0] |= item != null && item.depth == depth;
                 return node;
             }
@@ -1188,7 +1143,7 @@ final class QueryDeparser {
     private List<TableFunction> calls(TableFunction function) {
         Predicate<TableFunction> isUnnest = call -> call.name().last().text().equals("unnest")
                 && call.alias() == null
-                && context.coercer().routineOf(call.name()) == null;
+                && tree.routineOf(call.name()) == null;
         if (function.rowsFrom().isEmpty()) {
             return function.items();
         }
@@ -1293,7 +1248,7 @@ final class QueryDeparser {
                                     .filter(alias -> !(alias.item instanceof TableFunction
                                             || alias.item instanceof JsonTable
                                             || (alias.item != null && joinOf(alias.item) != null)
-                                            || bindings.commonTables().containsKey(alias.item)))
+                                            || (alias.item != null && tree.of(alias.item).commonTable != null)))
                             : lock.tables().stream()
                                     .flatMap(name -> items.stream()
                                             .filter(alias -> alias.item != null

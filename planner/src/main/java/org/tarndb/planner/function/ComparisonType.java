@@ -4,12 +4,14 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
+import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -73,6 +75,43 @@ public record ComparisonType(SqlType target) {
             return left.dependsOnZone() || right.dependsOnZone() ? SqlType.TIMESTAMP_TZ : SqlType.TIMESTAMP;
         }
         return a.isTimeOfDay() && b.isTimeOfDay() ? SqlType.TIME_TZ : commonNested(left, right);
+    }
+
+    /**
+     * Returns the operand types of PostgreSQL's comparison operator for two types. Some operators take two types of one
+     * family. A plan needs none of these conversions.
+     */
+    public static List<SqlType> operandTypes(SqlType left, SqlType right) {
+        SqlType a = left.kind() == TypeKind.UNKNOWN ? right : left;
+        SqlType b = right.kind() == TypeKind.UNKNOWN ? left : right;
+        return a.equals(SystemType.XID)
+                ? List.of(a, b.equals(SqlType.SMALLINT) ? SqlType.INTEGER : b)
+                : List.of(operandType(a, a, b), operandType(b, a, b));
+    }
+
+    private static SqlType operandType(SqlType own, SqlType left, SqlType right) {
+        TypeKind a = left.kind();
+        TypeKind b = right.kind();
+        if ((a.isDateTime() && b.isDateTime()) || (left.isVector() && left.equals(right)) || a == TypeKind.ROW) {
+            return own;
+        } else if (a == TypeKind.UNKNOWN) {
+            return SqlType.TEXT;
+        } else if (a.isNamedOid() || b.isNamedOid()) {
+            return SqlType.OID;
+        } else if (a.isNumeric() && b.isNumeric() && !left.equals(SqlType.OID) && !right.equals(SqlType.OID)) {
+            return own.kind().isApproximate() || (a.isInteger() && b.isInteger()) ? own : common(left, right);
+        } else if (Stream.of(left, right).allMatch(type -> type.kind().isCharacter() || ExtensionType.isString(type))) {
+            SqlType common = common(left, right);
+            return common.equals(SqlType.TEXT)
+                            && (own.equals(SqlType.NAME) || (own.equals(SqlType.BYTE_CHAR) && left.equals(right)))
+                    ? own
+                    : common;
+        } else if (a.isNetwork() || a == TypeKind.VARBIT || b == TypeKind.VARBIT) {
+            return SqlType.of(a.isNetwork() ? TypeKind.INET : TypeKind.VARBIT);
+        }
+        return a == TypeKind.INTERVAL || b == TypeKind.INTERVAL
+                ? SqlType.INTERVAL
+                : Objects.requireNonNullElse(Coercions.findCommonType(List.of(left, right)), own);
     }
 
     private static SqlType commonNested(SqlType left, SqlType right) {

@@ -90,6 +90,32 @@ public record ResolvedCall(
         };
     }
 
+    /** Returns the declared type of an argument, or {@code unknown} if the parameter takes the given type as it is. */
+    public SqlType parameterType(int position, SqlType given) {
+        DeclaredType declared = definition.signature().typeOf(positions.isEmpty() ? position : positions.get(position));
+        if (declared instanceof DeclaredType.Concrete concrete) {
+            return given.isVector() && given.unconstrained().equals(concrete.type()) ? given : concrete.type();
+        }
+        SqlType actual = argumentTypes.get(position);
+        return switch ((DeclaredType.Pseudo) declared) {
+            case ANY -> SqlType.UNKNOWN;
+            case ANYELEMENT, ANYNONARRAY, ANYENUM -> given.equals(SqlType.UNKNOWN) ? actual : SqlType.UNKNOWN;
+            case ANYCOMPATIBLEARRAY -> actual.unconstrained();
+            default -> actual;
+        };
+    }
+
+    /** Returns the position from which PostgreSQL collects the arguments in an array, or -1. */
+    public int variadicStart() {
+        Signature signature = definition.signature();
+        int last = signature.parameters().size() - 1;
+        return signature.variadic()
+                        && argumentTypes.size() > 1
+                        && signature.typeOf(last) instanceof DeclaredType.Concrete
+                ? last
+                : -1;
+    }
+
     /** Returns the intrinsic that implements the overload, or else its definition. */
     public Function function() {
         return definition.implementation(Object.class) instanceof Intrinsic intrinsic ? intrinsic : definition;

@@ -96,6 +96,8 @@ public final class DmlPlanner {
         this.reference = new NamedTable(
                 qualified, null, alias == null ? null : new TableAlias(alias, List.of(), position), position);
         planner.context().targets().put(reference, relation);
+        planner.context().tree().addRelation(name, relation.relation().name());
+        planner.context().tree().record(node).source = reference;
     }
 
     private static Set<Event> eventsOf(DmlStatement node) {
@@ -137,7 +139,7 @@ public final class DmlPlanner {
     }
 
     private TableModify insert(Insert node) {
-        RowScope row = relation.scope(node.alias());
+        RowScope row = relation.scope(reference, List.of());
         ModifyScope scope = new ModifyScope(row, row.relations().get(0));
         Query query = node.source();
         Plan source = null;
@@ -326,7 +328,7 @@ public final class DmlPlanner {
                     .stream()
                     .map(column -> column.map(scope::afterChange))
                     .toList();
-            planner.context().recordColumns(statement, returning);
+            planner.context().tree().record(statement).columns = returning;
         }
     }
 
@@ -360,7 +362,7 @@ public final class DmlPlanner {
     /** Records the privileges on the target. As in PostgreSQL, SELECT is required only to use its columns. */
     private void requirePrivileges() {
         actions.forEach(this::requirePrivilege);
-        if (planner.context().references().readsColumnsOf(relation.relation().name())
+        if (planner.context().tree().readsColumnsOf(relation.relation().name())
                 || actions.stream().allMatch(action -> action.kind() == Action.Kind.NOTHING)) {
             require(Privilege.SELECT);
         }

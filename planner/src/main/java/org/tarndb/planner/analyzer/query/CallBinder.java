@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer.query;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.tarndb.parser.ast.expression.Expression;
@@ -12,8 +13,11 @@ import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.planner.analyzer.AggregateBinder;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.RoutineBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -23,6 +27,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ExtensionType;
@@ -41,7 +46,8 @@ final class CallBinder {
     BoundCall bind(FunctionCall node, CallKind kind) {
         ExpressionBinder binder = argumentScope(kind).binder();
         RoutineBinder stored = node.withinGroup().isEmpty() ? RoutineBinder.of(context, node) : null;
-        List<Expr> arguments = binder.bindOperands(RoutineBinder.values(node));
+        List<Expression> nodes = new ArrayList<>(RoutineBinder.values(node));
+        List<Expr> arguments = binder.bindOperands(nodes);
         RoutineBinder.Bound routine = stored == null ? null : stored.bind(arguments, false);
         if (routine != null && !routine.routine().definition().isAggregate()) {
             checkClauses(node, routine.call().definition().kind());
@@ -66,7 +72,10 @@ final class CallBinder {
             arguments.replaceAll(argument -> context.parameters().inferFrom(argument, SqlType.TEXT));
         }
         int directArgumentCount = arguments.size();
-        node.withinGroup().forEach(item -> arguments.add(binder.bindOperand(item.expression())));
+        for (SortItem key : node.withinGroup()) {
+            nodes.add(key.expression());
+            arguments.add(binder.bindOperand(key.expression()));
+        }
         // A user-defined aggregate accepts the same clauses as array_agg over the row of its arguments.
         List<Expr> inputs = routine == null
                 ? arguments
@@ -77,7 +86,7 @@ final class CallBinder {
                 routine == null ? context.resolve(node.name(), inputs, names) : context.resolve("array_agg", inputs);
         checkClauses(node, function.definition().kind());
         if (routine == null) {
-            binder.inferDomains(function, RoutineBinder.values(node), arguments);
+            binder.resolveArguments(function, nodes, arguments);
         }
         // A hypothetical-set aggregate, such as rank(5) WITHIN GROUP (...), shares its name with a window function.
         boolean hypothetical = directArgumentCount > 0
@@ -152,6 +161,17 @@ final class CallBinder {
                     context.coercer().unify("WITHIN GROUP", List.of(arguments.get(keys + i), arguments.get(i)));
             unified.set(keys + i, pair.get(0));
             unified.set(i, pair.get(1));
+            ResolvedTree tree = context.tree();
+            if (tree.isComplete()) {
+                List<Expression> nodes = List.of(
+                        node.withinGroup().get(i).expression(), node.arguments().get(i));
+                ColumnDef common = ParameterTypes.declaration(pair.get(0).type())
+                        .withDomain(DomainBinder.unify(
+                                Arrays.asList(arguments.get(keys + i), arguments.get(i)),
+                                Arrays.asList(tree.domainOf(nodes.get(0)), tree.domainOf(nodes.get(1))),
+                                context));
+                nodes.forEach(value -> tree.of(value).target = common);
+            }
         }
         return unified;
     }

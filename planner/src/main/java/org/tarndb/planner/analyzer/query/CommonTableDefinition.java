@@ -18,7 +18,6 @@ import org.tarndb.parser.ast.query.QueryExpression.CommonTable;
 import org.tarndb.parser.ast.query.QueryExpression.With;
 import org.tarndb.parser.ast.query.SetOperation;
 import org.tarndb.planner.algebra.OperatorRel;
-import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
@@ -149,10 +148,7 @@ final class CommonTableDefinition {
 
     /** Returns the rows for a reference in FROM. */
     AnalyzedQuery read(NamedTable reference, Environment reader) {
-        Bindings bindings = environment.context().bindings();
-        if (bindings != null) {
-            bindings.commonTables().put(reference, node);
-        }
+        environment.context().tree().record(reference).commonTable = node;
         analyze();
         if (result == null) {
             return readWorkTable(reference, reader);
@@ -231,7 +227,7 @@ final class CommonTableDefinition {
                 mayRecurse && body instanceof SetOperation union && union.operator() == SetOperation.Operator.UNION
                         ? analyzeUnion(union, inner)
                         : new QueryAnalyzer(inner).analyzeTyped(body);
-        environment.context().recordColumns(node.query(), query.columns());
+        environment.context().tree().record(node.query()).columns = query.columns();
         result = AnalyzedQuery.of(
                 scope(query, outside, inner).toRel(environment.subqueries()),
                 OutputColumn.columns(RowScope.rename(query.columns(), node.columns())));

@@ -5,8 +5,9 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -25,6 +26,7 @@ import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SetOperation;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
@@ -35,7 +37,6 @@ import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionDomains;
 import org.tarndb.planner.analyzer.JoinTree;
@@ -54,7 +55,6 @@ import org.tarndb.planner.exec.scan.ParameterScan;
 import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.scan.UnpopulatedScan;
 import org.tarndb.planner.expr.Coalesce;
-import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -104,15 +104,8 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         environment.context().enter();
         try {
             FromItem analyzed = item.accept(this);
-            environment
-                    .context()
-                    .recordColumns(item, Objects.requireNonNull(analyzed.row().columns(null)));
-            Bindings bindings = environment.context().bindings();
-            if (bindings != null
-                    && item instanceof TableFunction
-                    && analyzed.row().relations().get(0).isScalar()) {
-                bindings.scalarFunctions().add(item);
-            }
+            environment.context().tree().record(item).columns =
+                    Objects.requireNonNull(analyzed.row().columns(null));
             return analyzed;
         } finally {
             environment.context().exit();
@@ -146,7 +139,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         NameResolver names =
                 version == null ? current : new NameResolver(version.view().catalog(), current.path());
         ObjectName name = names.resolve(node.name());
-        environment.context().references().add(node, name);
+        environment.context().tree().addRelation(node.name(), name);
         VirtualTable system = compilation.sources().findSystemView(name);
         if (system != null) {
             locks.reject(
@@ -320,7 +313,13 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
     @Override
     public FromItem visitDerivedTable(DerivedTable node) {
         if (node.join() != null) {
-            environment.context().references().addJoinList(((Select) node.query()).items());
+            for (SelectItem item : ((Select) node.query()).items()) {
+                environment
+                        .context()
+                        .tree()
+                        .record(item instanceof SelectItem.SelectExpression column ? column.expression() : item)
+                        .isListed = true;
+            }
         }
         String label = node.alias() == null ? null : node.alias().name().text();
         LockClauses inner = node.join() == null ? locks.forSubquery(label) : locks.forAliasedJoin();
@@ -331,9 +330,6 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                 new QueryAnalyzer(node.lateral() ? lateral : environment, inner).analyzeTyped(node.query());
         if (node.join() != null) {
             locks.skip(label, "a join");
-            IntStream.range(0, query.columns().size())
-                    .filter(i -> !(query.columns().get(i).expr() instanceof ColumnRef))
-                    .forEach(environment.context().references().computedColumns(node)::add);
         }
         FromItem item = FromItem.of(query, node.alias(), null, node, environment);
         if (node.lateral()
@@ -492,10 +488,11 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
     private Expr mergeColumns(
             Join node, RowScope row, List<OutputColumn> leftColumns, List<OutputColumn> rightColumns) {
         BindContext context = environment.context();
-        Set<String> seen = new HashSet<>();
+        Map<String, List<TableReference>> inputs = new LinkedHashMap<>();
+        context.tree().record(node).merged = inputs;
         List<Expr> equalities = new ArrayList<>();
         for (Identifier name : node.natural() ? commonNames(leftColumns, rightColumns, node) : node.using()) {
-            if (!seen.add(name.text())) {
+            if (inputs.containsKey(name.text())) {
                 throw errorAt(
                         name,
                         ErrorCode.DUPLICATE_COLUMN,
@@ -511,16 +508,17 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
             DomainDef.Use domain = ExpressionDomains.common(Stream.of(left.domain(), right.domain()));
             Predicate<OutputColumn> hasCommonType =
                     side -> side.expr().type().equals(unified.get(0).type()) && Objects.equals(side.domain(), domain);
-            OutputColumn merged = switch (node.type()) {
-                case FULL ->
-                    OutputColumn.of(
-                            name.text(), new Coalesce(unified, unified.get(0).type()));
-                case RIGHT -> right.withExpr(unified.get(1));
-                case LEFT -> left.withExpr(unified.get(0));
-                // Equal values can differ, as 1 and 1.0 do. PostgreSQL prefers the one that needs no conversion.
-                default ->
-                    !hasCommonType.test(left) && hasCommonType.test(right) ? right : left.withExpr(unified.get(0));
-            };
+            // Equal values can differ, as 1 and 1.0 do. PostgreSQL prefers the one that needs no conversion.
+            boolean fromRight = node.type() == Join.Type.RIGHT
+                    || (node.type() != Join.Type.LEFT && !hasCommonType.test(left) && hasCommonType.test(right));
+            boolean full = node.type() == Join.Type.FULL;
+            OutputColumn merged = full
+                    ? OutputColumn.of(
+                            name.text(), new Coalesce(unified, unified.get(0).type()))
+                    : fromRight ? right.withExpr(unified.get(1)) : left.withExpr(unified.get(0));
+            inputs.put(
+                    name.text(),
+                    full ? List.of(node.left(), node.right()) : List.of(fromRight ? node.right() : node.left()));
             row.merge(node, left, right, merged.withDomain(domain), equalities.size());
             equalities.add(equality);
         }
@@ -544,7 +542,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                     ErrorCode.UNDEFINED_COLUMN,
                     "column \"" + name + "\" specified in USING clause does not exist in " + side + " table");
         }
-        environment.context().references().add(column);
+        environment.context().tree().addColumn(column, name);
         return column;
     }
 }

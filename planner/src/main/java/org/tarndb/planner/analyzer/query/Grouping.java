@@ -15,7 +15,7 @@ import org.tarndb.parser.ast.query.Select;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.Projection;
-import org.tarndb.planner.analyzer.References;
+import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.RowScope.Relation;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -24,6 +24,8 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 
@@ -116,19 +118,19 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
      * Checks that expressions have one value per group. A column of a table whose primary key is grouped has one, and
      * becomes an additional key of the returned grouping.
      */
-    Grouping cover(List<Expr> exprs, RowScope row, Node query, References references) {
+    Grouping cover(List<Expr> exprs, RowScope row, Node query, ResolvedTree tree) {
         Grouping result = this;
         for (Expr expr : exprs) {
             if (!result.keys.contains(expr)) {
                 result = expr instanceof ColumnRef column && column.index() < row.width()
-                        ? result.withDependent(column, row, query, references)
-                        : result.cover(Exprs.children(expr), row, query, references);
+                        ? result.withDependent(column, row, query, tree)
+                        : result.cover(Exprs.children(expr), row, query, tree);
             }
         }
         return result;
     }
 
-    private Grouping withDependent(ColumnRef column, RowScope row, Node query, References references) {
+    private Grouping withDependent(ColumnRef column, RowScope row, Node query, ResolvedTree tree) {
         Relation relation = row.relations().stream()
                 .filter(item -> item.hidden().contains(column)
                         || OutputColumn.exprs(item.columns()).contains(column))
@@ -151,7 +153,7 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
                     "column \"" + (relation.name() == null ? "" : relation.name() + ".") + label
                             + "\" must appear in the GROUP BY clause or be used in an aggregate function");
         }
-        references.groupedByKey().add(table);
+        tree.use(ObjectAddress.index(table.primaryKeyIndex()).as(ObjectKind.CONSTRAINT));
         return new Grouping(
                 Stream.concat(keys.stream(), Stream.of(column)).toList(),
                 sets.stream().map(set -> set.set(keys.size())).toList());

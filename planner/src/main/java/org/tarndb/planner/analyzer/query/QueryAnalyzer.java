@@ -78,7 +78,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         environment.context().enter();
         try {
             AnalyzedQuery analyzed = query.accept(this);
-            environment.context().recordColumns(query, analyzed.columns());
+            environment.context().tree().record(query).columns = analyzed.columns();
             return analyzed;
         } catch (TarnException e) {
             throw StatementErrors.locate(query, e);
@@ -150,8 +150,10 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
                 rows,
                 i -> "column" + (i + 1),
                 i -> expanded.stream()
-                        .map(row ->
-                                environment.context().domains().of(row.values().get(i))));
+                        .map(row -> environment
+                                .context()
+                                .tree()
+                                .domainOf(row.values().get(i))));
         if (!inherited.isMergeable(new JoinTree(), rows.size() == 1 ? rows.get(0) : List.of())) {
             return AnalyzedQuery.of(environment.compilation().values(rows), columns);
         }

@@ -1,6 +1,7 @@
 package org.tarndb.planner.analyzer.query;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -8,10 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.query.Query;
-import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -68,9 +69,10 @@ record QueryScope(
     @Override
     public @Nullable OutputColumn column(QualifiedName name) {
         OutputColumn column = row.column(name);
-        Bindings bindings = environment.context().bindings();
-        if (bindings != null && column != null) {
-            bindings.sources().put(name, row.sourceOf(name, column));
+        ResolvedTree tree = environment.context().tree();
+        if (column != null && tree.isComplete()) {
+            tree.of(name).isColumn = true;
+            tree.of(name).source = row.sourceOf(name, column);
         }
         if (column == null && name.isSimple()) {
             column = RowScope.find(aliases, name.last());
@@ -86,6 +88,12 @@ record QueryScope(
     @Override
     public @Nullable List<OutputColumn> columns(@Nullable QualifiedName relation) {
         List<OutputColumn> columns = row.columns(relation);
+        ResolvedTree tree = environment.context().tree();
+        if (columns != null && relation != null && tree.isComplete()) {
+            RowScope.Relation item = Objects.requireNonNull(row.relation(relation));
+            tree.of(relation).source = item.source();
+            tree.of(relation).isScalar = item.isScalar();
+        }
         OuterRow outer = environment.outer();
         if (columns != null || outer == null || relation == null) {
             return columns;

@@ -17,16 +17,16 @@ import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.QueryExpression.RowLimit;
 import org.tarndb.parser.ast.query.Select;
-import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.LockClauses;
 import org.tarndb.planner.analyzer.OutputColumn;
-import org.tarndb.planner.analyzer.References;
+import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.Unprintable;
 import org.tarndb.planner.analyzer.query.AnalyzedQuery.Source;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
@@ -209,29 +209,31 @@ final class SelectAnalyzer {
         recordAggregates();
         grouping.rejectOmittedOuterKeys(needed, select);
         pipeline.aggregate(
-                grouping.cover(needed, from.row(), select, environment.context().references()));
+                grouping.cover(needed, from.row(), select, environment.context().tree()));
     }
 
     /** Records the facts about aggregates that storing and printing the query need. */
     private void recordAggregates() {
-        Bindings bindings = environment.context().bindings();
-        if (bindings != null) {
-            bindings.aggregates().put(select, calls.aggregates());
+        ResolvedTree tree = environment.context().tree();
+        if (!tree.isComplete()) {
+            return;
         }
-        References references = environment.context().references();
+        tree.of(select).aggregates = calls.aggregates();
         for (RowScope.Relation item : from.row().relations()) {
             // PostgreSQL prints these values with the names of the joined tables, which the alias hides.
             if (item.source() instanceof DerivedTable derived && derived.join() != null) {
                 List<Expr> columns = OutputColumn.exprs(item.columns());
+                List<Expr> joined = OutputColumn.exprs(tree.of(derived.query()).columns);
                 Predicate<Expr> isComputed = value -> value instanceof RowValue
                         ? environment.context().coercer().isWholeRow(value)
                                 && Exprs.children(value).equals(columns)
                         : item.hidden().contains(value)
-                                || references.computedColumns(derived).contains(columns.indexOf(value));
+                                || (columns.contains(value)
+                                        && !(joined.get(columns.indexOf(value)) instanceof ColumnRef));
                 if (calls.ofKind(CallKind.AGGREGATE, CallKind.GROUPING).stream()
                         .flatMap(call -> call.inputs().stream())
                         .anyMatch(input -> Exprs.contains(input, isComputed))) {
-                    references.setUnprintable(Unprintable.AGGREGATED_JOIN);
+                    tree.setUnprintable(Unprintable.AGGREGATED_JOIN);
                 }
             }
         }

@@ -86,9 +86,11 @@ final class SelectList {
 
     /** Returns the index of the item that a label or position denotes, or -1. */
     private int referencedItem(Expression node, String clause) {
-        return node instanceof ColumnReference column && column.name().isSimple()
+        int index = node instanceof ColumnReference column && column.name().isSimple()
                 ? indexOf(column.name().last(), clause)
                 : position(node, clause);
+        scope.environment().context().tree().record(node).output = index;
+        return index;
     }
 
     /** Returns an item for use as a key, which fixes its type. */

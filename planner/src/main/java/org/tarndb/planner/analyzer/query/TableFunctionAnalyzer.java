@@ -18,6 +18,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.ExpressionDomains;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.SnapshotArguments;
@@ -160,13 +161,11 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
                                 .withDomain(
                                         routine != null
                                                 ? routine.result().domain()
-                                                : environment
-                                                        .context()
-                                                        .domains()
-                                                        .ofCall(
-                                                                name,
-                                                                call.arguments(),
-                                                                column.type().kind())));
+                                                : ExpressionDomains.ofCall(
+                                                        name,
+                                                        call.arguments(),
+                                                        column.type().kind(),
+                                                        environment.context().tree())));
             }
         }
         if (node.withOrdinality()) {
@@ -210,7 +209,7 @@ record TableFunctionAnalyzer(Environment environment, TableFunction node) {
         // A column definition list can give domains to the records of any function. A routine checks its own result.
         return checked.equals(row)
                         && row.type().isPseudoType()
-                        && context.coercer().routineOf(call.name()) == null
+                        && context.tree().routineOf(call.name()) == null
                 ? DomainBinder.checkFields(row, SqlType.UNKNOWN, context)
                 : checked;
     }

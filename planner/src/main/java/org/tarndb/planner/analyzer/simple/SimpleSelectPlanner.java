@@ -123,7 +123,7 @@ public final class SimpleSelectPlanner {
                 || !table.isPopulated()) {
             return null;
         }
-        context.references().add(from, table.name());
+        context.tree().addRelation(from.name(), table.name());
         context.privileges().add(table, Privilege.SELECT);
         RowScope row = RowScope.of(from, table);
         locks.lockTable(row, context);

@@ -359,9 +359,9 @@ final class AlterTableExecutor {
                     value != null ? value : new SqlParser().parseExpression(Identifiers.quote(column.name()));
             BindContext names = origin.newBindContext();
             ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
-            names.references().setUnprintable(null);
+            names.tree().setUnprintable(null);
             Set<String> sequences = lockSequences(
-                    ObjectReferences.inRowExpression(source, table.name(), current, names.names(), names.coercer()));
+                    ObjectReferences.inRowExpression(source, table.name(), current, names.names(), names.tree()));
             boolean fill = conversion.isFill(sequences)
                     && !context.session().services().isSeeded();
             using = new TableAlteration.Using(

@@ -103,8 +103,9 @@ final class ColumnTypeDependents {
             Expression node = Deparser.withImplicitCasts(sql.text(), table, objects);
             BindContext context = ddl.forStoredSql().newBindContext().withoutInlining();
             return context.inStoredSql(sql, () -> {
-                new ExpressionBinder(context, RowScope.of(table, null), "stored expressions").bindOperand(node);
-                return ObjectReferences.inRowExpression(node, table.name(), table, context.names(), context.coercer());
+                new ExpressionBinder(context.withCompleteTree(), RowScope.of(table, null), "stored expressions")
+                        .bindOperand(node);
+                return ObjectReferences.inRowExpression(node, table.name(), table, context.names(), context.tree());
             });
         };
         List<CheckDef> checks = table.checks().stream()

@@ -141,10 +141,10 @@ final class ConstraintSpecs {
         StoredSql sql = ddl.store(node.condition(), table.name(), table, context);
         // The stored form has plain columns instead of the fields of the table's row.
         Expression stored = new SqlParser().parseExpression(sql.text());
-        if (context.references().usesWholeRow()) {
+        if (context.tree().usesWholeRow()) {
             BindContext again = ddl.newBindContext();
             new ExpressionBinder(again, RowScope.of(table, null), "check constraint").bindCondition(stored);
-            if (again.references().usesWholeRow()) { // Its name would not follow a rename of the table.
+            if (again.tree().usesWholeRow()) { // Its name would not follow a rename of the table.
                 throw StatementErrors.unsupported("a whole-row reference in a check constraint", node);
             }
         }

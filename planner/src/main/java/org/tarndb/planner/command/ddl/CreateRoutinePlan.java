@@ -382,7 +382,7 @@ public record CreateRoutinePlan(
         List<ResultColumn> columns = List.of();
         for (Statement statement : body.statements()) {
             QueryPlanner planner = planner(ddl, routine);
-            BindContext context = planner.context().withBindings();
+            BindContext context = planner.context().withCompleteTree();
             Supplier<@Nullable List<ResultColumn>> analysis =
                     () -> context.withFixedLiterals(() -> analyze(statement, planner));
             columns = isAggregate()
@@ -422,7 +422,7 @@ public record CreateRoutinePlan(
         Expression equivalent(Expression node) {
             return node instanceof ColumnReference column
                             && !column.name().isSimple()
-                            && bindings.expressions().get(node) instanceof ParameterRef parameter
+                            && tree.of(node).value instanceof ParameterRef parameter
                     ? new org.tarndb.parser.ast.expression.Parameter(parameter.index(), node.position())
                     : super.equivalent(node);
         }

@@ -13,11 +13,12 @@ import java.util.stream.Stream;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
-import org.tarndb.planner.analyzer.References;
+import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -52,7 +53,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
     /** Analyzes the query of a statement, and locks the objects that it uses. */
     Definition define(DdlContext ddl, Query query, List<Identifier> columnNames, Node node) {
         QueryPlanner planner = planner(ddl);
-        PlannedQuery planned = planner.context().withBindings().withFixedLiterals(() -> planner.plan(query));
+        PlannedQuery planned = planner.context().withCompleteTree().withFixedLiterals(() -> planner.plan(query));
         List<ColumnDef> columns = TableCommands.columnsOf(planned.columns(), columnNames, node);
         if (!planner.context().parameters().toList().isEmpty()) {
             throw errorAt(
@@ -60,10 +61,9 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
                     node instanceof CreateView ? ErrorCode.UNDEFINED_PARAMETER : ErrorCode.FEATURE_NOT_SUPPORTED,
                     "a view cannot have parameters");
         }
-        References references = planner.context().references();
-        references
-                .tables()
-                .values()
+        ResolvedTree tree = planner.context().tree();
+        tree.find(QualifiedName.class).stream()
+                .flatMap(name -> Stream.ofNullable(tree.of(name).relation))
                 .forEach(table -> ddl.session().authorizer().requireOnSchema(table.schema(), Privilege.USAGE));
         StoredSql stored = new QueryReferences(ddl, planner.context()).store(query);
         requireUnambiguous(ddl, stored.text());

@@ -71,7 +71,7 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
 
     /** Creates the context for an expression that the statement stores or evaluates. */
     BindContext newBindContext() {
-        BindContext context = new BindContext(latestNames(), null, session.cancellation());
+        BindContext context = new BindContext(latestNames(), null, session.cancellation()).withCompleteTree();
         context.coercer().fixLiterals(session.context());
         return checksUsage ? context : context.forStoredSql();
     }
@@ -234,7 +234,7 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
      * @param bound the context in which the expression has been bound
      */
     StoredSql store(Expression expression, ObjectName table, @Nullable TableDef row, BindContext bound) {
-        StoredSql sql = ObjectReferences.inRowExpression(expression, table, row, bound.names(), bound.coercer());
+        StoredSql sql = ObjectReferences.inRowExpression(expression, table, row, bound.names(), bound.tree());
         for (SchemaObject object : sql.uses().stream()
                 .flatMap(used -> Stream.ofNullable(bound.names().catalog().object(used.id())))
                 .toList()) {

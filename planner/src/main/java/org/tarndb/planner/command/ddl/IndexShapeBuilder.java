@@ -224,11 +224,12 @@ final class IndexShapeBuilder {
     private StoredSql store(String description, Expression node, Consumer<RowExpressionBinder> check) {
         // Binding with the whole catalog first distinguishes a missing type from one that an index cannot name.
 
-        BindContext whole = BindContext.of(catalog, statement.session().searchPath());
+        BindContext whole =
+                BindContext.of(catalog, statement.session().searchPath()).withCompleteTree();
         whole.coercer().fixLiterals(statement);
         DomainBinder.checkConstants(
                 new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node), statement);
-        if (whole.references().usesWholeRow()) {
+        if (whole.tree().usesWholeRow()) {
             throw StatementErrors.unsupported("a whole-row reference in an " + description, node);
         }
         StoredSql sql;
@@ -237,9 +238,9 @@ final class IndexShapeBuilder {
             binder.coercer().fixLiterals(statement);
             check.accept(binder);
             sql = ObjectReferences.inRowExpression(
-                    node, table.name(), table, NameResolver.ofTypes(table.columns()), binder.coercer());
+                    node, table.name(), table, NameResolver.ofTypes(table.columns()), whole.tree());
         } else {
-            sql = ObjectReferences.inRowExpression(node, table.name(), table, whole.names(), whole.coercer());
+            sql = ObjectReferences.inRowExpression(node, table.name(), table, whole.names(), whole.tree());
             whole.coercer().routines().forEach(routine -> add(routine, sql.text(), node));
             check.accept(
                     new RowExpressionBinder(table, description, new SqlParser().parseExpression(sql.text()), routines));

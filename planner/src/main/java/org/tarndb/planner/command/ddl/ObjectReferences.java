@@ -29,18 +29,20 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.AvailableExtension;
+import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.function.builtin.OidCasts;
 import org.tarndb.planner.system.InformationSchema;
@@ -79,7 +81,7 @@ class ObjectReferences implements SqlRewriter {
     private static final Pattern MARKER = Pattern.compile("( AS |)(\\x00\\d+\\x00)");
 
     final NameResolver names;
-    private final Coercer coercer;
+    final ResolvedTree tree;
     private final Map<String, SqlReference> markers = new HashMap<>();
     private final Set<Expression> withCast = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<Expression> resolved = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -88,26 +90,24 @@ class ObjectReferences implements SqlRewriter {
     /** The table that contains the expression. It is not yet in the catalog during CREATE TABLE. */
     private @Nullable ObjectName container;
 
-    /** Creates a rewriter. {@code coercer} is the one that has bound the SQL. */
-    ObjectReferences(NameResolver names, Coercer coercer) {
+    ObjectReferences(NameResolver names, ResolvedTree tree) {
         this.names = names;
-        this.coercer = coercer;
-        coercer.references().requirePrintable();
-        uses.addAll(coercer.references().rowTypeUses());
-        uses.addAll(coercer.references().extensions());
+        this.tree = tree;
+        tree.requirePrintable();
+        uses.addAll(tree.uses());
     }
 
     /** Returns the default of a serial or identity column. */
     static StoredSql nextValue(SequenceDef sequence, BindContext context) {
-        ObjectReferences references = new ObjectReferences(context.names(), context.coercer());
+        ObjectReferences references = new ObjectReferences(context.names(), context.tree());
         return references.store(
                 "nextval('" + references.use(sequence, sequence.name().name(), true) + "')");
     }
 
     /** Returns the stored form of an expression. Its columns lose their qualifiers, so that the table can be renamed. */
     static StoredSql inRowExpression(
-            Expression expression, ObjectName table, @Nullable TableDef row, NameResolver names, Coercer coercer) {
-        ObjectReferences references = new ObjectReferences(names, coercer) {
+            Expression expression, ObjectName table, @Nullable TableDef row, NameResolver names, ResolvedTree tree) {
+        ObjectReferences references = new ObjectReferences(names, tree) {
             @Override
             public QualifiedName column(QualifiedName name) {
                 int ordinal = row == null ? -1 : row.ordinalOf(name.last().text());
@@ -185,7 +185,7 @@ class ObjectReferences implements SqlRewriter {
 
     @Override
     public Identifier identifier(Identifier name) {
-        ObjectAddress field = coercer.references().addressOf(name);
+        ObjectAddress field = tree.of(name).address;
         return field == null ? name : name(field, name.text());
     }
 
@@ -212,12 +212,12 @@ class ObjectReferences implements SqlRewriter {
 
     @Override
     public String string(String text) {
-        SqlType type = coercer.typeOf(text);
+        SqlType type = tree.literal(text).literalType;
         if (type == null) {
             return text;
         }
         uses.addAll(TypeDef.addressesOf(type));
-        String fixed = coercer.fixedText(text);
+        String fixed = Objects.requireNonNullElse(tree.literal(text).fixedText, text);
         return TypeDef.usedBy(List.of(type)).isEmpty()
                 ? fixed
                 : marker(SqlReference.Constant.of(type, fixed)).text();
@@ -227,9 +227,10 @@ class ObjectReferences implements SqlRewriter {
     @Override
     public QualifiedName function(QualifiedName name) {
         String last = name.last().text();
-        ObjectAddress extension = coercer.references().addressOf(name);
+        ResolvedCall call = tree.of(name).call;
+        String extension = call == null ? null : call.definition().extension();
         SchemaObject owner =
-                extension == null ? coercer.routineOf(name) : names.catalog().containerOf(extension);
+                extension == null ? tree.routineOf(name) : names.catalog().extension(extension);
         if (owner != null) {
             return use(owner, last, false);
         }
@@ -264,7 +265,7 @@ class ObjectReferences implements SqlRewriter {
     @Override
     public Expression expression(Expression expression) {
         // With its casts written out, a call in a dump keeps its meaning even if more overloads exist by then.
-        SqlType converted = coercer.argumentType(expression);
+        SqlType converted = tree.of(expression).storedCast;
         if (converted != null && withCast.add(expression)) {
             expression = implicitCast(expression, converted);
         }
@@ -272,31 +273,30 @@ class ObjectReferences implements SqlRewriter {
         if (expression instanceof Cast cast
                 && cast.operand() instanceof Collate
                 && Collate.strip(cast.operand()) instanceof Literal.StringLiteral literal
-                && Stream.ofNullable(coercer.typeOf(literal.value()))
+                && Stream.ofNullable(tree.literal(literal.value()).literalType)
                         .anyMatch(type -> !type.baseType().kind().isCharacter())) {
             expression = new Cast(literal, cast.type(), cast.position());
         }
         // After a rename, field(row) could denote a function.
-        if (expression instanceof FunctionCall
-                && coercer.references().expand(expression) instanceof FieldSelection selection) {
+        if (expression instanceof FunctionCall && expand(expression) instanceof FieldSelection selection) {
             return selection;
         }
         // A field of a table's whole row is stored as a column, so that it follows a rename and prevents a drop.
         if ((expression instanceof FunctionCall
                         || (expression instanceof FieldSelection field && field.field() != null))
-                && coercer.references().expand(expression) instanceof ColumnReference column) {
+                && expand(expression) instanceof ColumnReference column) {
             return column;
         }
         // A literal that names an object is stored with a cast, however it got its type.
         if (expression instanceof Literal.StringLiteral literal) {
-            SqlType type = coercer.typeOf(literal.value());
+            SqlType type = tree.literal(literal.value()).literalType;
             if (type != null && type.baseType().kind() == TypeKind.OID_ALIAS && !resolved.contains(literal)) {
                 expression = ColumnTypeDependents.cast(literal, type);
             }
         }
         if (expression instanceof FunctionCall call
                 && call.name().last().text().matches(OID_ALIASES)
-                && coercer.routineOf(call.name()) == null
+                && tree.routineOf(call.name()) == null
                 && call.arguments().get(0) instanceof Literal.StringLiteral literal) {
             expression = new Cast(literal, TypeName.of(call.name().last().text(), call.position()), call.position());
         }
@@ -308,6 +308,13 @@ class ObjectReferences implements SqlRewriter {
             return new Cast(operand, cast.type(), cast.position());
         }
         return expression instanceof FunctionCall call ? call(call) : expression;
+    }
+
+    /** Returns an equivalent expression that names the columns that it takes from a FROM item. */
+    Expression expand(Expression node) {
+        return node instanceof RowConstructor row
+                ? new RowConstructor(tree.expand(row.values()), row.position())
+                : tree.expand(List.of(node)).get(0);
     }
 
     /**
@@ -450,7 +457,7 @@ class ObjectReferences implements SqlRewriter {
 
     private FunctionCall call(FunctionCall call) {
         if (!SEQUENCE_FUNCTIONS.contains(call.name().toString().replace(Catalog.PG_CATALOG + ".", ""))
-                || coercer.routineOf(call.name()) != null
+                || tree.routineOf(call.name()) != null
                 || call.arguments().isEmpty()
                 || !(withoutCast(call.arguments().get(0)) instanceof Literal.StringLiteral literal)) {
             return call;

@@ -1,11 +1,9 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
@@ -18,15 +16,9 @@ import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.Bindings;
 import org.tarndb.planner.analyzer.OutputColumn;
-import org.tarndb.planner.analyzer.References;
-import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.expr.RowField;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SqlReference.Alias;
@@ -38,47 +30,16 @@ import org.tarndb.storage.type.CompositeDef;
  * items, their columns and the outputs, so that neither a rename nor a new column changes what a name denotes.
  */
 class QueryReferences extends ObjectReferences {
-    final Bindings bindings;
-    private final References references;
     private final boolean hasNaturalJoin;
 
-    /** Creates a converter from a context that has recorded {@link Bindings}. */
     QueryReferences(DdlContext ddl, BindContext bound) {
-        super(ddl.names(), bound.coercer());
-        this.references = bound.references();
-        this.bindings = Objects.requireNonNull(bound.bindings());
-        this.hasNaturalJoin =
-                bindings.columns().keySet().stream().anyMatch(item -> item instanceof Join join && join.natural());
-        uses.addAll(0, dependencies(references, names.catalog()));
-    }
-
-    private static Set<ObjectAddress> dependencies(References references, Catalog catalog) {
-        Set<ObjectAddress> addresses = new LinkedHashSet<>();
-        references.relations().forEach((name, columns) -> {
-            SchemaObject relation = catalog.object(name);
-            if (relation != null) {
-                addresses.add(ObjectAddress.of(relation));
-                columns.stream()
-                        .filter(column -> relation.ordinalOf(column) >= 0)
-                        .forEach(column -> addresses.add(ObjectAddress.column(relation, column)));
-            }
-        });
-        for (ResultColumn column : references.listedColumns()) {
-            SchemaObject relation = catalog.object(Objects.requireNonNull(column.table()));
-            if (relation != null && relation.ordinalOf(column.name()) >= 0) {
-                addresses.add(ObjectAddress.column(relation, column.name()).inColumnList());
-            }
-        }
-        references
-                .groupedByKey()
-                .forEach(table -> addresses.add(
-                        ObjectAddress.index(table.primaryKeyIndex()).as(ObjectKind.CONSTRAINT)));
-        return addresses;
+        super(ddl.names(), bound.tree());
+        this.hasNaturalJoin = tree.find(Join.class).stream().anyMatch(Join::natural);
     }
 
     @Override
     public NamedTable table(NamedTable table) {
-        ObjectName name = references.tables().get(table);
+        ObjectName name = tree.of(table.name()).relation;
         if (name == null) {
             return table;
         }
@@ -98,7 +59,7 @@ class QueryReferences extends ObjectReferences {
     @Override
     public TableFunction tableFunction(TableFunction item) {
         TableAlias alias = item.alias();
-        List<OutputColumn> outputs = bindings.columnsOf(item);
+        List<OutputColumn> outputs = tree.of(item).columns;
         List<String> labels = outputs.stream().map(OutputColumn::label).toList();
         // In ROWS FROM, a column can have the name of its function.
         boolean namedByRoutines = item.items().size() > 1
@@ -160,7 +121,7 @@ class QueryReferences extends ObjectReferences {
 
     /** Returns the form in which an expression is stored. */
     Expression equivalent(Expression expression) {
-        return references.expand(expression);
+        return expand(expression);
     }
 
     private String labelOf(Expression expression) {
@@ -169,12 +130,19 @@ class QueryReferences extends ObjectReferences {
 
     @Override
     public List<Expression> values(List<Expression> row) {
-        return references.expand(row);
+        return tree.expand(row);
     }
 
     @Override
     public List<SelectItem> selectItem(SelectItem item) {
-        return references.expand(item).stream().map(this::withFixedLabel).toList();
+        SelectItem.SelectExpression selected = item instanceof SelectItem.SelectExpression one ? one : null;
+        List<Expression> values = tree.of(selected == null ? item : selected.expression()).expansion;
+        return values == null
+                ? List.of(withFixedLabel(item))
+                : values.stream()
+                        .map(value -> withFixedLabel(new SelectItem.SelectExpression(
+                                value, selected == null ? null : selected.alias(), item.position())))
+                        .toList();
     }
 
     /** Adds an alias to an output whose label is the name of a function, a type or a field. */

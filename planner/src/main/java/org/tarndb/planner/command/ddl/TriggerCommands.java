@@ -206,7 +206,7 @@ public final class TriggerCommands {
                     invalid,
                     "the WHEN condition of a BEFORE trigger cannot read the generated columns of NEW");
         });
-        ObjectReferences references = new ObjectReferences(context.names(), context.coercer()) {
+        ObjectReferences references = new ObjectReferences(context.names(), context.tree()) {
             @Override
             public QualifiedName column(QualifiedName name) {
                 ObjectAddress column =

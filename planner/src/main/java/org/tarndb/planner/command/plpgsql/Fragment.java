@@ -385,7 +385,7 @@ final class Fragment {
                 path,
                 ExprCompiler.compileOptional(simple),
                 simple == null ? SqlType.UNKNOWN : simple.type(),
-                expression == null ? null : context.domains().of(expression),
+                expression == null ? null : context.tree().domainOf(expression),
                 context.privileges().result());
         literals.dependOn(binding.privileges, catalog, path);
         return binding;

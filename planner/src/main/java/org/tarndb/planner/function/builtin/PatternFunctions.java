@@ -111,7 +111,7 @@ final class PatternFunctions implements FunctionLibrary {
 
     /** Declares an operator and its negation. The padding of a CHAR value takes part in the match. */
     private static void operator(Declarations d, String symbol, String description, Predicate<Arguments> test) {
-        String signature = symbol + "(T, pattern text) -> boolean for text, bpchar";
+        String signature = symbol + "(T, pattern text) -> boolean for text, bpchar, name";
         d.scalar(signature, description, test::test);
         d.scalar("!" + signature, "Negation of `" + symbol + "`.", a -> !test.test(a));
     }

@@ -6,16 +6,22 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tarndb.planner.api.FunctionInfo;
 import org.tarndb.planner.api.FunctionInfo.Value;
 import org.tarndb.planner.function.Coercions;
+import org.tarndb.planner.function.ComparisonType;
+import org.tarndb.planner.function.FunctionRegistry;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.SqlType;
 
 /** PostgreSQL's parameter lists for the built-in functions whose declarations differ, but accept the same calls. */
-final class PgSignatures {
+public final class PgSignatures {
     /**
      * Each line has names, a colon, and all their parameter lists separated by semicolons. Bars separate the types of
      * one parameter, and a hyphen omits it. A name without a declaration is a cast in the form of a call.
@@ -84,36 +90,87 @@ final class PgSignatures {
             macaddr8: macaddr
             """;
 
+    private static final Map<String, List<List<String>>> BY_NAME = parse();
+
+    /** The same lists as functions without implementations, for overload resolution. */
+    private static final FunctionRegistry OVERLOADS = new FunctionRegistry(List.of(d -> BY_NAME.forEach((name, lists) ->
+            lists.forEach(types -> d.scalar(name + "(" + String.join(", ", types) + ") -> unknown", "", a -> null)))));
+
     private PgSignatures() {}
+
+    /** Returns the types to which PostgreSQL converts the arguments of a call. See {@link ResolvedCall#parameterType}. */
+    public static List<SqlType> parameterTypes(ResolvedCall call, List<SqlType> given) {
+        // Like comparisons, the four arithmetic operators take integers of different sizes.
+        boolean integers = given.stream().allMatch(type -> type.kind().isInteger() && !type.equals(SqlType.OID));
+        if (call.function() instanceof Intrinsic operator
+                && (operator.isComparison()
+                        || (integers && call.definition().isOperator() && operator != Intrinsic.MODULO))) {
+            return ComparisonType.operandTypes(given.get(0), given.get(1));
+        }
+        ResolvedCall listed = listedOverload(call, given);
+        return IntStream.range(0, given.size())
+                .mapToObj(i -> listed.parameterType(i, given.get(i)))
+                .toList();
+    }
+
+    private static ResolvedCall listedOverload(ResolvedCall call, List<SqlType> given) {
+        String name = call.definition().sqlName();
+        if (!BY_NAME.containsKey(name)
+                || call.definition().extension() != null
+                || call.variadicStart() >= 0
+                || !call.positions().isEmpty()) {
+            return call;
+        }
+        try {
+            return OVERLOADS.resolve(name, given);
+        } catch (TarnException e) {
+            return call; // The call omits a default, or only Tarn accepts it.
+        }
+    }
+
+    /** Returns the names of the parameter types of each overload, by function. */
+    private static Map<String, List<List<String>>> parse() {
+        Map<String, List<List<String>>> byName = new LinkedHashMap<>();
+        for (String line : LISTS.lines().toList()) {
+            String[] sides = line.split(": ", 2);
+            for (String name : sides[0].split(" ", -1)) {
+                byName.put(
+                        name,
+                        Stream.of(sides[1].split("; ", -1))
+                                .flatMap(list -> expand(list).stream())
+                                .toList());
+            }
+        }
+        return byName;
+    }
 
     /** Returns the overloads that {@code pg_proc} lists for the declared ones. */
     static List<FunctionInfo> of(List<FunctionInfo> declared) {
         Map<String, List<FunctionInfo>> byName = new LinkedHashMap<>();
         declared.forEach(function -> byName.computeIfAbsent(function.name(), name -> new ArrayList<>())
                 .add(function));
-        for (String line : LISTS.lines().toList()) {
-            String[] sides = line.split(": ", 2);
-            for (String name : sides[0].split(" ", -1)) {
-                List<FunctionInfo> models = byName.getOrDefault(name, List.of());
-                byName.put(
-                        name,
-                        Stream.of(sides[1].split("; ", -1))
-                                .flatMap(list -> expand(list).stream())
-                                .map(parameters -> overload(name, parameters, models))
-                                .toList());
-            }
-        }
+        BY_NAME.forEach((name, lists) -> {
+            List<FunctionInfo> models = byName.getOrDefault(name, List.of());
+            byName.put(
+                    name,
+                    lists.stream()
+                            .map(types -> overload(
+                                    name,
+                                    types.stream().map(PgSignatures::value).toList(),
+                                    models))
+                            .toList());
+        });
         return byName.values().stream().flatMap(List::stream).toList();
     }
 
-    private static List<List<Value>> expand(String text) {
-        List<List<Value>> lists = List.of(List.of());
+    private static List<List<String>> expand(String text) {
+        List<List<String>> lists = List.of(List.of());
         for (String parameter : text.split(" ", -1)) {
             lists = lists.stream()
                     .flatMap(list -> Stream.of(parameter.split("\\|", -1))
                             .map(type -> type.equals("-")
                                     ? list
-                                    : Stream.concat(list.stream(), Stream.of(value(type)))
+                                    : Stream.concat(list.stream(), Stream.of(type))
                                             .toList()))
                     .toList();
         }

@@ -1,0 +1,316 @@
+package org.tarndb.planner.analyzer;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.IdentityHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ColumnReference;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FieldSelection;
+import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.planner.expr.RowField;
+import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.Routine;
+import org.tarndb.planner.function.builtin.PgSignatures;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.CompositeDef;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * The syntax tree of one statement or expression with a {@link ResolvedNode} for each of its nodes, and the objects
+ * that it depends on. Storing and printing SQL read only this. Not thread-safe. See docs/internals/catalog.md.
+ *
+ * <p>Only SQL that is stored or printed has a <em>complete</em> tree. Any other tree keeps just what binding itself
+ * reads again: domains, routines, expansions and the relations that are read.
+ */
+public final class ResolvedTree {
+    private final @Nullable Catalog catalog;
+    private final Map<Object, ResolvedNode> nodes = new IdentityHashMap<>(0);
+    private final ResolvedNode discarded = new ResolvedNode();
+    private final Set<ObjectAddress> uses = new LinkedHashSet<>();
+    private final Set<ObjectName> read = new HashSet<>(2);
+    private final List<OutputColumn> wholeRowColumns = new ArrayList<>(0);
+    /** The names of the fields that are selected from records. */
+    private final List<String> recordFields = new ArrayList<>(0);
+
+    private @Nullable Unprintable unprintable;
+
+    /** Creates a tree, which is complete if it has a catalog. */
+    ResolvedTree(@Nullable Catalog catalog) {
+        this.catalog = catalog;
+    }
+
+    public boolean isComplete() {
+        return catalog != null;
+    }
+
+    /** Returns the decisions about a node, which is compared by identity. */
+    public ResolvedNode of(Node node) {
+        return nodes.computeIfAbsent(node, unused -> new ResolvedNode());
+    }
+
+    /** Returns a node that receives a decision, which is lost unless the tree is complete. */
+    public ResolvedNode record(Node node) {
+        return isComplete() ? of(node) : discarded;
+    }
+
+    /** Behaves like {@link #record} for the string instance in a literal, which its plan shares. */
+    public ResolvedNode literal(Object text) {
+        return isComplete() ? nodes.computeIfAbsent(text, unused -> new ResolvedNode()) : discarded;
+    }
+
+    /** Returns the syntax nodes of one kind, in no particular order. */
+    public <T> List<T> find(Class<T> kind) {
+        return nodes.keySet().stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    public DomainDef.@Nullable Use domainOf(Expression node) {
+        ResolvedNode found = nodes.get(node);
+        return found == null ? null : found.domain;
+    }
+
+    /** Records the domain of an expression and returns its bound form. */
+    Expr setDomain(Expression node, DomainDef.@Nullable Use domain, Expr bound) {
+        setDomain(node, domain);
+        return bound;
+    }
+
+    void setDomain(Expression node, DomainDef.@Nullable Use domain) {
+        if (domain != null || nodes.containsKey(node)) {
+            of(node).domain = domain;
+        }
+    }
+
+    /** Returns the routine of a bound call, or null for a built-in function. */
+    public @Nullable RoutineDef routineOf(QualifiedName name) {
+        ResolvedNode found = nodes.get(name);
+        Routine routine = found == null ? null : found.routine;
+        return routine == null ? null : routine.definition();
+    }
+
+    /** Records the types to which PostgreSQL converts the leading arguments of a built-in function or operator. */
+    void addArguments(ResolvedCall call, List<Expression> arguments, List<ColumnDef> types) {
+        List<SqlType> parameters = PgSignatures.parameterTypes(
+                call, types.stream().map(ColumnDef::type).toList());
+        for (int i = 0; i < arguments.size(); i++) {
+            ColumnDef domain = ExpressionDomains.ofParameter(call, i, types);
+            of(arguments.get(i)).target = domain == null || parameters.get(i).equals(SqlType.UNKNOWN)
+                    ? ParameterTypes.declaration(parameters.get(i))
+                    : domain;
+        }
+    }
+
+    /** Records an operator whose operands have no domains. See {@link #addArguments}. */
+    void addOperator(Expression node, ResolvedCall call, List<Expression> operands, List<SqlType> types) {
+        if (isComplete()) {
+            of(node).call = call;
+            addArguments(
+                    call,
+                    operands,
+                    types.stream().map(ParameterTypes::declaration).toList());
+        }
+    }
+
+    /** Records a construct that prevents storing the statement. Null allows storing text that is never printed. */
+    public void setUnprintable(@Nullable Unprintable construct) {
+        unprintable = construct;
+    }
+
+    /** Throws FEATURE_NOT_SUPPORTED if the statement contains an {@link Unprintable} construct. */
+    public void requirePrintable() {
+        if (!isComplete()) {
+            throw TarnException.internal("the tree of stored SQL is not complete");
+        } else if (unprintable != null) {
+            throw unprintable.error();
+        }
+    }
+
+    // Dependencies
+
+    /**
+     * Returns the relations, columns, row types and extensions that the SQL relies on. As in PostgreSQL, a whole row
+     * uses no column, unless a field of the same name is selected from a row value whose origin is unknown.
+     */
+    public Set<ObjectAddress> uses() {
+        wholeRowColumns.stream()
+                .filter(column -> recordFields.contains(column.label()))
+                .forEach(column -> addColumn(column, true));
+        return uses;
+    }
+
+    public void use(ObjectAddress address) {
+        if (isComplete()) {
+            uses.add(address);
+        }
+    }
+
+    /** Returns whether the statement reads any column of a table or view, even as part of a whole row. */
+    public boolean readsColumnsOf(ObjectName relation) {
+        return read.contains(relation)
+                || wholeRowColumns.stream()
+                        .anyMatch(column -> relation.equals(column.column().table()));
+    }
+
+    public boolean usesWholeRow() {
+        return !wholeRowColumns.isEmpty();
+    }
+
+    /** Records the table or view that a FROM item or a DML statement names. */
+    public void addRelation(QualifiedName name, ObjectName relation) {
+        record(name).relation = relation;
+        SchemaObject object = catalog == null ? null : catalog.object(relation);
+        if (object != null) {
+            uses.add(ObjectAddress.of(object));
+        }
+    }
+
+    /** Records a column that a node names. */
+    public void addColumn(OutputColumn column, Node node) {
+        addColumn(column, !isComplete() || !of(node).isListed);
+    }
+
+    /** Records a column if it comes from a row type, or from a relation that the SQL names. */
+    private void addColumn(OutputColumn output, boolean used) {
+        ResultColumn column = output.column();
+        RowField field = output.field();
+        if (column.table() != null) {
+            read.add(column.table());
+            SchemaObject relation = catalog == null ? null : catalog.object(column.table());
+            if (relation != null
+                    && uses.contains(ObjectAddress.of(relation))
+                    && relation.ordinalOf(column.name()) >= 0) {
+                ObjectAddress address = ObjectAddress.column(relation, column.name());
+                uses.add(used ? address : address.inColumnList());
+            }
+        } else if (field != null) {
+            addField(field.row().type(), field.index(), used);
+        }
+    }
+
+    void addWholeRow(List<OutputColumn> columns) {
+        wholeRowColumns.addAll(columns);
+    }
+
+    /** Records the use of a field, and returns its name. */
+    Identifier addField(SqlType row, Identifier name) {
+        if (row.isPseudoType()) {
+            recordFields.add(name.text());
+        }
+        for (int i = 0; i < row.fields().size(); i++) {
+            if (row.fields().get(i).name().equals(name.text())) {
+                record(name).address = addField(row, i, true);
+            }
+        }
+        return name;
+    }
+
+    private @Nullable ObjectAddress addField(SqlType row, int index, boolean used) {
+        CompositeDef type = row.compositeDef();
+        if (type == null || !isComplete()) {
+            return null;
+        }
+        ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, type.id(), type.numberOf(index));
+        uses.addAll(TypeDef.addressesOf(row));
+        uses.addAll(List.of(used ? column : column.inColumnList(), column.inRowValue()));
+        return column;
+    }
+
+    /** Records a literal or a record that is converted to a named row type. */
+    void addConstructor(SqlType type) {
+        type.withNestedTypes()
+                .flatMap(nested -> TypeDef.addressesOf(nested).stream())
+                .flatMap(address -> Stream.of(address, address.inRowValue()))
+                .forEach(this::use);
+    }
+
+    // Expansions
+
+    /** Returns the {@linkplain ResolvedNode#expansion expansions} of some expressions, or else the expressions. */
+    public List<Expression> expand(List<Expression> values) {
+        return values.stream()
+                .flatMap(value -> Objects.requireNonNullElse(of(value).expansion, List.of(value)).stream())
+                .toList();
+    }
+
+    /** Records the columns of a FROM item that a {@code *} or a field selection stands for. */
+    void addColumns(Expression node, QualifiedName relation, List<OutputColumn> columns) {
+        columns.forEach(column -> addColumn(column, true));
+        of(node).expansion = columns.stream()
+                .map(column -> reference(relation.texts(), column, node))
+                .toList();
+    }
+
+    /** Records the fields that {@code (row).field} or {@code (row).*} stands for. */
+    void addFields(FieldSelection node, SqlType row, List<OutputColumn> fields) {
+        if (node.field() != null) {
+            addField(row, node.field());
+            return;
+        }
+        of(node).expansion = fields.stream()
+                .<Expression>map(field -> new FieldSelection(
+                        node.operand(), addField(row, Identifiers.of(field.label())), node.position()))
+                .toList();
+    }
+
+    /** Records the columns of a {@code *} in a select list. An item whose labels repeat keeps a {@code *} of its own. */
+    void addStar(SelectItem.AllColumns star, List<OutputColumn> columns, RowScope row) {
+        List<Expression> values = new ArrayList<>();
+        for (OutputColumn column : columns) {
+            RowScope.Relation source = row.relations().stream()
+                    .filter(relation -> relation.columns().contains(column))
+                    .findFirst()
+                    .orElse(null);
+            String table =
+                    star.qualifier() != null ? star.qualifier().last().text() : source == null ? null : source.name();
+            if (table == null
+                    || source == null
+                    || !hasRepeatedLabels(source)
+                    || Collections.indexOfSubList(columns, source.columns()) < 0) {
+                values.add(reference(table == null ? List.of() : List.of(table), column, star));
+            } else if (source.columns().indexOf(column) == 0) {
+                values.add(new WholeRow(Identifiers.qualified(List.of(table)), star.position()));
+            }
+        }
+        of(star).columns = columns;
+        of(star).expansion = values;
+    }
+
+    private static boolean hasRepeatedLabels(RowScope.Relation relation) {
+        return relation.columns().stream().map(OutputColumn::label).distinct().count()
+                < relation.columns().size();
+    }
+
+    /** Returns the name of a column that {@code *} stands for, which may be a field of a routine's parameter. */
+    private Expression reference(List<String> qualifier, OutputColumn column, Node place) {
+        QualifiedName name = Identifiers.qualified(
+                Stream.concat(qualifier.stream(), Stream.of(column.label())).toList());
+        if (column.expr() instanceof RowField field && field.row() instanceof ParameterRef) {
+            addField(field.row().type(), name.last());
+        }
+        return new ColumnReference(name, place.position());
+    }
+}
