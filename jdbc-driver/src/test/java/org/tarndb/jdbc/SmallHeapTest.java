@@ -18,6 +18,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -312,6 +313,76 @@ class SmallHeapTest {
             }
             System.out.println("done");
             Runtime.getRuntime().halt(0);
+        }
+    }
+
+    @Test
+    @Tag("slow")
+    void bulkStatementsAreArchivedAndRestoredToAnyCommit(@TempDir Path directory) throws Exception {
+        runChild(BulkArchive.class, "-XX:+ExitOnOutOfMemoryError", directory);
+    }
+
+    /** A program that changes a table as large as its heap, with triggers, savepoints and a job, and restores it. */
+    static final class BulkArchive {
+        private static final String TOTALS =
+                "SELECT count(*) || ' ' || sum(n) || ' ' || (SELECT count(*) FROM log) FROM t";
+
+        public static void main(String[] args) throws Exception {
+            Path root = Path.of(args[0].substring("jdbc:tarn:".length(), args[0].indexOf(';')))
+                    .getParent();
+            String backups = "'" + root.resolve("backups") + "'";
+            try (Connection connection = DriverManager.getConnection(args[0] + ";allowed_locations=" + root)) {
+                run(connection, """
+                    CREATE TABLE p (id int PRIMARY KEY);
+                    CREATE TABLE t (id int PRIMARY KEY REFERENCES p DEFERRABLE INITIALLY DEFERRED, n int, s text);
+                    CREATE TABLE log (id int);
+                    CREATE FUNCTION log() RETURNS trigger LANGUAGE plpgsql
+                        AS 'BEGIN INSERT INTO log VALUES (OLD.id); RETURN NULL; END';
+                    CREATE TRIGGER log AFTER DELETE ON t FOR EACH ROW EXECUTE FUNCTION log()""");
+                run(connection, "SET DATABASE archive " + backups);
+                column(connection, "BACKUP TO " + backups);
+                connection.setAutoCommit(false);
+                PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (?, 1, rpad('x', 2000))");
+                for (int id = 1; id <= 30_000; id++) {
+                    insert.setInt(1, id);
+                    insert.addBatch();
+                }
+                insert.executeBatch();
+                run(connection, "INSERT INTO p SELECT id FROM t");
+                connection.setAutoCommit(true);
+                Object loadedCsn = column(connection, "SELECT confirmed_csn FROM information_schema.tarn_database")
+                        .get(0);
+
+                connection.createStatement().execute("ALTER TABLE t ALTER n TYPE numeric ONLINE NOWAIT");
+                run(connection, """
+                    BEGIN;
+                    SAVEPOINT s; UPDATE t SET n = 100; ROLLBACK TO s;
+                    UPDATE t SET n = n + 1;
+                    DELETE FROM t WHERE id % 3 = 0;
+                    COMMIT""");
+                run(connection, "CREATE TABLE last ()");
+                while (column(
+                                connection,
+                                "SELECT 1 FROM information_schema.tarn_database WHERE archived_csn = confirmed_csn")
+                        .isEmpty()) {
+                    Thread.sleep(20);
+                }
+                column(
+                        connection,
+                        "RESTORE FROM " + backups + " TO '" + root.resolve("loaded") + "' WITH (csn = " + loadedCsn
+                                + ")");
+                column(connection, "RESTORE FROM " + backups + " TO '" + root.resolve("latest") + "'");
+            }
+            assertRestored(root.resolve("loaded"), "30000 30000 0");
+            assertRestored(root.resolve("latest"), "20000 40000 10000");
+            System.out.println("done");
+        }
+
+        private static void assertRestored(Path directory, String totals) throws SQLException {
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + directory)) {
+                assertEquals(List.of(totals), column(connection, TOTALS));
+                assertEquals(Set.of("OK"), Set.copyOf(column(connection, "CHECK TABLE t")));
+            }
         }
     }
 

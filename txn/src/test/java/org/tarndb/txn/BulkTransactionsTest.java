@@ -17,6 +17,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -25,6 +26,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.run.Run;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.version.TableVersion;
@@ -156,6 +158,27 @@ class BulkTransactionsTest {
                 db.database.confirmedVersion().table(db.table().id()));
         assertEquals(hasLargeValues, Collections.disjoint(spilled, table.rows().runs()));
         assertRows(rows(0, 3000));
+    }
+
+    @Test
+    void tableAdoptsRunsThatDeleteRows() {
+        run(() -> commit(load -> insert(load, 0, 3000)));
+        Set<Run> spilled = new HashSet<>();
+        Transaction large = db.begin();
+        run(() -> {
+            rows(0, 200).keySet().forEach(a -> db.delete(large, a));
+            SortedStore changes = large.state().changes().writeSet().changes(0);
+            large.state().sorts().stores().changeSpace().flatten(changes, () -> {});
+            spilled.addAll(changes.runs());
+            assertEquals(2800, large.view().table(db.table()).count());
+        });
+        run(large::commit);
+        TableVersion table = Objects.requireNonNull(
+                db.database.confirmedVersion().table(db.table().id()));
+        assertFalse(Collections.disjoint(spilled, table.rows().runs()));
+        assertRows(rows(200, 3000));
+        reopen(files.crash(1), 1);
+        assertRows(rows(200, 3000));
     }
 
     @Test
@@ -324,28 +347,35 @@ class BulkTransactionsTest {
         return files;
     }
 
-    private Call<?> replaceRows() {
+    private Call<?> replaceRows(boolean truncates) {
         return finish(() -> commit(large -> {
-            truncate(large);
+            if (truncates) {
+                truncate(large);
+            } else {
+                rows(0, 150).keySet().forEach(a -> db.delete(large, a));
+            }
             insert(large, 50, 150);
+            assertTrue(TestDatabase.isSpilled(large));
         }));
     }
 
-    @Test
-    void isAtomicAtEveryPowerFailure() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void isAtomicAtEveryPowerFailure(boolean truncates) {
         SimulatedFileSystem loaded = loadIndexed();
         boolean committed = false;
         for (int cut = 0; !committed; cut++) {
             reopen(loaded.kill(), cut);
             files.cutPowerAt(files.changes() + cut);
-            committed = replaceRows().failure() == null;
+            committed = replaceRows(truncates).failure() == null;
             reopen(files.crash(cut), cut);
             assertRows(committed || db.rows().containsKey(149L) ? rows(50, 150) : rows(0, 100));
         }
     }
 
-    @Test
-    void fullDiskChangesNothing() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void fullDiskChangesNothing(boolean truncates) {
         SimulatedFileSystem loaded = loadIndexed();
         boolean committed = false;
         for (int writes = 0; !committed; writes++) {
@@ -356,11 +386,11 @@ class BulkTransactionsTest {
                     writes,
                     SimulatedFileSystem.ALWAYS,
                     SimulatedFileSystem.Fault.DISK_FULL);
-            committed = replaceRows().failure() == null;
+            committed = replaceRows(truncates).failure() == null;
             files.clearFaults();
             assertTrue(writes > 0 || !committed);
             assertRows(committed ? rows(50, 150) : rows(0, 100));
-            replaceRows().result();
+            replaceRows(truncates).result();
             assertRows(rows(50, 150));
         }
     }

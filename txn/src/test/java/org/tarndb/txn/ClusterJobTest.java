@@ -3,6 +3,7 @@ package org.tarndb.txn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -25,6 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.ForeignKeyState;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.ReferentialAction;
@@ -35,9 +37,11 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.Sweep;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -52,6 +56,7 @@ import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
+import org.tarndb.txn.job.ManualBuild;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.VersionReadView;
 
@@ -298,6 +303,56 @@ class ClusterJobTest {
                 assertEquals(JobPhase.DONE, statuses(node).get(0).phase(), () -> change + ": " + describeJobs(node));
             }
         }
+    }
+
+    @Test
+    void followerThatLagsFinishesItsStepAndCopiesOnlyTheRest() {
+        load(List.of(Alteration.DIVIDE_B), false);
+        Node slow = cluster.nodes.get(2);
+        holdJobs(slow);
+        migrate(false);
+        round();
+        slow.db.scheduler.holdFutureActors(name -> false);
+        Actor slowJob = slow.db.scheduler.background("tarn-job");
+        TableDef table = table(slow);
+        IndexDef copy = Objects.requireNonNull(
+                table.index(Objects.requireNonNull(table.jobs().get(0).stores().get(table.id()))));
+        for (int i = 0; i < 40; i++) {
+            cluster.append();
+            cluster.commit();
+            cluster.nodes.subList(0, 2).forEach(Node::catchUp);
+            cluster.nodes.subList(0, 2).forEach(ClusterJobTest::tick);
+        }
+        List<Call<?>> applying = new ArrayList<>();
+        new ManualBuild(slow.db, TestDatabase.T, JobOptions.DEFAULT.withStepRows(2)).step(copy, () -> {
+            if (applying.isEmpty()) {
+                applying.add(slow.client(() -> {
+                    for (int i = (int) slow.replica().appliedIndex(); i < cluster.log.size(); i++) {
+                        slow.replica()
+                                .apply(
+                                        cluster.log.get(i).term(),
+                                        i + 1L,
+                                        cluster.log.get(i).content());
+                    }
+                }));
+                assertTrue(applying.get(0).isBlocked());
+            }
+        });
+        SortedStore copied = Objects.requireNonNull(
+                        Objects.requireNonNull(slow.db.pipeline().tip().table(table.id()))
+                                .index(copy.id()))
+                .entries();
+        assertEquals(2, copied.size());
+        slow.db.scheduler.runUntilIdle();
+        applying.get(0).result();
+
+        SortedStore rows = Objects.requireNonNull(slow.db.pipeline().tip().table(table.id()))
+                .rows();
+        for (Cursor<byte[]> row = copied.cursor(KeyRange.all()); !rows.hasRuns() && row.next(); ) {
+            assertSame(row.value(), rows.get(row.key()));
+        }
+        slowJob.release();
+        assertTrue(finish());
     }
 
     @Test

@@ -10,6 +10,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -18,6 +21,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -57,6 +61,9 @@ class CrashTest {
                 db.delete(transaction, 1);
                 db.insert(transaction, 4, 10L);
             }),
+            // These rows have no large values, so the table adopts their runs as they are.
+            db -> writeMany(db, transaction -> a -> db.insert(transaction, a, 8 * a)),
+            db -> writeMany(db, transaction -> a -> db.delete(transaction, a)),
             db -> write(db, transaction -> createTable(transaction, "U")),
             db -> db.database.jobs().start(db.table(), TestDatabase.indexOnB("J", false)),
             db -> db.database.checkpoint(),
@@ -103,6 +110,14 @@ class CrashTest {
         } finally {
             transaction.rollback();
         }
+    }
+
+    /** Changes enough rows to spill the write set of an LSM table. */
+    private static void writeMany(TestDatabase db, Function<Transaction, LongConsumer> change) {
+        write(db, transaction -> {
+            LongStream.range(200, 300).forEach(change.apply(transaction));
+            assertEquals(db.table().engine() == TableEngine.LSM, TestDatabase.isSpilled(transaction));
+        });
     }
 
     private static void createTable(Transaction transaction, String name) {

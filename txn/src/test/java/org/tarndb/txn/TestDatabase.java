@@ -296,6 +296,10 @@ public final class TestDatabase implements AutoCloseable {
         });
     }
 
+    public static boolean isSpilled(Transaction transaction) {
+        return transaction.state().changes().writeSet().isSpilled();
+    }
+
     /** Inserts and commits rows given as arrays of column values. */
     public void insert(List<Object[]> rows) {
         run("load", () -> {

@@ -186,11 +186,11 @@ public final class KeyCodec {
         if (width > 0) {
             return offset + width;
         }
-        int mask = part.descending() ? 0xFF : 0;
-        while (offset + 1 < bytes.length) {
-            if (((bytes[offset++] ^ mask) & 0xFF) == KeyWriter.ESCAPE
-                    && ((bytes[offset++] ^ mask) & 0xFF) == KeyWriter.END) {
-                return offset;
+        int mask = part.descending() ? -1 : 0;
+        int escape = KeyWriter.ESCAPE ^ mask;
+        for (; offset < bytes.length - 1; offset++) {
+            if (bytes[offset] == escape && bytes[++offset] == (KeyWriter.END ^ mask)) {
+                return offset + 1;
             }
         }
         return bytes.length + 1; // The part is truncated.

@@ -142,15 +142,27 @@ public final class KeyWriter {
 
     private void putEscaped(byte[] bytes, int from, int to) {
         ensureRemaining(2 * (to - from) + 2);
-        for (int i = from; i < to; i++) {
-            byte b = bytes[i];
-            buffer[length++] = b;
-            if (b == ESCAPE) {
-                buffer[length++] = ESCAPED_ZERO;
+        if (containsEscape(bytes, from, to)) {
+            for (int i = from; i < to; i++) {
+                buffer[length++] = bytes[i];
+                if (bytes[i] == ESCAPE) {
+                    buffer[length++] = ESCAPED_ZERO;
+                }
             }
+        } else {
+            System.arraycopy(bytes, from, buffer, length, to - from);
+            length += to - from;
         }
         buffer[length++] = ESCAPE;
         buffer[length++] = END;
+    }
+
+    private static boolean containsEscape(byte[] bytes, int from, int to) {
+        int signs = 0;
+        for (int i = from; i < to; i++) {
+            signs |= (bytes[i] & 0xFF) - 1; // Negative only for a zero byte.
+        }
+        return signs < 0;
     }
 
     private void putInt(int value) {

@@ -18,7 +18,7 @@ public final class TimeSlice {
     /** How long the foreground counts as active after its last activity. */
     static final long ACTIVITY_WINDOW_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     /** Sleeping is unnecessary when more processors than this are idle. */
-    private static final int IDLE_PROCESSOR_THRESHOLD = 2;
+    static final int IDLE_PROCESSOR_THRESHOLD = 2;
 
     private final Clock clock;
     private final Waits waits;

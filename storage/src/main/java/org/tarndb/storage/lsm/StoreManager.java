@@ -116,6 +116,11 @@ public final class StoreManager {
         return engineOf(index.table()) == TableEngine.LSM ? diskSpace(index) : StoreSpace.HEAP;
     }
 
+    /** Returns the space in the run directory for the changes of a transaction to a table of either engine. */
+    public StoreSpace changeSpace() {
+        return diskSpace(null).forChanges();
+    }
+
     /** Returns the space in the run directory, regardless of the engine, for an index or, if it is null, for rows. */
     public StoreSpace diskSpace(@Nullable IndexEntries index) {
         return new StoreSpace(directory, () -> index == null ? null : index.codecIfAvailable(), memtableBytes());

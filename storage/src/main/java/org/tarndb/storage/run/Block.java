@@ -1,6 +1,5 @@
 package org.tarndb.storage.run;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
@@ -27,12 +26,12 @@ final class Block extends Page {
     private final int[] valueOffsets;
     private final @Nullable BitSet tombstones;
 
-    /** Decodes the first {@code length} bytes, whose checksum has been verified. */
-    Block(byte[] bytes, int length, int handlesPerEntry) {
-        ByteBuffer trailer = ByteBuffer.wrap(bytes, length - TRAILER_BYTES, TRAILER_BYTES);
-        size = trailer.getInt();
-        keys = new byte[trailer.getInt()];
-        int valueBytes = trailer.getInt();
+    /** Decodes a page whose checksum has been verified. */
+    Block(byte[] bytes, int handlesPerEntry) {
+        int trailer = bytes.length - PageCompressor.SUFFIX_BYTES - TRAILER_BYTES;
+        size = getInt(bytes, trailer);
+        keys = new byte[getInt(bytes, trailer + Integer.BYTES)];
+        int valueBytes = getInt(bytes, trailer + 2 * Integer.BYTES);
         values = valueBytes == 0 ? Run.NO_VALUE : bytes;
         keyOffsets = new int[size + 1];
         valueOffsets = new int[size + 1];
@@ -81,12 +80,11 @@ final class Block extends Page {
     }
 
     int entriesBefore(int index) {
-        return ByteBuffer.wrap(values).getInt(valueOffsets[index]);
+        return getInt(values, valueOffsets[index]);
     }
 
     PageHandle handle(int index, int number) {
-        return PageHandle.read(
-                ByteBuffer.wrap(values).position(valueOffsets[index] + Integer.BYTES + number * PageHandle.BYTES));
+        return PageHandle.read(values, valueOffsets[index] + Integer.BYTES + number * PageHandle.BYTES);
     }
 
     int compare(int index, byte[] key) {

@@ -1,6 +1,5 @@
 package org.tarndb.storage.run;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Varint;
@@ -19,30 +18,39 @@ final class BlockBuilder {
     /** Adds an entry, and returns the length of the prefix that its key shares with the previous key in the block. */
     int add(byte[] key, int start, int end, byte[] value) {
         int length = end - start;
-        int common = lastKeyLength < 0 ? 0 : requireAscending(key, start, end);
+        int common = requireAscending(key, start, length);
         int shared = size == 0 ? 0 : common;
-        keys = reserve(keys, keysLength + 3 * Varint.MAX_INT_BYTES + length);
-        keysLength = Varint.put(keys, keysLength, shared);
-        keysLength = Varint.put(keys, keysLength, length - shared);
-        keysLength = Varint.put(keys, keysLength, value == Run.TOMBSTONE ? 0 : value.length + 1L);
-        System.arraycopy(key, start + shared, keys, keysLength, length - shared);
-        keysLength += length - shared;
-        values = reserve(values, valuesLength + value.length + keysLength + Block.TRAILER_BYTES);
-        System.arraycopy(value, 0, values, valuesLength, value.length);
-        valuesLength += value.length;
-        lastKey = reserve(lastKey, length);
-        System.arraycopy(key, start, lastKey, 0, length);
+        int maxKeysLength = keysLength + 3 * Varint.MAX_INT_BYTES + length;
+        int maxBlockLength =
+                valuesLength + value.length + maxKeysLength + Block.TRAILER_BYTES + PageCompressor.SUFFIX_BYTES;
+        if (maxKeysLength > keys.length || maxBlockLength > values.length || length > lastKey.length) {
+            keys = reserve(keys, maxKeysLength);
+            values = reserve(values, maxBlockLength);
+            lastKey = reserve(lastKey, length);
+        }
+        int position = Varint.put(keys, Varint.put(keys, keysLength, shared), length - shared);
+        position = Varint.put(keys, position, value == Run.TOMBSTONE ? 0 : value.length + 1L);
+        System.arraycopy(key, start + shared, keys, position, length - shared);
+        keysLength = position + length - shared;
+        if (value.length > 0) {
+            System.arraycopy(value, 0, values, valuesLength, value.length);
+            valuesLength += value.length;
+        }
+        System.arraycopy(key, start + common, lastKey, common, length - common);
         lastKeyLength = length;
         expandedKeyBytes += length;
         size++;
         return shared;
     }
 
-    private int requireAscending(byte[] key, int start, int end) {
-        int common = Arrays.mismatch(lastKey, 0, lastKeyLength, key, start, end);
-        if (common < 0
-                || start + common == end
-                || (common < lastKeyLength && Byte.compareUnsigned(lastKey[common], key[start + common]) > 0)) {
+    /** Returns the length of the prefix that a key shares with the previous one. */
+    private int requireAscending(byte[] key, int start, int length) {
+        int limit = Math.min(length, lastKeyLength);
+        int common = 0;
+        while (common < limit && lastKey[common] == key[start + common]) {
+            common++;
+        }
+        if (common < limit ? (lastKey[common] & 0xFF) > (key[start + common] & 0xFF) : length <= lastKeyLength) {
             throw TarnException.internal("run entry is out of key order");
         }
         return common;
@@ -65,14 +73,20 @@ final class BlockBuilder {
         return Arrays.copyOf(lastKey, lastKeyLength);
     }
 
-    /** Returns the encoded block, which is valid until the next entry is added, and starts a new block. */
-    ByteBuffer finish() {
-        ByteBuffer block = ByteBuffer.wrap(values).position(valuesLength).put(keys, 0, keysLength);
-        block.putInt(size).putInt(expandedKeyBytes).putInt(valuesLength);
+    /** Returns the array that holds a finished block until the next entry is added. It has room for a page's suffix. */
+    byte[] buffer() {
+        return values;
+    }
+
+    /** Encodes the block and starts a new one. Returns the encoded length. */
+    int finish() {
+        System.arraycopy(keys, 0, values, valuesLength, keysLength);
+        int length = Page.putInt(values, valuesLength + keysLength, size);
+        length = Page.putInt(values, Page.putInt(values, length, expandedKeyBytes), valuesLength);
         size = 0;
         expandedKeyBytes = 0;
         valuesLength = 0;
         keysLength = 0;
-        return block.flip();
+        return length;
     }
 }

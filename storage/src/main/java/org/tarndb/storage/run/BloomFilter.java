@@ -1,14 +1,12 @@
 package org.tarndb.storage.run;
 
-import net.jpountz.xxhash.XXHash64;
-import net.jpountz.xxhash.XXHashFactory;
+import org.tarndb.storage.format.Crc32c;
 
 /**
  * A blocked Bloom filter with about 1 % false positives. All probes for a key fall into one cache line (F. Putze, P.
  * Sanders and J. Singler, "Cache-, Hash- and Space-Efficient Bloom Filters", 2007).
  */
 public final class BloomFilter extends Page {
-    private static final XXHash64 HASH = XXHashFactory.safeInstance().hash64();
     private static final int BITS_PER_KEY = 10;
     private static final int PROBES = 6;
     private static final int LINE_BYTES = 64;
@@ -16,6 +14,7 @@ public final class BloomFilter extends Page {
     private static final int PROBE_SHIFT = Integer.SIZE - 9;
 
     private static final int GOLDEN_RATIO = 0x9E3779B9;
+    private static final long LONG_GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
     private final byte[] bits;
     private final int lines;
@@ -25,9 +24,10 @@ public final class BloomFilter extends Page {
         this.lines = length / LINE_BYTES;
     }
 
-    /** Returns a 64-bit hash of {@code key[start, end)}. */
+    /** Hashes {@code key[start, end)}. The JVM computes CRC-32C in hardware even before it has compiled the caller. */
     public static long hash(byte[] key, int start, int end) {
-        return HASH.hash(key, start, end - start, 0);
+        long hash = Integer.toUnsignedLong(Crc32c.of(key, start, end - start)) * LONG_GOLDEN_RATIO;
+        return hash ^ (hash >>> Integer.SIZE);
     }
 
     static byte[] encode(long[] hashes, int count) {

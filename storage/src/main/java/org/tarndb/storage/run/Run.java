@@ -1,7 +1,6 @@
 package org.tarndb.storage.run;
 
 import java.lang.ref.Reference;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -33,7 +32,7 @@ public final class Run {
     /** The array that is returned for every empty value. */
     public static final byte[] NO_VALUE = new byte[0];
 
-    static final SectionType HEADER = new SectionType("TARN-RUN", 2, "run header");
+    static final SectionType HEADER = new SectionType("TARN-RUN", 3, "run header");
 
     /** After this many successful lookups in a row, the filter is not worth its time and cache space. */
     private static final int FILTER_BYPASS_HITS = 16;
@@ -259,16 +258,15 @@ public final class Run {
     }
 
     private BloomFilter readFilter(Block root, int partition) {
-        ByteBuffer page = readPage(root.handle(partition, 1), null);
-        return new BloomFilter(page.array(), page.limit());
+        byte[] page = readPage(root.handle(partition, 1), null);
+        return new BloomFilter(page, page.length - PageCompressor.SUFFIX_BYTES);
     }
 
     private Block readBlock(PageHandle handle, int handlesPerEntry, @Nullable ReadAhead ahead) {
-        ByteBuffer page = readPage(handle, ahead);
-        return new Block(page.array(), page.limit(), handlesPerEntry);
+        return new Block(readPage(handle, ahead), handlesPerEntry);
     }
 
-    private ByteBuffer readPage(PageHandle handle, @Nullable ReadAhead ahead) {
+    private byte[] readPage(PageHandle handle, @Nullable ReadAhead ahead) {
         return PageCompressor.decompress(readStored(handle, ahead));
     }
 
@@ -286,8 +284,7 @@ public final class Run {
 
     /** Reports the keys and values of an intact block that {@link #forEachStoredBlock} has returned. */
     public static void forEachEntry(byte[] storedBlock, BiConsumer<byte[], byte[]> action) {
-        ByteBuffer page = PageCompressor.decompress(storedBlock);
-        Block block = new Block(page.array(), page.limit(), 0);
+        Block block = new Block(PageCompressor.decompress(storedBlock), 0);
         for (int i = 0; i < block.size; i++) {
             action.accept(block.key(i), block.value(i));
         }

@@ -16,6 +16,7 @@ public final class RunCursor implements Cursor<byte[]> {
     private final KeyRange range;
     private final boolean descending;
     private final boolean useCache;
+    private final byte[] tombstone;
     private long loadedBytes;
     private @Nullable ReadAhead readAhead;
 
@@ -35,8 +36,13 @@ public final class RunCursor implements Cursor<byte[]> {
     private byte @Nullable [] key;
     private byte @Nullable [] value;
 
-    /** Creates a cursor. Without {@code useCache}, it reads and verifies every block from the file. */
-    public RunCursor(List<Run> runs, KeyRange range, boolean descending, boolean useCache) {
+    /**
+     * Creates a cursor. Without {@code useCache}, it reads and verifies every block from the file.
+     *
+     * @param tombstone the value to return for a tombstone
+     */
+    public RunCursor(List<Run> runs, KeyRange range, boolean descending, boolean useCache, byte[] tombstone) {
+        this.tombstone = tombstone;
         this.runs = runs;
         this.range = range;
         this.descending = descending;
@@ -251,7 +257,8 @@ public final class RunCursor implements Cursor<byte[]> {
     @Override
     public byte[] value() {
         if (value == null) {
-            value = block().value(entry);
+            byte[] stored = block().value(entry);
+            value = stored == Run.TOMBSTONE ? tombstone : stored;
         }
         return value;
     }

@@ -14,6 +14,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.env.HelperThread;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
@@ -49,6 +50,7 @@ public final class RunDirectory {
     private final Map<Long, RunFile> registered = new ConcurrentHashMap<>();
     private final Epochs epochs = new Epochs(this::requestSweep);
     private volatile Runnable sweeper = () -> {};
+    private volatile Supplier<HelperThread> helpers = () -> new HelperThread(null, () -> 0);
     private volatile boolean closed;
 
     /**
@@ -188,6 +190,15 @@ public final class RunDirectory {
     /** Sets the callback that reports that a sweep may make progress. It must not block. */
     public void onSweepDue(Runnable callback) {
         sweeper = callback;
+    }
+
+    /** Lets the writers of runs use a second thread. */
+    public void setHelpers(Supplier<HelperThread> factory) {
+        helpers = factory;
+    }
+
+    HelperThread newHelper() {
+        return helpers.get();
     }
 
     /** Reports that some runs may have become obsolete. Does not wait for their deletion. */

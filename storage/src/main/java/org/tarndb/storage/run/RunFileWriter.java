@@ -1,12 +1,11 @@
 package org.tarndb.storage.run;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem.OpenMode;
+import org.tarndb.storage.format.Crc32c;
 import org.tarndb.storage.format.FileSection;
 
 /** A sequential writer for one run file. Not thread-safe. */
@@ -30,10 +29,12 @@ final class RunFileWriter {
     private final BlockBuilder index = new BlockBuilder();
     private final BlockBuilder root = new BlockBuilder();
     private final PageCompressor compressor = new PageCompressor();
-    private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER_BYTES);
+    private final byte[] buffer = new byte[BUFFER_BYTES];
+    private int buffered;
     private @Nullable FileHandle handle;
     private long[] hashes = new long[64];
     private int hashCount;
+    private int filterKeyLength = Integer.MAX_VALUE;
     private byte[] firstKey = Run.NO_VALUE;
     private int entries;
     private int entriesBeforePartition;
@@ -46,70 +47,112 @@ final class RunFileWriter {
         this.directory = directory;
         this.indexKey = indexKey;
         this.file = directory.newFile();
-        buffer.put(FileSection.encode(Run.HEADER, Run.NO_VALUE));
+        byte[] header = FileSection.encode(Run.HEADER, Run.NO_VALUE);
+        append(header, header.length);
     }
 
-    void add(byte[] key, int start, int end, byte[] value) {
+    /**
+     * Adds entries from a position until a block ends or the file reaches a size. Returns the position of the next one.
+     */
+    int add(EntryBatch batch, int from, long targetBytes) {
         if (entries == 0) {
-            firstKey = Arrays.copyOfRange(key, start, end);
-        } else if (data.contentBytes() >= BLOCK_BYTES || value.length >= BLOCK_BYTES) {
-            endBlock(false);
+            firstKey = Arrays.copyOfRange(batch.keys, batch.keyOffsets[from], batch.keyOffsets[from + 1]);
+        } else if (data.contentBytes() >= BLOCK_BYTES || batch.values[from].length >= BLOCK_BYTES) {
+            endBlock();
+            if (index.contentBytes() >= BLOCK_BYTES || hashCount >= MAX_FILTER_KEYS) {
+                endPartition();
+            }
         }
-        int shared = data.add(key, start, end, value);
-        int filterEnd = indexKey == null ? end : indexKey.end(key, start);
-        if (shared == 0 || start + shared < filterEnd) {
-            hashes = hashCount < hashes.length ? hashes : Arrays.copyOf(hashes, 2 * hashCount);
-            hashes[hashCount++] = BloomFilter.hash(key, start, filterEnd);
+        if (hashes.length < hashCount + batch.size - from) {
+            hashes = Arrays.copyOf(hashes, 2 * hashCount + batch.size);
         }
-        entries++;
-        tombstones += value == Run.TOMBSTONE ? 1 : 0;
+        int next = fillBlock(batch, from, (int) Math.min(BLOCK_BYTES, Math.max(0, targetBytes - sizeBytes())));
+        entries += next - from;
+        return next;
+    }
+
+    private int fillBlock(EntryBatch batch, int from, int limitBytes) {
+        byte[] keys = batch.keys;
+        int next = from;
+        do {
+            int start = batch.keyOffsets[next];
+            int end = batch.keyOffsets[next + 1];
+            byte[] value = batch.values[next++];
+            int shared = data.add(keys, start, end, value);
+            // Index keys delimit themselves, so an entry that starts with the previous index key has that key.
+            if (shared < filterKeyLength) {
+                int filterEnd = indexKey == null ? end : indexKey.end(keys, start);
+                filterKeyLength = indexKey == null ? Integer.MAX_VALUE : filterEnd - start;
+                hashes[hashCount++] = BloomFilter.hash(keys, start, filterEnd);
+            }
+            tombstones += value == Run.TOMBSTONE ? 1 : 0;
+        } while (next < batch.size && data.contentBytes() < limitBytes && batch.values[next].length < BLOCK_BYTES);
+        return next;
     }
 
     int sizeBytes() {
-        return Math.addExact(writtenTo, buffer.position());
+        return Math.addExact(writtenTo, buffered);
     }
 
     boolean isFull(long targetBytes) {
         return (long) sizeBytes() + data.contentBytes() >= targetBytes || root.contentBytes() >= MAX_ROOT_BYTES;
     }
 
-    private void endBlock(boolean last) {
-        byte[] lastKey = data.lastKey();
+    private void endBlock() {
         contentBytes += data.contentBytes();
-        addChild(index, lastKey, entries - data.size(), writePage(data.finish(), true));
-        if (last || index.contentBytes() >= BLOCK_BYTES || hashCount >= MAX_FILTER_KEYS) {
-            ByteBuffer filter = ByteBuffer.wrap(BloomFilter.encode(hashes, hashCount));
-            addChild(root, lastKey, entriesBeforePartition, writePage(index.finish(), false), writePage(filter, false));
-            entriesBeforePartition = entries;
-            hashCount = 0;
+        filterKeyLength = Integer.MAX_VALUE;
+        int entriesBefore = entries - data.size();
+        int length = data.finish();
+        int compressed = compressor.compress(data.buffer(), length);
+        addChild(
+                index,
+                entriesBefore,
+                writePage(
+                        compressed == 0 ? data.buffer() : compressor.buffer(),
+                        compressed == 0 ? length : compressed,
+                        compressed == 0 ? 0 : length));
+    }
+
+    private void endPartition() {
+        byte[] filter = BloomFilter.encode(hashes, hashCount);
+        addChild(
+                root,
+                entriesBeforePartition,
+                writeUncompressed(index),
+                writePage(Arrays.copyOf(filter, filter.length + PageCompressor.SUFFIX_BYTES), filter.length, 0));
+        entriesBeforePartition = entries;
+        hashCount = 0;
+    }
+
+    private void addChild(BlockBuilder parent, int entriesBefore, PageHandle... pages) {
+        byte[] value = new byte[Integer.BYTES + pages.length * PageHandle.BYTES];
+        Page.putInt(value, 0, entriesBefore);
+        for (int i = 0; i < pages.length; i++) {
+            pages[i].write(value, Integer.BYTES + i * PageHandle.BYTES);
         }
+        byte[] lastKey = data.lastKey();
+        parent.add(lastKey, 0, lastKey.length, value);
     }
 
-    private static void addChild(BlockBuilder parent, byte[] lastKey, int entriesBefore, PageHandle... pages) {
-        ByteBuffer value = ByteBuffer.allocate(Integer.BYTES + pages.length * PageHandle.BYTES)
-                .putInt(entriesBefore);
-        for (PageHandle page : pages) {
-            page.write(value);
-        }
-        parent.add(lastKey, 0, lastKey.length, value.array());
+    private PageHandle writeUncompressed(BlockBuilder block) {
+        return writePage(block.buffer(), block.finish(), 0);
     }
 
-    private PageHandle writePage(ByteBuffer page, boolean compress) {
-        ByteBuffer compressed = compress ? compressor.compress(page) : null;
-        int offset = sizeBytes();
-        CRC32C checksum = new CRC32C();
-        append(compressed == null ? page : compressed, checksum);
-        append(ByteBuffer.allocate(Integer.BYTES).putInt(0, compressed == null ? 0 : page.limit()), checksum);
-        return new PageHandle(offset, sizeBytes() - offset, (int) checksum.getValue());
+    /** Writes the first bytes of an array that has room for the suffix. */
+    private PageHandle writePage(byte[] page, int length, int suffix) {
+        int stored = Page.putInt(page, length, suffix);
+        PageHandle written = new PageHandle(sizeBytes(), stored, Crc32c.of(page, 0, stored));
+        append(page, stored);
+        return written;
     }
 
-    private void append(ByteBuffer bytes, CRC32C checksum) {
-        checksum.update(bytes.array(), 0, bytes.limit());
-        for (int done = 0; done < bytes.limit(); ) {
-            int count = Math.min(bytes.limit() - done, buffer.remaining());
-            buffer.put(bytes.array(), done, count);
+    private void append(byte[] bytes, int length) {
+        for (int done = 0; done < length; ) {
+            int count = Math.min(length - done, BUFFER_BYTES - buffered);
+            System.arraycopy(bytes, done, buffer, buffered, count);
+            buffered += count;
             done += count;
-            if (!buffer.hasRemaining()) {
+            if (buffered == BUFFER_BYTES) {
                 flush(false);
             }
         }
@@ -119,10 +162,10 @@ final class RunFileWriter {
         if (handle == null) {
             handle = directory.handles.open(file, OpenMode.CREATE);
         }
-        handle.write(writtenTo, buffer.array(), 0, buffer.position());
-        directory.writtenBytes.add(buffer.position());
+        handle.write(writtenTo, buffer, 0, buffered);
+        directory.writtenBytes.add(buffered);
         writtenTo = sizeBytes();
-        buffer.clear();
+        buffered = 0;
         if (!file.temporary && (last || writtenTo - forcedTo >= FORCE_BYTES)) {
             handle.force();
             forcedTo = writtenTo;
@@ -134,8 +177,9 @@ final class RunFileWriter {
 
     /** Completes and forces the file, which must have an entry. Does not sync the directory. */
     Run finish() {
-        endBlock(true);
-        PageHandle rootPage = writePage(root.finish(), false);
+        endBlock();
+        endPartition();
+        PageHandle rootPage = writeUncompressed(root);
         flush(true);
         return new Run(
                 directory,

@@ -5,12 +5,30 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.env.HelperThread;
 
-/** A writer that splits sorted entries into runs of bounded size. Methods throw DISK_FULL or IO_ERROR. Not thread-safe. */
+/**
+ * A writer that splits sorted entries into runs of bounded size. It collects them in batches, which a second thread
+ * encodes, compresses and writes while a processor is idle. Methods throw DISK_FULL or IO_ERROR, possibly for an
+ * earlier entry, after which the writer can only be closed. Not thread-safe.
+ */
 public final class RunWriter implements AutoCloseable {
+    /** About one time slice of background work. */
+    private static final int BATCH_BYTES = 32 << 10;
+
+    /** Enough work to be worth starting a thread. */
+    private static final int HELPER_BATCH_BYTES = 1 << 20;
+
     private final RunDirectory directory;
     private final @Nullable KeyCodec indexKey;
+    private final byte[] tombstone;
     private final LongSupplier targetBytes;
+    private final HelperThread helper;
+    private EntryBatch batch = new EntryBatch();
+    private int batchLimitBytes = BATCH_BYTES;
+
+    // These belong to the helper while it has a task.
+    private EntryBatch submitted = new EntryBatch();
     private final List<Run> finished = new ArrayList<>();
     private @Nullable RunFileWriter current;
     private long currentTargetBytes;
@@ -19,37 +37,74 @@ public final class RunWriter implements AutoCloseable {
      * Creates a writer.
      *
      * @param indexKey the codec of the key prefix to put in the Bloom filters, or null for whole keys
+     * @param tombstone the value that is written as a tombstone
      * @param targetBytes returns the size at which the next run ends
      */
-    public RunWriter(RunDirectory directory, @Nullable KeyCodec indexKey, LongSupplier targetBytes) {
+    public RunWriter(RunDirectory directory, @Nullable KeyCodec indexKey, byte[] tombstone, LongSupplier targetBytes) {
+        this.tombstone = tombstone;
         this.directory = directory;
         this.indexKey = indexKey;
         this.targetBytes = targetBytes;
+        this.helper = directory.newHelper();
     }
 
-    /** Adds a value or {@link Run#TOMBSTONE} for the key {@code key[start, end)}. Keys must be strictly ascending. */
+    /**
+     * Adds a value or a tombstone for the key {@code key[start, end)}. Keys must be strictly ascending. The
+     * value must not be modified afterward.
+     */
     public void add(byte[] key, int start, int end, byte[] value) {
-        if (current != null && current.isFull(currentTargetBytes)) {
-            endRun();
+        batch.add(key, start, end, value == tombstone ? Run.TOMBSTONE : value);
+        if (batch.heapBytes >= batchLimitBytes) {
+            submit(batchLimitBytes == HELPER_BATCH_BYTES);
+            batchLimitBytes = helper.isAvailable() ? HELPER_BATCH_BYTES : BATCH_BYTES;
         }
-        if (current == null) {
-            currentTargetBytes = targetBytes.getAsLong();
-            current = new RunFileWriter(directory, indexKey);
+    }
+
+    private void submit(boolean inBackground) {
+        helper.join();
+        EntryBatch full = batch;
+        batch = submitted;
+        submitted = full;
+        long nextTargetBytes = targetBytes.getAsLong();
+        Runnable task = () -> write(full, nextTargetBytes);
+        if (inBackground) {
+            helper.start(task);
+        } else {
+            helper.run(task);
         }
-        current.add(key, start, end, value);
+    }
+
+    private void write(EntryBatch entries, long nextTargetBytes) {
+        for (int next = 0; next < entries.size; ) {
+            if (current != null && current.isFull(currentTargetBytes)) {
+                finishCurrent();
+            }
+            if (current == null) {
+                currentTargetBytes = nextTargetBytes;
+                current = new RunFileWriter(directory, indexKey);
+            }
+            next = current.add(entries, next, currentTargetBytes);
+        }
+        entries.clear();
+    }
+
+    private void finishCurrent() {
+        if (current != null) {
+            finished.add(current.finish());
+            current = null;
+        }
     }
 
     /** Returns the approximate size of the unfinished run. */
     public long currentBytes() {
+        submit(false);
         return current == null ? 0 : current.sizeBytes();
     }
 
     /** Ends the current run, so that the next entry starts a new one. */
     public void endRun() {
-        if (current != null) {
-            finished.add(current.finish());
-            current = null;
-        }
+        submit(false);
+        finishCurrent();
     }
 
     /**
@@ -68,6 +123,7 @@ public final class RunWriter implements AutoCloseable {
     /** Deletes the files that {@link #finish} has not returned. */
     @Override
     public void close() {
+        helper.awaitEnd();
         finished.forEach(run -> directory.delete(run.file));
         finished.clear();
         RunFileWriter unfinished = current;

@@ -128,9 +128,11 @@ public final class EntrySorter implements AutoCloseable {
 
         private final SortBuffer buffer;
         private final int[] starts = new int[BATCH];
+        private final int[] ends = new int[BATCH];
         private int next;
         private int address;
         private int start;
+        private int end;
 
         BufferEntries(SortBuffer buffer) {
             this.buffer = buffer;
@@ -138,15 +140,28 @@ public final class EntrySorter implements AutoCloseable {
 
         @Override
         public boolean next() {
+            int slot = next % BATCH;
             if (next == buffer.count()) {
                 return false;
+            } else if (slot == 0) {
+                locateBatch();
             }
-            for (int i = 0; next % BATCH == 0 && i < Math.min(BATCH, buffer.count() - next); i++) {
-                starts[i] = buffer.start(buffer.addresses()[next + i]);
-            }
-            start = starts[next % BATCH];
+            start = starts[slot];
+            end = ends[slot];
             address = buffer.addresses()[next++];
             return true;
+        }
+
+        private void locateBatch() {
+            int[] addresses = buffer.addresses();
+            int count = Math.min(BATCH, buffer.count() - next);
+            for (int i = 0; i < count; i++) {
+                ends[i] = buffer.length(addresses[next + i]);
+            }
+            for (int i = 0; i < count; i++) {
+                starts[i] = buffer.start(addresses[next + i]);
+                ends[i] += starts[i];
+            }
         }
 
         @Override
@@ -161,7 +176,7 @@ public final class EntrySorter implements AutoCloseable {
 
         @Override
         public int end() {
-            return start + buffer.length(address);
+            return end;
         }
 
         @Override

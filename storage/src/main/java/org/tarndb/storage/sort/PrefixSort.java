@@ -72,14 +72,23 @@ final class PrefixSort {
             shift -= end == null ? Byte.SIZE : 0;
         }
         permute(end, shift, from);
-        int start = from;
-        for (int bucket = 0; bucket < RADIX; bucket++) {
-            int next = end[bucket];
-            if (next - start > 1) {
-                sortByte(shift - Byte.SIZE, offset, start, next, round);
-            }
-            start = next;
+        for (int bucket = sortSmallBuckets(end, 0, from);
+                bucket < RADIX;
+                bucket = sortSmallBuckets(end, bucket + 1, from)) {
+            sortByte(shift - Byte.SIZE, offset, bucket == 0 ? from : end[bucket - 1], end[bucket], round);
         }
+    }
+
+    /** Sorts the buckets before the next large one, whose number it returns. This keeps the recursion off the hot path. */
+    private int sortSmallBuckets(int[] end, int firstBucket, int from) {
+        int bucket = firstBucket;
+        int start = bucket == 0 ? from : end[bucket - 1];
+        for (; bucket < RADIX && end[bucket] - start <= INSERTION_LIMIT; start = end[bucket++]) {
+            if (end[bucket] - start > 1) {
+                insertionSort(start, end[bucket]);
+            }
+        }
+        return bucket;
     }
 
     private int[] bucketArray(int round, int shift) {
@@ -195,8 +204,8 @@ final class PrefixSort {
     }
 
     private boolean isAfter(int index, long prefix, int address) {
-        int order = Long.compareUnsigned(prefixes[index], prefix);
-        return order > 0 || (order == 0 && addresses[index] > address);
+        long other = prefixes[index];
+        return other == prefix ? addresses[index] > address : other + Long.MIN_VALUE > prefix + Long.MIN_VALUE;
     }
 
     /** Inserts an entry among the preceding sorted entries that have the same prefix. */

@@ -35,7 +35,11 @@ final class SortBuffer {
     private final long expectedEntries;
     private final boolean withValues;
     private final List<byte[]> slabs = new ArrayList<>();
+    /** A copy of the list, which is faster to read. */
+    private byte[][] slabArray = {};
+
     private int slab = -1;
+    private byte[] current = {};
     private int used;
     private long slabBytes;
 
@@ -71,10 +75,10 @@ final class SortBuffer {
         if (withValues) {
             needed += Varint.MAX_INT_BYTES + (value == null ? 0 : value.length);
         }
-        if (!reserve(needed)) {
+        if ((used + needed > current.length || count == addresses.length) && !reserve(needed)) {
             return false;
         }
-        byte[] target = slabs.get(slab);
+        byte[] target = current;
         addresses[count] = slab << OFFSET_BITS | used;
         used = Varint.put(target, used, length);
         System.arraycopy(bytes, start, target, used, length);
@@ -102,15 +106,18 @@ final class SortBuffer {
     }
 
     private int commonLengthWithFirst(byte[] bytes, int start, int length) {
-        byte[] first = slabs.get(addresses[0] >>> OFFSET_BITS);
-        int firstStart = start(addresses[0]);
-        int shared = Math.min(commonLength, length);
-        int mismatch = Arrays.mismatch(first, firstStart, firstStart + shared, bytes, start, start + shared);
-        return mismatch < 0 ? shared : mismatch;
+        byte[] first = slabArray[0];
+        int firstStart = Varint.end(first, 0);
+        int limit = Math.min(commonLength, length);
+        int common = 0;
+        while (common < limit && first[firstStart + common] == bytes[start + common]) {
+            common++;
+        }
+        return common;
     }
 
     private boolean reserve(long needed) {
-        boolean fits = slab >= 0 && used + needed <= slabs.get(slab).length;
+        boolean fits = used + needed <= current.length;
         long extraBytes = fits || (slab + 1 < slabs.size() && needed <= slabSize) ? 0 : Math.max(slabSize, needed);
         if (count > 0 && !fits && (slab + 1 >= MAX_SLABS || heapBytes() + extraBytes > budgetBytes)) {
             return false;
@@ -134,6 +141,8 @@ final class SortBuffer {
             slabs.add(slab, new byte[Math.toIntExact(Math.max(nextSlabBytes(), needed))]);
             slabBytes += slabs.get(slab).length;
         }
+        current = slabs.get(slab);
+        slabArray = slabs.toArray(new byte[0][]);
     }
 
     private void removeSlab(int index) {
@@ -176,6 +185,8 @@ final class SortBuffer {
     void clear() {
         count = 0;
         slab = -1;
+        current = new byte[0];
+        slabArray = new byte[0][];
         used = 0;
         for (int i = slabs.size() - 1; i >= 0; i--) {
             if (slabs.get(i).length > slabSize) {
@@ -186,7 +197,7 @@ final class SortBuffer {
 
     /** Returns the slab that contains the entry. */
     byte[] bytes(int address) {
-        return slabs.get(address >>> OFFSET_BITS);
+        return slabArray[address >>> OFFSET_BITS];
     }
 
     int start(int address) {

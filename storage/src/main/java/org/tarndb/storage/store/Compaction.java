@@ -168,7 +168,7 @@ public final class Compaction implements AutoCloseable {
         KeyRange range = new KeyRange(run.firstKey(), true, run.lastKey(), true);
         return trim == null
                 && run.contentBytes() >= space.smallRunBytes()
-                && !(atBottom && run.tombstones() > 0)
+                && !(atBottom && oldest().hidesKeys(run))
                 && Arrays.compareUnsigned(position, run.firstKey()) < 0
                 && inputs.stream()
                         .allMatch(layer -> layer.runs.contains(run)
@@ -201,7 +201,7 @@ public final class Compaction implements AutoCloseable {
                 .filter(run -> Arrays.compareUnsigned(run.firstKey(), position) > 0)
                 .forEach(runs::add);
         List<RunLayer> replacement = new ArrayList<>(inputs.subList(0, finished ? 0 : inputs.size() - 1));
-        replacement.addAll(RunLayer.of(runs));
+        replacement.addAll(RunLayer.of(runs, space.deletion));
         for (LayerStack stack : StoreTransitions.stacksOf(stores)) {
             stack.replace(inputs, replacement, atBottom);
         }

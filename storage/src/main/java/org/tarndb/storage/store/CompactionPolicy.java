@@ -63,7 +63,7 @@ final class CompactionPolicy {
     List<RunLayer> choose(boolean all) {
         if (candidates.size() < 2) {
             boolean dropsTombstones =
-                    all && reachesBottom && candidates.get(0).runs.stream().anyMatch(run -> run.tombstones() > 0);
+                    all && reachesBottom && candidates.get(0).runs.stream().anyMatch(candidates.get(0)::hidesKeys);
             return dropsTombstones ? candidates : List.of();
         }
         if (all || (reachesBottom && wastesSpace())) {

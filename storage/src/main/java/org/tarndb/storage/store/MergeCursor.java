@@ -153,17 +153,26 @@ final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representatio
     @Override
     public int read(byte @Nullable [][] keys, Object[] values, int offset, int max) {
         int count = 0;
-        while (count < max && next()) {
-            if (keys != null) {
-                keys[offset + count] = key();
-            }
-            values[offset + count++] = value();
-            if (streak >= BATCH_STREAK && current() instanceof RunCursor run) {
-                byte[] limit = waitingCount == 0 ? null : waiting[waitingCount - 1].cursor.key();
-                count += run.readWithinBlock(limit, keys, values, offset + count, max - count);
-            }
+        for (int read; count < max && (read = readSome(keys, values, offset + count, max - count)) > 0; ) {
+            count += read;
         }
         return count;
+    }
+
+    @Override
+    public int readSome(byte @Nullable [][] keys, Object[] values, int offset, int max) {
+        if (!next()) {
+            return 0;
+        }
+        if (keys != null) {
+            keys[offset] = key();
+        }
+        values[offset] = value();
+        if (streak >= BATCH_STREAK && current() instanceof RunCursor run) {
+            byte[] limit = waitingCount == 0 ? null : waiting[waitingCount - 1].cursor.key();
+            return 1 + run.readWithinBlock(limit, keys, values, offset + 1, max - 1);
+        }
+        return 1;
     }
 
     @Override

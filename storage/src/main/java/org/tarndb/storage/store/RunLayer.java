@@ -14,7 +14,11 @@ final class RunLayer implements Layer {
     final long entries;
     final long sizeBytes;
 
-    RunLayer(List<Run> runs) {
+    /** The value that a tombstone in the runs stands for. See {@link StoreSpace#forChanges}. */
+    final byte[] deletion;
+
+    private RunLayer(List<Run> runs, byte[] deletion) {
+        this.deletion = deletion;
         long entrySum = 0;
         long byteSum = 0;
         for (Run run : runs) {
@@ -28,7 +32,11 @@ final class RunLayer implements Layer {
 
     /** Returns one layer with the runs, or no layer if there are none. */
     static List<RunLayer> of(List<Run> runs) {
-        return runs.isEmpty() ? List.of() : List.of(new RunLayer(runs));
+        return of(runs, Run.TOMBSTONE);
+    }
+
+    static List<RunLayer> of(List<Run> runs, byte[] deletion) {
+        return runs.isEmpty() ? List.of() : List.of(new RunLayer(runs, deletion));
     }
 
     private @Nullable Run runFor(byte[] key) {
@@ -42,7 +50,8 @@ final class RunLayer implements Layer {
     @Override
     public byte @Nullable [] get(byte[] key) {
         Run run = runFor(key);
-        return run == null ? null : run.get(key);
+        byte[] value = run == null ? null : run.get(key);
+        return value == Run.TOMBSTONE ? deletion : value;
     }
 
     @Override
@@ -57,11 +66,11 @@ final class RunLayer implements Layer {
 
     @Override
     public Cursor<byte[]> cursor(KeyRange range, boolean descending) {
-        return new RunCursor(runs, range, descending, true);
+        return new RunCursor(runs, range, descending, true, deletion);
     }
 
     Cursor<byte[]> uncachedCursor(KeyRange range, boolean descending) {
-        return new RunCursor(runs, range, descending, false);
+        return new RunCursor(runs, range, descending, false, deletion);
     }
 
     @Override
@@ -88,6 +97,11 @@ final class RunLayer implements Layer {
 
     boolean isBefore(RunLayer other) {
         return Arrays.compareUnsigned(lastKey(), other.runs.get(0).firstKey()) < 0;
+    }
+
+    /** Returns whether a run of this store has tombstones that a compaction can drop. */
+    boolean hidesKeys(Run run) {
+        return deletion == Run.TOMBSTONE && run.tombstones() > 0;
     }
 
     boolean isDamaged() {

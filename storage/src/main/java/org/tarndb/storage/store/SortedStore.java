@@ -5,10 +5,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Tree;
+import org.tarndb.storage.tree.TreeBuilder;
 import org.tarndb.storage.tree.TreeCheck;
 
 /**
@@ -220,14 +223,33 @@ public final class SortedStore {
         return new SortedStore(new Representation(Memtable.EMPTY, new LayerStack(layers)), size + addedEntries);
     }
 
+    static UnaryOperator<SortedStore> layer(List<? extends Layer> changes, long addedEntries) {
+        return lower -> lower.size + addedEntries == 0 ? EMPTY : lower.with(changes, addedEntries);
+    }
+
     /**
-     * Returns this store with the entries of another one, whose runs it shares. Reads no file.
+     * Returns a function that applies this {@linkplain StoreSpace#forChanges store of changes} to another store, which
+     * then shares its runs. Neither reads a file.
      *
-     * @param changes a store from which no key has been removed
-     * @param addedEntries the number of its keys that this store lacks
+     * @param addedEntries the number of keys that the changes add, minus those that they delete
      */
-    public SortedStore withAll(SortedStore changes, long addedEntries) {
-        return with(changes.representation.layers(), addedEntries);
+    public UnaryOperator<SortedStore> asLayer(long addedEntries) {
+        List<Layer> layers = new ArrayList<>();
+        for (Layer layer : representation.layers()) {
+            if (layer instanceof Memtable memtable) {
+                TreeBuilder<byte[]> tree = Tree.builder();
+                for (Cursor<byte[]> cursor = memtable.cursor(KeyRange.all(), false); cursor.next(); ) {
+                    byte[] value = cursor.value() == NO_VALUE ? Run.TOMBSTONE : cursor.value();
+                    tree.add(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd(), value);
+                }
+                layers.add(new Memtable(tree.build(), memtable.heapBytes()));
+            } else if (layer instanceof RunLayer stored && stored.deletion == NO_VALUE) {
+                layers.addAll(RunLayer.of(stored.runs));
+            } else {
+                throw TarnException.internal("changes were spilled without tombstones");
+            }
+        }
+        return layer(layers, addedEntries);
     }
 
     /** Returns a copy on the heap that another database may own. Takes constant time if there are no runs. */

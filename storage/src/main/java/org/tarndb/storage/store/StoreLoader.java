@@ -86,14 +86,12 @@ public final class StoreLoader implements AutoCloseable {
      * accesses no file and its cost does not depend on the number of changes.
      */
     public UnaryOperator<SortedStore> buildLayer() {
-        List<? extends Layer> layers = finish();
-        long added = size;
-        return lower -> lower.size() + added == 0 ? SortedStore.empty() : lower.with(layers, added);
+        return SortedStore.layer(finish(), size);
     }
 
     private List<? extends Layer> finish() {
         if (result == null && writer != null) {
-            result = RunLayer.of(writer.finish());
+            result = RunLayer.of(writer.finish(), space.deletion);
         } else if (result == null) {
             result = tree.size() == 0 ? List.of() : List.of(new Memtable(tree.build(), heapBytes));
         }

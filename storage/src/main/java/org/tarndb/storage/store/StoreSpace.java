@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.run.RunWriter;
 import org.tarndb.storage.tree.Cursor;
@@ -42,6 +43,9 @@ public final class StoreSpace {
     private final Supplier<@Nullable KeyCodec> indexKey;
     private final long memtableBytes;
 
+    /** The value that runs store as a tombstone. */
+    final byte[] deletion;
+
     /**
      * Creates a space.
      *
@@ -50,9 +54,26 @@ public final class StoreSpace {
      * @param memtableBytes the database's dump threshold, from which the other sizes are derived
      */
     public StoreSpace(@Nullable RunDirectory directory, Supplier<@Nullable KeyCodec> indexKey, long memtableBytes) {
+        this(directory, indexKey, memtableBytes, Run.TOMBSTONE);
+    }
+
+    private StoreSpace(
+            @Nullable RunDirectory directory,
+            Supplier<@Nullable KeyCodec> indexKey,
+            long memtableBytes,
+            byte[] deletion) {
+        this.deletion = deletion;
         this.directory = directory;
         this.indexKey = indexKey;
         this.memtableBytes = memtableBytes;
+    }
+
+    /**
+     * Returns this space for stores of changes, in which {@link SortedStore#NO_VALUE} marks a deleted key and from which
+     * no key is removed. Their runs have a tombstone for each such value, so {@link SortedStore#asLayer} can share them.
+     */
+    public StoreSpace forChanges() {
+        return new StoreSpace(directory, indexKey, memtableBytes, SortedStore.NO_VALUE);
     }
 
     public boolean isOnDisk() {
@@ -137,7 +158,7 @@ public final class StoreSpace {
                 long storeBytes = StoreStatus.of(store).diskBytes() + frozen.heapBytes();
                 try (RunWriter writer = writer(() -> storeBytes)) {
                     write(frozen.cursor(KeyRange.all(), false), writer, cancellationCheck);
-                    stack.replace(List.of(frozen), RunLayer.of(writer.finish()), false);
+                    stack.replace(List.of(frozen), RunLayer.of(writer.finish(), deletion), false);
                     dumped++;
                 }
             }
@@ -209,7 +230,10 @@ public final class StoreSpace {
 
     RunWriter writer(LongSupplier storeBytes) {
         return new RunWriter(
-                Objects.requireNonNull(directory), indexKey.get(), () -> targetRunBytes(storeBytes.getAsLong()));
+                Objects.requireNonNull(directory),
+                indexKey.get(),
+                deletion,
+                () -> targetRunBytes(storeBytes.getAsLong()));
     }
 
     long targetRunBytes(long storeBytes) {

@@ -75,4 +75,20 @@ public interface Cursor<V> {
         }
         return count;
     }
+
+    /**
+     * Reads the next entry, and possibly others of the same block, so that the heap use does not depend on {@code max}.
+     *
+     * @return the number of entries read, which is 0 only at the end of the range
+     */
+    default int readSome(byte @Nullable [][] keys, Object[] values, int offset, int max) {
+        if (!next()) {
+            return 0;
+        }
+        if (keys != null) {
+            keys[offset] = key();
+        }
+        values[offset] = value();
+        return 1;
+    }
 }

@@ -2,10 +2,8 @@ package org.tarndb.storage.run;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.ByteBuffer;
 import java.util.Random;
 import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Test;
@@ -61,11 +59,11 @@ class Lz4Test {
         byte[] noise = new byte[4096];
         random.nextBytes(noise);
         for (int i = 0; i < 100; i++) {
-            assertNull(compressor.compress(ByteBuffer.wrap(noise)));
+            assertEquals(0, compressor.compress(noise, noise.length));
         }
         int skipped = 0;
         for (int i = 0; i < 100; i++) {
-            skipped += compressor.compress(ByteBuffer.allocate(4096)) == null ? 1 : 0;
+            skipped += compressor.compress(new byte[4096], 4096) == 0 ? 1 : 0;
         }
         assertTrue(skipped > 0 && skipped < 16, skipped + " pages skipped");
     }

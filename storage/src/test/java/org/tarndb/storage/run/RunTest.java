@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.storage.store.StoreFixture.key;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -28,9 +29,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
+import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.env.HelperThread;
+import org.tarndb.storage.env.Processors;
 import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.StoreFixture;
@@ -70,7 +75,7 @@ class RunTest {
             for (int i = 0; i < 20; i++) {
                 StoreFixture.assertRandomScan(
                         model,
-                        (range, descending) -> new RunCursor(runs, range, descending, true),
+                        (range, descending) -> new RunCursor(runs, range, descending, true, Run.TOMBSTONE),
                         random,
                         () -> randomKey(random));
                 byte[] key = randomKey(random);
@@ -118,11 +123,13 @@ class RunTest {
 
     @Test
     void rejectsKeysOutOfOrder() {
-        try (RunWriter writer = new RunWriter(directory, null, () -> Long.MAX_VALUE)) {
-            writer.add(new byte[] {(byte) 0x80}, 0, 1, Run.NO_VALUE);
-            for (byte[] key : new byte[][] {{(byte) 0x80}, {2}, {}}) {
-                TarnException e = assertThrows(TarnException.class, () -> writer.add(key, 0, key.length, Run.NO_VALUE));
-                assertEquals(ErrorCode.INTERNAL_ERROR, e.code());
+        for (byte[] key : new byte[][] {{(byte) 0x80}, {2}, {}}) {
+            try (RunWriter writer = new RunWriter(directory, null, Run.TOMBSTONE, () -> Long.MAX_VALUE)) {
+                writer.add(new byte[] {(byte) 0x80}, 0, 1, Run.NO_VALUE);
+                writer.add(key, 0, key.length, Run.NO_VALUE);
+                assertEquals(
+                        ErrorCode.INTERNAL_ERROR,
+                        assertThrows(TarnException.class, writer::finish).code());
             }
         }
     }
@@ -161,17 +168,17 @@ class RunTest {
         assertTrue(e.toString().contains("Bloom filter"), e::toString);
     }
 
-    /** The hash function is part of the file format. The expected values are those of the reference XXH64. */
+    /** The hash function is part of the file format. The check value of CRC-32C is 0xE3069283. */
     @Test
-    void hashesWithXxh64() {
-        assertEquals(0xEF46DB3751D8E999L, BloomFilter.hash(new byte[0], 0, 0));
-        assertEquals(0x44BC2CF5AD770999L, BloomFilter.hash(new byte[] {0, 'a', 'b', 'c'}, 1, 4));
+    void hashesWithCrc32c() {
+        byte[] key = {0, '1', '2', '3', '4', '5', '6', '7', '8', '9'};
+        assertEquals(0xF0071C4AD55864F5L, BloomFilter.hash(key, 1, key.length));
     }
 
     @Test
     void interruptDoesNotCloseFile(@TempDir Path path) {
         RunDirectory local = new RunDirectory(FileSystem.local(), path, null, new BlockCache(1));
-        try (RunWriter writer = new RunWriter(local, null, () -> 1)) {
+        try (RunWriter writer = new RunWriter(local, null, Run.TOMBSTONE, () -> 1)) {
             writer.add(key(1), 0, Integer.BYTES, key(2));
             Run run = writer.finish().get(0);
             Thread.currentThread().interrupt();
@@ -187,7 +194,7 @@ class RunTest {
     void scanReadsAheadButReturnsEveryBlockBeforeTruncation() {
         Run run = evenKeys(50_000, Long.MAX_VALUE).get(0);
         long before = files.operations();
-        RunCursor all = new RunCursor(List.of(run), KeyRange.all(), false, false);
+        RunCursor all = new RunCursor(List.of(run), KeyRange.all(), false, false, Run.TOMBSTONE);
         for (int i = 0; i < 50_000; i++) {
             assertTrue(all.next());
             assertArrayEquals(key(2 * i), all.key());
@@ -195,7 +202,7 @@ class RunTest {
         assertTrue(files.operations() - before < directory.blockReads() / 4);
 
         Block index = run.readIndex(run.readRoot(), 0);
-        RunCursor cursor = new RunCursor(List.of(run), KeyRange.all(), false, false);
+        RunCursor cursor = new RunCursor(List.of(run), KeyRange.all(), false, false, Run.TOMBSTONE);
         assertTrue(cursor.next());
         try (FileHandle file = files.open(run.path(), FileSystem.OpenMode.READ_WRITE)) {
             file.truncate(index.handle(12, 0).offset());
@@ -235,6 +242,62 @@ class RunTest {
                 assertThrows(TarnException.class, () -> run.get(key(0))).code());
     }
 
+    /** Lets writers use real threads, and returns the list that receives them. */
+    private List<Threads.Handle> useHelpers(int processorCount, double currentLoad, long lastCommitMicros) {
+        List<Threads.Handle> started = new ArrayList<>();
+        Threads threads = (name, body) -> {
+            started.add(Threads.daemon().start(name, body));
+            return started.get(started.size() - 1);
+        };
+        Processors processors = new Processors() {
+            @Override
+            public int count() {
+                return processorCount;
+            }
+
+            @Override
+            public double load() {
+                return currentLoad;
+            }
+        };
+        Env system = Env.system();
+        Env env = new Env(files, system.clock(), system.waits(), threads, system.entropy(), processors);
+        directory.setHelpers(() -> new HelperThread(env, () -> lastCommitMicros));
+        return started;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "2, 0.5, false, true",
+        "1, 0, false, false",
+        "2, 1, false, false",
+        "2, 0.1, true, false",
+        "8, 0.5, true, true"
+    })
+    void writesSameFilesInSecondThreadIfProcessorIsIdle(int count, double load, boolean hasWriters, boolean expected) {
+        List<Integer> checksums =
+                evenKeys(50_000, 100_000).stream().map(Run::checksum).toList();
+        List<Threads.Handle> started = useHelpers(count, load, hasWriters ? Long.MAX_VALUE : 0);
+        assertEquals(
+                checksums, evenKeys(50_000, 100_000).stream().map(Run::checksum).toList());
+        assertEquals(expected, !started.isEmpty());
+        assertTrue(started.stream().allMatch(thread -> thread.ended().isSet()));
+    }
+
+    @Test
+    void reportsErrorOfSecondThreadAndDeletesFiles() {
+        List<Threads.Handle> started = useHelpers(2, 0, 0);
+        files.fail(SimulatedFileSystem.Operation.WRITE, "**", 2, 1, SimulatedFileSystem.Fault.DISK_FULL);
+        assertEquals(
+                ErrorCode.DISK_FULL,
+                assertThrows(TarnException.class, () -> evenKeys(50_000, 20_000))
+                        .code());
+        assertEquals(1, started.size());
+        assertTrue(started.get(0).ended().isSet());
+        assertFalse(files.allFiles().toString().contains(".run"));
+        assertEquals(0, files.openHandles());
+    }
+
     private List<Run> evenKeys(int count, long targetBytes) {
         NavigableMap<byte[], byte[]> map = StoreFixture.newMap();
         for (int i = 0; i < count; i++) {
@@ -244,7 +307,7 @@ class RunTest {
     }
 
     private List<Run> write(Map<byte[], byte[]> map, @Nullable KeyCodec indexKey, long targetBytes) {
-        try (RunWriter writer = new RunWriter(directory, indexKey, () -> targetBytes)) {
+        try (RunWriter writer = new RunWriter(directory, indexKey, Run.TOMBSTONE, () -> targetBytes)) {
             map.forEach((key, value) -> writer.add(key, 0, key.length, value));
             return writer.finish();
         }

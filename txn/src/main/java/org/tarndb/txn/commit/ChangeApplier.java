@@ -247,7 +247,7 @@ public final class ChangeApplier {
                         && drop.index().id() == index.id());
     }
 
-    /** Adopts the stores of a job. Rows cannot be incomplete, so a follower that lags behind copies them now. */
+    /** Adopts the stores of a job. Rows cannot be incomplete, so a follower that lags behind copies the rest now. */
     private TableVersion cutOver(DatabaseVersion version, CatalogChange.CutOver cutOver) {
         TableDef table = Objects.requireNonNull(version.catalog().table(cutOver.tableId()));
         TableVersion data = requireTable(version, table.id());
@@ -255,9 +255,10 @@ public final class ChangeApplier {
         for (JobDef.Task task : copyId == null
                 ? List.<JobDef.Task>of()
                 : table.jobOfTask(copyId).tasks()) {
+            IndexVersion built = Objects.requireNonNull(data.index(task.index().id()));
             if ((task.kind() == JobDef.Task.Kind.COPY || task.kind() == JobDef.Task.Kind.VALUES)
-                    && !Objects.requireNonNull(data.index(task.index().id())).isComplete()) {
-                data = data.withIndex(load(table, task.index(), data));
+                    && !built.isComplete()) {
+                data = data.withIndex(load(table, task.index(), built, data));
             }
         }
         return cutOver.applyTo(table, data);
@@ -323,15 +324,16 @@ public final class ChangeApplier {
         if (def == null) {
             throw TarnException.internal("index " + index.name() + " has no table");
         }
-        return load(def, index, table);
+        return load(def, index, IndexVersion.startBuild(index.id()), table);
     }
 
-    private IndexVersion load(TableDef def, IndexDef index, TableVersion table) {
+    private IndexVersion load(TableDef def, IndexDef index, IndexVersion built, TableVersion table) {
         SortedStore changed = def.entries(index).isTask()
                 ? SortedStore.empty()
                 : changes.writeSet().changesOf(index.tableId());
-        SortedStore loaded = IndexLoader.entries(
+        SortedStore loaded = IndexLoader.complete(
                 def.entries(index),
+                built,
                 table.rows(def.entries(index)),
                 changed,
                 false,

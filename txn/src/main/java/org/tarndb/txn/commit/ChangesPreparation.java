@@ -106,7 +106,7 @@ final class ChangesPreparation implements Preparation {
 
         for (int i = 0; spool != null && i < allRows.tableCount(); i++) {
             if (allRows.changes(i).hasRuns()) {
-                sorts.stores().diskSpace(null).flatten(allRows.changes(i), cancellationCheck);
+                sorts.stores().changeSpace().flatten(allRows.changes(i), cancellationCheck);
                 if (!ChangeApplier.isDropped(all, allRows.tableId(i))) {
                     spilled.add(new SpilledRows(allRows.tableId(i), allRows, true, sorts, cancellationCheck));
                 }

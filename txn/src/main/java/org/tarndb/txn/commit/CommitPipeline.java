@@ -12,6 +12,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -42,6 +43,7 @@ public final class CommitPipeline implements Journal.Listener {
     private final boolean replicated;
     private final Set<ActiveTransaction> activeTransactions = ConcurrentHashMap.newKeySet();
     private final Map<Long, KeyHints> keyHints = new ConcurrentHashMap<>();
+    private final Map<Long, Signal> runningSteps = new ConcurrentHashMap<>();
     private final List<WriteDelay> writeDelays = new CopyOnWriteArrayList<>();
     private final List<Runnable> roleListeners = new CopyOnWriteArrayList<>();
     private final LongUnaryOperator deadlines = this::deadlineNanos;
@@ -227,6 +229,11 @@ public final class CommitPipeline implements Journal.Listener {
     /** Returns the hints of the running unique index builds by index ID. A build adds and removes its own. */
     public Map<Long, KeyHints> keyHints() {
         return keyHints;
+    }
+
+    /** Returns the signals that the running steps of jobs set when they end, by index ID. */
+    public Map<Long, Signal> runningSteps() {
+        return runningSteps;
     }
 
     /** Returns the delays that committers must observe. A job adds and removes its own. */

@@ -159,7 +159,14 @@ public final class CommitRecord {
 
     /** Throws FILE_FORMAT_UNKNOWN if a record requires a later release. Does not read the rows. */
     public static void requireSupported(long csn, JournalRecord record) {
-        readHeader(new ByteReader(record.parts(), record.sizeBytes(), "journal record at CSN " + csn));
+        catalogChanges(csn, record);
+    }
+
+    /** Returns the catalog changes of a record. Does not read the rows. */
+    public static List<CatalogChange> catalogChanges(long csn, JournalRecord record) {
+        return readHeader(new ByteReader(record.parts(), record.sizeBytes(), "journal record at CSN " + csn))
+                .changes()
+                .catalogChanges();
     }
 
     /** Reads everything that precedes the rows. */
@@ -206,8 +213,8 @@ public final class CommitRecord {
             // DDL can change the engine. If a memory table receives runs, the next dump loads them.
             TableDef table = catalogChanges.isEmpty() ? catalog.table(tableId) : null;
             StoreSpace space = table == null
-                    ? sorts.stores().diskSpace(null)
-                    : sorts.stores().space(table);
+                    ? sorts.stores().changeSpace()
+                    : sorts.stores().space(table).forChanges();
             // Callers bound the heap by the size of records, which says little about compressed rows.
             long heapBytes = (flags & HAS_BLOCKS) != 0 ? 0 : 2 * sorts.spillBytes() - writeSet.bytes();
             try (StoreLoader rows = space.loader(heapBytes)) {
@@ -224,7 +231,7 @@ public final class CommitRecord {
             if (reader.getVarint() != checksum(block)) {
                 throw reader.corruptionError("checksum mismatch in block of rows");
             }
-            Run.forEachEntry(block, rows::add);
+            Run.forEachEntry(block, (key, row) -> rows.add(key, row.length == 0 ? WriteSet.DELETED : row));
         }
         return rows.build();
     }

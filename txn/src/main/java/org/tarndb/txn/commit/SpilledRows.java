@@ -16,7 +16,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.store.AscendingLookup;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreLoader;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
@@ -94,7 +93,7 @@ final class SpilledRows {
     static void spillIfManyEntries(
             TableDef table, SortedStore changes, long entries, SortSpace sorts, Runnable cancellationCheck) {
         if (entries > 0 && entries * Changes.INDEX_ENTRY_BYTES > 2 * sorts.spillBytes() && !changes.hasRuns()) {
-            sorts.stores().space(table).spill(changes, cancellationCheck);
+            sorts.stores().space(table).forChanges().spill(changes, cancellationCheck);
         }
     }
 
@@ -108,7 +107,7 @@ final class SpilledRows {
         TableDef table = tableIn(version);
         TableVersion before = Objects.requireNonNull(version.table(tableId));
         if (rowLayer == null) {
-            writeRows(table, before.rows());
+            rowLayer = adoptRows(table, before.rows());
             checkedRows = before.rows();
             skipUnchangedIndexes(table, before);
         }
@@ -181,31 +180,30 @@ final class SpilledRows {
         return new AscendingLookup((onlyInserts ? SortedStore.empty() : before).cursor(KeyRange.all()));
     }
 
-    private void writeRows(TableDef table, SortedStore before) {
+    /** Returns the runs of the changes as a layer. Only rows that carry new large values have to be written again. */
+    private UnaryOperator<SortedStore> adoptRows(TableDef table, SortedStore before) {
         if (writeSet.isAdoptable(tableId)) {
-            rowLayer = rows -> rows.withAll(changes, writeSet.addedRows(tableId));
-            return;
+            return changes.asLayer(writeSet.addedRows(tableId));
         }
         AscendingLookup oldRows = oldRows(before);
-        try (StoreLoader layer = sorts.stores().diskSpace(null).loader(0);
-                LargeValueChanges.Spilled values =
-                        new LargeValueChanges.Spilled(table, checksUniqueness, sorts, cancellationCheck)) {
+        long addedRows = 0;
+        boolean carriesValues = false;
+        try (LargeValueChanges.Spilled values =
+                new LargeValueChanges.Spilled(table, checksUniqueness, sorts, cancellationCheck)) {
             for (Cursor<byte[]> rows = changes.uncachedCursor(KeyRange.all()); rows.next(); ) {
                 cancellationCheck.run();
                 byte[] row = rows.value();
                 byte[] oldRow = oldRows.find(rows);
-                if (oldRow != null && row == WriteSet.DELETED) {
-                    layer.delete(rows.key());
-                } else if (oldRow != null) {
-                    layer.replace(rows.key(), LargeValue.detachAll(row));
-                } else if (row != WriteSet.DELETED) {
-                    layer.add(rows.key(), LargeValue.detachAll(row));
-                }
+                addedRows += (row == WriteSet.DELETED ? 0 : 1) - (oldRow == null ? 0 : 1);
+                carriesValues = carriesValues || LargeValue.detachAll(row) != row;
                 values.add(oldRow, row);
             }
             valueLayers = values.buildLayers();
-            rowLayer = layer.buildLayer();
         }
+        SortedStore rows = carriesValues
+                ? sorts.stores().changeSpace().copy(changes, LargeValue::detachAll, cancellationCheck)
+                : changes;
+        return rows.asLayer(addedRows);
     }
 
     /** Finds, in at most one pass, the complete indexes that no row affects. */
@@ -250,6 +248,7 @@ final class SpilledRows {
             BuildCursor cursor,
             BiFunction<byte[], EntryChange, EntryChange> adjustment) {
         AscendingLookup oldRows = oldRows(before.rows());
+        boolean checksKeys = checksUniqueness && index.index().unique();
         try (EntryChangeSorter sorter = new EntryChangeSorter(index, changes.size(), sorts, cancellationCheck)) {
             for (Cursor<byte[]> rows = changes.uncachedCursor(KeyRange.all()); rows.next(); ) {
                 cancellationCheck.run();
@@ -263,13 +262,13 @@ final class SpilledRows {
                         false,
                         !checksUniqueness,
                         change -> {
-                            if (index.endsWithRowKey() || cursor.covers(rows.key())) {
+                            if ((checksKeys && index.endsWithRowKey()) || cursor.covers(rows.key())) {
                                 sorter.add(rows.key(), adjustment.apply(rows.key(), change));
                             }
                         });
             }
             return sorter.write(
-                    cursor, checksUniqueness ? new UniqueCheck(index, existing, before.largeValues()) : entry -> {});
+                    cursor, checksKeys ? new UniqueCheck(index, existing, before.largeValues()) : entry -> {});
         }
     }
 

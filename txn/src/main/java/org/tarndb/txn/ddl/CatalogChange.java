@@ -29,7 +29,6 @@ import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.format.RecordCodec;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.LargeValues;
@@ -578,10 +577,13 @@ public sealed interface CatalogChange {
                     }
                     after = after.withRows(task.entries())
                             .withLargeValues(valuesOfCopy(table.jobOfTask(task.indexId()), before));
-                } else if (task.isComplete()) {
-                    after = after.withIndex(new IndexVersion(store.getKey(), task.entries(), BuildCursor.END));
+                } else if (task.isComplete()
+                        || table.entries(Objects.requireNonNull(table.index(task.indexId())))
+                                .endsWithRowKey()) {
+                    after = after.withIndex(new IndexVersion(store.getKey(), task.entries(), task.cursor()));
                 } else {
-                    after = after.withIndex(IndexVersion.startBuild(store.getKey())); // Only on a follower.
+                    // Only a follower has an incomplete task, and this one's cursor is an old row key.
+                    after = after.withIndex(IndexVersion.startBuild(store.getKey()));
                 }
             }
             return after;

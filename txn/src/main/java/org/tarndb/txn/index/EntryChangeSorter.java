@@ -1,6 +1,5 @@
 package org.tarndb.txn.index;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -23,16 +22,16 @@ public final class EntryChangeSorter implements AutoCloseable {
     private static final byte DELETE = 2;
 
     private final IndexEntries index;
-    private final SortSpace space;
+    private final StoreLoader layer;
     private final Runnable cancellationCheck;
     private final SortMemory memory;
     private final EntrySorter sorter;
 
     public EntryChangeSorter(IndexEntries index, long rows, SortSpace space, Runnable cancellationCheck) {
         this.index = index;
-        this.space = space;
+        this.layer = space.stores().diskSpace(index).loader(0);
         this.cancellationCheck = cancellationCheck;
-        this.memory = space.reserve(rows, 2 * space.spillBytes());
+        this.memory = space.reserve(index.isSorted() ? 0 : rows, 2 * space.spillBytes());
         try {
             this.sorter = new EntrySorter(
                     new SortOptions(memory.bytes(), space.files(), cancellationCheck, bytes -> {}), 2 * rows, true);
@@ -42,60 +41,60 @@ public final class EntryChangeSorter implements AutoCloseable {
         }
     }
 
+    /** Adds a change. Rows must be added in key order. */
     public void add(byte[] rowKey, EntryChange change) {
         add(change.removedKey(), rowKey, DELETE, IndexEntries.NO_VALUE);
         add(change.writtenKey(), rowKey, change.replaces() ? REPLACE : ADD, change.value());
     }
 
     private void add(byte @Nullable [] key, byte[] rowKey, byte operation, byte[] value) {
-        if (key != null) {
+        if (key != null && index.isSorted()) {
+            write(index.entryOf(key, rowKey), operation, value);
+        } else if (key != null) {
             byte[] entry = index.entryOf(key, rowKey);
-            sorter.add(
-                    entry,
-                    0,
-                    entry.length,
-                    ByteBuffer.allocate(1 + value.length)
-                            .put(operation)
-                            .put(value)
-                            .array());
+            byte[] tagged = new byte[1 + value.length];
+            tagged[0] = operation;
+            System.arraycopy(value, 0, tagged, 1, value.length);
+            sorter.add(entry, 0, entry.length, tagged);
+        }
+    }
+
+    private void write(byte[] entry, byte operation, byte[] value) {
+        switch (operation) {
+            case ADD -> layer.add(entry, value);
+            case REPLACE -> layer.replace(entry, value);
+            default -> layer.delete(entry);
         }
     }
 
     /**
      * Writes the changes of the rows that the cursor covers, and returns a function that lays them over the index.
-     * Entries that do not end with a row key must have been added only for those rows.
+     * Changes of other rows may have been added only for a unique index whose entries end with a row key.
      *
      * @param onAdded receives all new entries in order, whether or not the cursor covers them
      */
     public UnaryOperator<SortedStore> write(BuildCursor cursor, Consumer<byte[]> onAdded) {
-        try (StoreLoader layer = space.stores().diskSpace(index).loader(0)) {
-            SortedEntries sorted = sorter.sort();
-            for (boolean more = sorted.next(); more; ) {
-                cancellationCheck.run();
-                byte[] entry = Arrays.copyOfRange(sorted.bytes(), sorted.start(), sorted.end());
-                byte[] tagged = Objects.requireNonNull(sorted.value());
-                byte operation = tagged[0];
+        SortedEntries sorted = sorter.sort();
+        for (boolean more = sorted.next(); more; ) {
+            cancellationCheck.run();
+            byte[] entry = Arrays.copyOfRange(sorted.bytes(), sorted.start(), sorted.end());
+            byte[] tagged = Objects.requireNonNull(sorted.value());
+            byte operation = tagged[0];
+            more = sorted.next();
+            if (more && Arrays.equals(entry, 0, entry.length, sorted.bytes(), sorted.start(), sorted.end())) {
+                // The entry passes from one row to another.
+                tagged = operation == DELETE ? Objects.requireNonNull(sorted.value()) : tagged;
+                operation = REPLACE;
                 more = sorted.next();
-                if (more && Arrays.equals(entry, 0, entry.length, sorted.bytes(), sorted.start(), sorted.end())) {
-                    // The entry passes from one row to another.
-                    tagged = operation == DELETE ? Objects.requireNonNull(sorted.value()) : tagged;
-                    operation = REPLACE;
-                    more = sorted.next();
-                }
-                if (operation == ADD) {
-                    onAdded.accept(entry);
-                }
-                if (cursor == BuildCursor.END || !index.endsWithRowKey() || cursor.covers(index.rowKey(entry))) {
-                    byte[] value = Arrays.copyOfRange(tagged, 1, tagged.length);
-                    switch (operation) {
-                        case ADD -> layer.add(entry, value);
-                        case REPLACE -> layer.replace(entry, value);
-                        default -> layer.delete(entry);
-                    }
-                }
             }
-            return layer.buildLayer();
+            if (operation == ADD) {
+                onAdded.accept(entry);
+            }
+            if (cursor == BuildCursor.END || !index.endsWithRowKey() || cursor.covers(index.rowKey(entry))) {
+                write(entry, operation, Arrays.copyOfRange(tagged, 1, tagged.length));
+            }
         }
+        return layer.buildLayer();
     }
 
     /** Ends the input, and returns whether two entries have the same index key. */
@@ -116,5 +115,6 @@ public final class EntryChangeSorter implements AutoCloseable {
     public void close() {
         sorter.close();
         memory.close();
+        layer.close();
     }
 }

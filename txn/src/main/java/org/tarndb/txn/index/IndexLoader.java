@@ -22,6 +22,7 @@ import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.txn.memory.SortMemory;
 
 /**
@@ -44,7 +45,11 @@ public final class IndexLoader implements AutoCloseable {
 
     /** One pass over rows that feeds the loaders of several indexes. Closing it closes them. */
     public static final class Scan implements AutoCloseable {
+        private static final int BATCH_ROWS = 256;
+
         private final List<IndexLoader> loaders = new ArrayList<>();
+        private final byte[][] rowKeys = new byte[BATCH_ROWS][];
+        private final Object[] rows = new Object[BATCH_ROWS];
         private byte @Nullable [] lastRowKey;
         private long rowsRead;
         private boolean exhausted;
@@ -60,19 +65,27 @@ public final class IndexLoader implements AutoCloseable {
                 if (rowsRead == admitted) {
                     break;
                 }
-                if (!cursor.next()) {
+                int count = cursor.readSome(
+                        rowKeys, rows, 0, (int) Math.min(BATCH_ROWS, Math.min(admitted, maxRows) - rowsRead));
+                if (count == 0) {
                     exhausted = true;
                     return;
                 }
-                rowsRead++;
-                byte[] rowKey = cursor.key();
-                byte[] row = cursor.value(); // The tasks of a job convert the same array only once.
-                for (int i = 0; i < loaders.size(); i++) {
-                    loaders.get(i).add(rowKey, row);
-                }
-                lastRowKey = rowKey;
+                add(count);
             }
             exhausted = !cursor.next();
+        }
+
+        /** Goes row by row, because the tasks of a job convert the same array only once. */
+        private void add(int count) {
+            for (int row = 0; row < count; row++) {
+                for (int i = 0; i < loaders.size(); i++) {
+                    loaders.get(i).add(rowKeys[row], (byte[]) rows[row]);
+                }
+            }
+            rowsRead += count;
+            lastRowKey = rowKeys[count - 1];
+            Arrays.fill(rows, 0, count, IndexEntries.NO_VALUE);
         }
 
         /** Returns the loaders, in the order of their indexes. */
@@ -114,6 +127,7 @@ public final class IndexLoader implements AutoCloseable {
 
     private final KeyWriter writer = new KeyWriter();
     private long entriesRead;
+    private int maxRowKeyLength;
     private boolean limitsKeys = true;
     private @Nullable KeyHints hints;
     private @Nullable Duplicate duplicate;
@@ -209,14 +223,35 @@ public final class IndexLoader implements AutoCloseable {
             SortSpace space,
             long sortBytes,
             Runnable cancellationCheck) {
-        Cursor<byte[]> cursor = rows.uncachedCursor(KeyRange.all());
+        return complete(
+                index,
+                IndexVersion.startBuild(index.index().id()),
+                rows,
+                changed,
+                limitsKeys,
+                space,
+                sortBytes,
+                cancellationCheck);
+    }
+
+    /** Behaves like {@link #entries}, but reads only the rows that an unfinished build has not reached. */
+    public static SortedStore complete(
+            IndexEntries index,
+            IndexVersion built,
+            SortedStore rows,
+            SortedStore changed,
+            boolean limitsKeys,
+            SortSpace space,
+            long sortBytes,
+            Runnable cancellationCheck) {
+        Cursor<byte[]> cursor = rows.uncachedCursor(new KeyRange(built.cursor().key(), false, null, false));
         RowGate gate = RowGate.reporting(read -> cancellationCheck.run());
         IndexLoader loader = new IndexLoader(index, changed, space, rows.size(), sortBytes, gate, cancellationCheck);
         loader.limitsKeys = limitsKeys;
         try (Scan scan = new Scan()) {
             scan.loaders.add(loader);
             scan.read(cursor, rows.size(), gate);
-            return loader.build();
+            return Objects.requireNonNull(loader.mergeInto(built.entries(), false));
         } catch (UncomputableKeyException e) {
             throw UncomputableKeyException.buildError(index, e.rowKey(), e.reason());
         }
@@ -224,6 +259,7 @@ public final class IndexLoader implements AutoCloseable {
 
     private void add(byte[] rowKey, byte[] row) {
         boolean written = write(rowKey, row);
+        maxRowKeyLength = Math.max(maxRowKeyLength, rowKey.length);
         if (hints != null) {
             hints.addScanned(
                     rowKey,
@@ -316,10 +352,11 @@ public final class IndexLoader implements AutoCloseable {
             SortedEntries sorted, Cursor<byte[]> old, boolean copy, StoreLoader output, EntrySequence sequence) {
         boolean hasOld = old.next();
         boolean hasNew = sorted.next();
+        boolean endsWithRowKey = index.endsWithRowKey();
         long gap = 0;
         while (sequence.duplicate == null && (hasNew || (hasOld && (copy || gap == 0)))) {
             if (hasOld && (!hasNew || compare(old, sorted) < 0)) {
-                sequence.add(old.keyBytes(), old.keyStart(), old.keyEnd());
+                sequence.add(old.keyBytes(), old.keyStart(), old.keyEnd(), 0);
                 if (copy) {
                     output.add(old.keyBytes(), old.keyStart(), old.keyEnd(), old.value());
                 } else if (++gap == MAX_SCANNED_GAP) {
@@ -327,8 +364,11 @@ public final class IndexLoader implements AutoCloseable {
                 }
                 hasOld = old.next();
             } else {
-                sequence.add(sorted.bytes(), sorted.start(), sorted.end());
-                output.add(sorted.bytes(), sorted.start(), sorted.end(), value(sorted));
+                byte[] bytes = sorted.bytes();
+                int start = sorted.start();
+                int end = sorted.end();
+                sequence.add(bytes, start, end, endsWithRowKey ? end - start - maxRowKeyLength : 0);
+                output.add(bytes, start, end, value(sorted));
                 hasNew = sorted.next();
                 gap = 0;
             }
@@ -354,7 +394,7 @@ public final class IndexLoader implements AutoCloseable {
             IndexEntries index, SortedStore entries, Runnable cancellationCheck) {
         EntrySequence sequence = new EntrySequence(index, true, cancellationCheck);
         for (Cursor<byte[]> cursor = entries.cursor(KeyRange.all()); sequence.duplicate == null && cursor.next(); ) {
-            sequence.add(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd());
+            sequence.add(cursor.keyBytes(), cursor.keyStart(), cursor.keyEnd(), 0);
         }
         return sequence.duplicate;
     }
@@ -391,9 +431,10 @@ public final class IndexLoader implements AutoCloseable {
             this.unique = unique;
         }
 
-        void add(byte[] bytes, int start, int end) {
+        /** @param minKeyLength a lower bound of the length of the index key, which saves parsing most entries */
+        void add(byte[] bytes, int start, int end, int minKeyLength) {
             if (unique) {
-                if (lastLength >= 0 && hasKeyOfLast(bytes, start, end)) {
+                if (lastLength >= 0 && hasKeyOfLast(bytes, start, end, minKeyLength)) {
                     duplicate = new Duplicate(Arrays.copyOf(last, lastLength), Arrays.copyOfRange(bytes, start, end));
                     return;
                 }
@@ -404,9 +445,9 @@ public final class IndexLoader implements AutoCloseable {
             }
         }
 
-        private boolean hasKeyOfLast(byte[] bytes, int start, int end) {
+        private boolean hasKeyOfLast(byte[] bytes, int start, int end, int minKeyLength) {
             int mismatch = Arrays.mismatch(last, 0, lastLength, bytes, start, end);
-            if (mismatch >= 0 && mismatch < index.keyLength(last)) {
+            if (mismatch >= 0 && (mismatch < minKeyLength || mismatch < index.keyLength(last))) {
                 return false;
             }
             return haveSameKey(index, Arrays.copyOf(last, lastLength), Arrays.copyOfRange(bytes, start, end));

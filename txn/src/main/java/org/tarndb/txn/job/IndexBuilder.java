@@ -11,6 +11,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.store.SortedStore;
@@ -90,8 +91,13 @@ final class IndexBuilder {
      * last of these commits, or {@link StepOutcome.Complete} if all indexes are complete.
      */
     StepOutcome step(long sortBytes) {
+        Signal ended = new Signal();
         try (Pin pin = sortSpace.stores().pin()) {
+            indexes.forEach(index -> pipeline.runningSteps().put(index.id(), ended));
             return pinnedStep(sortBytes);
+        } finally {
+            ended.set();
+            indexes.forEach(index -> pipeline.runningSteps().remove(index.id(), ended));
         }
     }
 

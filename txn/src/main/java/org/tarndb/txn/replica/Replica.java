@@ -9,7 +9,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -22,9 +25,11 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.backup.Archiver;
 import org.tarndb.txn.commit.CommitPipeline;
+import org.tarndb.txn.commit.CommitRecord;
 import org.tarndb.txn.commit.ConfirmedState;
 import org.tarndb.txn.commit.LogPosition;
 import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.Replay;
 import org.tarndb.txn.recovery.StateTransfer;
@@ -257,6 +262,10 @@ public final class Replica {
 
     private void execute(List<LogEntry.Item> items, LogPosition position) {
         context.awaitWriteCapacity(closing);
+        if (!pipeline.runningSteps().isEmpty()) {
+            items.forEach(item ->
+                    CommitRecord.catalogChanges(item.csn(), item.record()).forEach(this::awaitCopyStep));
+        }
         try (Pin pin = context.stores.pin()) {
             DatabaseVersion before = pipeline.tip();
             List<Replay.Commit> first = replay(before, items);
@@ -270,6 +279,21 @@ public final class Replica {
                 commits.forEach(commit -> pipeline.applyCommitted(commit.version(), commit.id()));
                 pipeline.setPosition(position);
             });
+        }
+    }
+
+    /** Lets a job install the rows that it has copied, which a cut-over would otherwise have to copy again. */
+    private void awaitCopyStep(CatalogChange change) {
+        TableDef table = change instanceof CatalogChange.CutOver
+                ? pipeline.tip().catalog().table(change.tableId())
+                : null;
+        for (JobDef job : table == null ? List.<JobDef>of() : table.jobs()) {
+            for (JobDef.Task task : job.tasks()) {
+                Signal ended = pipeline.runningSteps().get(task.index().id());
+                if (ended != null && task.kind() == JobDef.Task.Kind.COPY) {
+                    context.env.waits().awaitUninterruptibly(ended);
+                }
+            }
         }
     }
 

@@ -805,7 +805,7 @@ public final class RunningStatement {
             }
         }
         if (spillableBytes > sorts.spillBytes()) {
-            sorts.stores().diskSpace(null).spill(largest, this::throwIfCancelled);
+            sorts.stores().changeSpace().spill(largest, this::throwIfCancelled);
         }
     }
 

@@ -89,8 +89,8 @@ public final class WriteSet {
     }
 
     /**
-     * Returns whether a table can adopt its changes without reading them: {@link #addedRows} is exact, no row is
-     * deleted, and no old or new row has large values.
+     * Returns whether a table can adopt its changes without reading them: {@link #addedRows} is exact, and no old
+     * or new row has large values.
      */
     public boolean isAdoptable(long tableId) {
         int position = positionOf(tableId);
@@ -292,7 +292,7 @@ public final class WriteSet {
             }
             addedBytes += ENTRY_BYTES + rowKey.length + row.length;
             addedRows += (row == DELETED ? 0 : 1) - (oldRow == null ? 0 : 1);
-            isAdoptable &= row != DELETED && !LargeValue.isReferencedBy(row) && !LargeValue.isReferencedBy(oldRow);
+            isAdoptable &= !LargeValue.isReferencedBy(row) && !LargeValue.isReferencedBy(oldRow);
             return this;
         }
 

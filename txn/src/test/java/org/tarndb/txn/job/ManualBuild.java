@@ -62,6 +62,11 @@ public final class ManualBuild {
                 : toOutcome(builder(index, onCheck).step(options.sortMemoryBytes()));
     }
 
+    /** Runs a step of a job's task. */
+    public void step(IndexDef task, Runnable onCheck) {
+        builder(task, onCheck).step(options.sortMemoryBytes());
+    }
+
     /** Collects the hints of a unique index, which writers use until {@link #releaseHints}. */
     public void collectHints() {
         IndexDef index = pipeline.tip().catalog().index(name);

@@ -12,6 +12,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.testkit.Actor;
@@ -139,6 +140,9 @@ final class CrashSimulation implements AutoCloseable {
             }
         });
         Throwable error = statements.failure();
+        if (error == null && seed % 2 == 0) {
+            actor.call(() -> spill(transaction)).result();
+        }
         if (stage == WriterStage.IN_PROGRESS || error != null) {
             return;
         }
@@ -161,6 +165,19 @@ final class CrashSimulation implements AutoCloseable {
             committing.result();
         }
         db.checkInvariants();
+    }
+
+    /** Inserts and deletes enough rows for the commit to install runs in an LSM table. */
+    private void spill(Transaction transaction) {
+        for (long a = 1000; a < 1100; a++) {
+            for (Op op : List.of(new Op.Insert(a, a), new Op.Delete(a))) {
+                transaction.execute(op.toString(), Cancellation.never(), scope -> {
+                    WriterDriver.run(db, scope, op);
+                    return 0;
+                });
+            }
+        }
+        assertEquals(db.table().engine() == TableEngine.LSM, TestDatabase.isSpilled(transaction));
     }
 
     /** Returns whether the writer never prepared its commit. */
