@@ -92,3 +92,51 @@ b: ALTER TYPE e RENAME VALUE 'x' TO 'y'
 a: COMMIT
 b: SELECT * FROM v
 --> b: [[y, 1]]
+
+-- Rows that were written before an online build get their function results when they are searched or committed.
+a: CREATE TABLE t (id int PRIMARY KEY, s text); CREATE FUNCTION f(s text) RETURNS text IMMUTABLE RETURN (SELECT lower(s))
+a: INSERT INTO t SELECT i, 'S' || i FROM generate_series(1, 100) i
+--> a: 100
+a: BEGIN; INSERT INTO t VALUES (101, 'A'), (102, 'B'); UPDATE t SET s = 'C' WHERE id = 1
+--> a: 1
+b: BEGIN; INSERT INTO t VALUES (103, 'c')
+--> b: 1
+c: CREATE UNIQUE INDEX ON t (f(s)) ONLINE
+a: SELECT id FROM t WHERE f(s) IN ('a', 's1')
+--> a: [[101]]
+a: UPDATE t SET s = 'D' WHERE f(s) = 'a'
+--> a: 1
+a: SELECT id FROM t WHERE f(s) IN ('a', 'b', 'd') ORDER BY id
+--> a: [[101], [102]]
+a: COMMIT
+b: COMMIT
+--> b: error 23505
+c: SELECT id FROM t WHERE f(s) IN ('a', 'b', 'c', 'd', 's1') ORDER BY id
+--> c: [[1], [101], [102]]
+
+-- An old read snapshot writes the results of the newest function, and the rebuild is no conflict.
+a: CREATE TABLE t (id int PRIMARY KEY, n int, note text); INSERT INTO t SELECT i, -i FROM generate_series(1, 100) i
+--> a: 100
+a: CREATE FUNCTION f(n int) RETURNS int IMMUTABLE RETURN n; CREATE UNIQUE INDEX ON t (f(n))
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT id FROM t WHERE f(n) = -1
+--> b: [[1]]
+a: CREATE OR REPLACE FUNCTION f(n int) RETURNS int IMMUTABLE RETURN abs(n)
+b: SELECT id FROM t WHERE f(n) = 2
+--> b: [[2]]
+b: UPDATE t SET note = 'x' WHERE id = 1; COMMIT
+a: INSERT INTO t VALUES (101, 1)
+--> a: error 23505
+
+-- A build cannot put newer rows into a read snapshot, or start while another transaction replaces its function.
+a: CREATE TABLE t (n int); CREATE FUNCTION f(n int) RETURNS int IMMUTABLE RETURN n; CREATE INDEX i ON t (f(n))
+a: BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT count(*) FROM t
+--> a: [[0]]
+b: INSERT INTO t VALUES (1)
+--> b: 1
+a: REINDEX INDEX i
+--> a: error 40001
+a: ROLLBACK
+a: BEGIN; CREATE OR REPLACE FUNCTION f(n int) RETURNS int IMMUTABLE RETURN -n
+b: REINDEX INDEX i ONLINE
+--> b: error 55006
+a: COMMIT

@@ -2,44 +2,25 @@
 CREATE TABLE t (id int PRIMARY KEY, s text, at timestamptz);
 INSERT INTO t VALUES (1, 'A', '2020-01-01 00:00+00');
 --> COUNT 1
-CREATE TYPE mood AS ENUM ('sad');
 CREATE FUNCTION reads(n int) RETURNS bigint IMMUTABLE RETURN (SELECT count(*) FROM t);
-CREATE FUNCTION draws(n int) RETURNS float8 IMMUTABLE RETURN n + random();
-CREATE FUNCTION prints(at timestamptz) RETURNS text IMMUTABLE RETURN at::text;
-CREATE FUNCTION wraps(n int) RETURNS float8 IMMUTABLE RETURN public.draws(n) + 1;
-CREATE FUNCTION feels(n int) RETURNS mood IMMUTABLE RETURN 'sad'::mood;
-CREATE FUNCTION loops(n int) RETURNS int IMMUTABLE LANGUAGE sql AS 'SELECT public.loops(n)';
-CREATE INDEX ON t (reads(id));
---> ERROR 0A000
-CREATE INDEX ON t (draws(id));
---> ERROR 0A000
-CREATE INDEX ON t (prints(at));
---> ERROR 0A000
-CREATE INDEX ON t (id) WHERE wraps(id) > 1;
---> ERROR 0A000
-CREATE INDEX ON t (feels(id));
---> ERROR 0A000
-CREATE INDEX ON t (loops(id));
---> ERROR 0A000
 
--- An index also protects the functions that it calls indirectly, and ignores later overloads.
-CREATE FUNCTION fold(s anyelement) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT lower(s)';
-CREATE FUNCTION key(s text) RETURNS text IMMUTABLE LANGUAGE sql AS $$ SELECT public.fold(s) || '.' $$;
+-- An index follows the functions that it calls indirectly.
+CREATE FUNCTION fold(s anyelement) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT s';
+CREATE FUNCTION key(s text) RETURNS text IMMUTABLE LANGUAGE sql AS $$ SELECT Fold (s) || '.' $$;
 CREATE UNIQUE INDEX by_key ON t (key(s)) ONLINE;
-CREATE OR REPLACE FUNCTION fold(s anyelement) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT s || random()';
---> ERROR 0A000
+CREATE OR REPLACE FUNCTION fold(s anyelement) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT lower(s)';
 ALTER FUNCTION key SECURITY DEFINER;
---> ERROR 0A000
-ALTER FUNCTION fold RENAME TO other;
---> ERROR 0A000
-DROP FUNCTION fold;
---> ERROR 2BP01
-CREATE FUNCTION fold(s text) RETURNS text IMMUTABLE RETURN s;
 -- @reopen
 INSERT INTO t VALUES (2, 'a');
 --> ERROR 23505
-SELECT id FROM t WHERE key(s) = 'A.';
+SELECT id FROM t WHERE key(s) = 'a.';
 --> 1
+DROP FUNCTION fold;
+INSERT INTO t VALUES (2, 'b');
+--> ERROR 42883
+CREATE FUNCTION fold(s text) RETURNS text IMMUTABLE RETURN 'same';
+INSERT INTO t VALUES (2, 'b');
+--> ERROR 23505
 
 -- Replacing a function rebuilds its indexes, whereas PostgreSQL keeps the old entries.
 CREATE TABLE word (s text);
@@ -55,9 +36,6 @@ INSERT INTO word VALUES ('xb');
 --> ERROR 23505
 SELECT s FROM word WHERE stem(s) = 'c';
 --> ac
-CREATE FUNCTION joins(at timestamptz) RETURNS text IMMUTABLE RETURN concat(at, '.');
-CREATE INDEX ON t (joins(at));
---> ERROR 0A000
 
 -- A job has no session, so it cannot call a function.
 ALTER TABLE t ADD CHECK (reads(id) > 0) ONLINE;
@@ -74,13 +52,18 @@ CREATE FUNCTION anything() RETURNS record LANGUAGE sql AS 'SELECT 1, 2';
 SELECT anything();
 --> ERROR 0A000
 
--- The copy of a function in an index keeps the labels of an enum.
+-- Renaming a label rebuilds a unique index, whose function may return it.
 CREATE TYPE answer AS ENUM ('yes');
-CREATE FUNCTION agrees(a answer) RETURNS boolean IMMUTABLE RETURN a = 'yes';
+CREATE FUNCTION spelled(a answer) RETURNS text IMMUTABLE RETURN a::text;
 CREATE TABLE poll (a answer);
-CREATE INDEX ON poll (agrees(a));
+CREATE TABLE vote AS SELECT 'yes'::answer AS a;
+--> COUNT 1
+CREATE UNIQUE INDEX ON vote (spelled(a));
+BEGIN;
 ALTER TYPE answer RENAME VALUE 'yes' TO 'no';
---> ERROR 0A000
+INSERT INTO vote VALUES ('no');
+--> ERROR 23505
+ROLLBACK;
 
 -- What one search path has resolved is not reused under another, which may be that of a SECURITY DEFINER function.
 CREATE SCHEMA trusted;

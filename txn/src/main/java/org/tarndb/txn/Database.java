@@ -3,9 +3,11 @@ package org.tarndb.txn;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
@@ -331,6 +333,11 @@ public final class Database implements AutoCloseable {
     /** Returns the manager of online jobs. */
     public Jobs jobs() {
         return runtime.jobs;
+    }
+
+    /** Sets the source of the sessions in which jobs and commits evaluate the stored functions of indexes. */
+    public void setIndexEvaluators(Function<Cancellation, IndexEvaluator> source) {
+        runtime.context.indexEvaluators = source;
     }
 
     /** Returns the counters and gauges. */

@@ -16,6 +16,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
@@ -33,6 +34,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.activity.Counter;
+import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -130,14 +132,15 @@ public final class RowWriter {
                 ? current.keyCodec().keyOf(current.layout(), row)
                 : KeyCodec.ROW_ID.encode(transaction.context().nextRowId(table.id()));
         check(current, key, row);
+        byte[] filled = fillIndexes(current, row, null, false);
         insertedKey = key;
         if (hasForeignKeys(current)) {
             foreignKeys().beforeInsert(current, key, row);
         }
         if (current.hasPrimaryKey()) {
-            insertAt(current, key, row);
+            insertAt(current, key, filled);
         } else {
-            put(current, key, null, row);
+            put(current, key, null, filled);
         }
         count(table, Counter.ROWS_INSERTED);
     }
@@ -354,19 +357,20 @@ public final class RowWriter {
         byte[] newKey =
                 keepsPrimaryKey(table, oldRow, keyed) ? key : table.keyCodec().keyOf(table.layout(), keyed);
         check(table, newKey, newRow);
+        byte[] filled = fillIndexes(table, newRow, oldRow, false);
         if (hasForeignKeys(table)) {
             originalKey = foreignKeys().originalKey(table, key);
             foreignKeys().beforeUpdate(table, key, statement.values().attachKeys(table, oldRow), newKey, keyed);
         }
 
         if (Arrays.equals(key, newKey)) {
-            put(table, key, oldRow, newRow);
+            put(table, key, oldRow, filled);
         } else {
             remove(table, key, oldRow);
             if (movedRows == null) {
                 movedRows = statement.newQueue();
             }
-            movedRows.add(table, newKey, newRow, originalKey);
+            movedRows.add(table, newKey, filled, originalKey);
             recordMove(table, key, newKey);
         }
         count(table, Counter.ROWS_UPDATED);
@@ -523,6 +527,9 @@ public final class RowWriter {
         }
         StatementValues.Separated separated = statement.values().separate(table, key, oldRow, newRow);
         byte[] stamped = transaction.stamp(table, separated.row());
+        if (!table.filledIndexes().isEmpty()) {
+            stamped = table.layout().withFills(stamped, table.layout().fills(newRow));
+        }
         if (table.fills() != null) {
             stamped = fill(table, stamped, oldRow, statement.cancellation());
         }
@@ -538,6 +545,28 @@ public final class RowWriter {
             JobDef job = table.jobs().get(table.jobs().size() - 1);
             throw RowConversion.isRowError(e) ? table.rejection(job.id(), e) : e;
         }
+    }
+
+    /**
+     * Evaluates the indexes that call stored functions. They can run nested statements, so this precedes any change.
+     */
+    byte[] fillIndexes(TableDef table, byte[] row, byte @Nullable [] oldRow, boolean onlyUnique) {
+        if (table.filledIndexes().isEmpty()) {
+            return row;
+        }
+        DatabaseVersion tip = statement.tip();
+        if (tip.catalog() != statement.confirmed().catalog()) {
+            statement.awaitConfirmed(tip); // The session must see the functions that belong to the tip's indexes.
+        }
+        byte[] filled = table.fills() == null ? row : fill(table, row, oldRow, statement.cancellation());
+        for (IndexEntries index : table.filledIndexes()) {
+            if (!onlyUnique || index.index().unique()) {
+                filled = statement
+                        .values()
+                        .fill(index, filled, oldRow, transaction.evaluator().indexEvaluator(false));
+            }
+        }
+        return filled;
     }
 
     void check(TableDef table, byte[] key, byte[] row) {
@@ -728,16 +757,29 @@ public final class RowWriter {
         }
     }
 
-    /** Evaluates a job's volatile defaults for the rows that were written before the job was registered. */
-    void fillLateRows() {
-        for (TableDef table : statement.catalog().tablesWithJobs()) {
-            Cursor<byte[]> rows =
-                    statement.changes().writeSet().changesOf(table.id()).cursor(KeyRange.all());
-            while (table.fills() != null && rows.next()) {
-                byte[] row = rows.value();
-                byte[] filled = row == WriteSet.DELETED ? row : fill(table, row, null, transaction.abortSignal());
-                if (filled != row) {
-                    statement.putRow(table, rows.key(), row, filled);
+    /**
+     * Adds the fills of a job or an index to the rows that were written before it was registered.
+     *
+     * @param lateIds the result of {@link ConcurrentRegistrations#between}
+     */
+    void fillLateRows(Set<Long> lateIds) {
+        WriteSet written = statement.changes().writeSet();
+        try (IndexEvaluator evaluator = transaction.context().openIndexEvaluator(transaction.abortSignal())) {
+            for (int i = 0; i < written.tableCount(); i++) {
+                TableDef table = statement.catalog().table(written.tableId(i));
+                if (table == null || (table.fills() == null && lateIds.stream().noneMatch(table::hasIndexFill))) {
+                    continue;
+                }
+                for (Cursor<byte[]> rows = written.changes(i).cursor(KeyRange.all()); rows.next(); ) {
+                    byte[] row = rows.value();
+                    if (row == WriteSet.DELETED) {
+                        continue;
+                    }
+                    byte[] filled = table.fills() == null ? row : fill(table, row, null, transaction.abortSignal());
+                    filled = statement.values().fill(table, filled, evaluator);
+                    if (filled != row) {
+                        statement.putRow(table, rows.key(), row, filled);
+                    }
                 }
             }
         }

@@ -748,8 +748,8 @@ public final class Transaction {
             if (!late.isEmpty()) {
                 commitTimeWriter().checkLateConstraints(late);
             }
-            if (known != null && !checked.tablesWithJobs().isEmpty()) {
-                commitTimeWriter().fillLateRows();
+            if (!late.isEmpty() || (known != null && !checked.tablesWithJobs().isEmpty())) {
+                commitTimeWriter().fillLateRows(late);
             }
             try {
                 return context.pipeline.prepare(state.changes(), durability, state, state.reads(), checked);

@@ -101,7 +101,8 @@ public final class Upsert {
     }
 
     /** Inserts a row and returns null, or returns the row that it conflicts with. */
-    public @Nullable Conflict insert(byte[] row) {
+    public @Nullable Conflict insert(byte[] proposed) {
+        byte[] row = writer.fillIndexes(table, proposed, null, true);
         int lockCount = transaction.owner().heldCount();
         List<Key> locked = List.of();
         while (true) {
@@ -111,6 +112,7 @@ public final class Upsert {
             if (current != table) {
                 table = current;
                 requireActiveArbiter();
+                row = writer.fillIndexes(table, row, null, true);
             }
             List<Key> keys = keysOf(row);
             Conflict conflict = findConflict(keys, lockCount, locked.isEmpty());

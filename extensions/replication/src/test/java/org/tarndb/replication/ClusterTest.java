@@ -249,17 +249,20 @@ class ClusterTest {
                 CREATE TABLE g (n int, drawn float8 GENERATED ALWAYS AS (lies(n)) STORED UNIQUE CHECK (lies(n) > 0));
                 INSERT INTO g VALUES (1)""");
         cluster.run(leader, "CREATE INDEX ON g (twice(n)) ONLINE");
-        assertFails("0A000", "", () -> cluster.run(leader, "CREATE INDEX ON g (lies(n))"));
-        assertFails(
-                "0A000",
-                "",
-                () -> cluster.run(
-                        leader, "CREATE OR REPLACE FUNCTION twice(n int) RETURNS int IMMUTABLE RETURN lies(n)"));
+        cluster.run(leader, """
+                CREATE TABLE shift AS SELECT 0 AS amount;
+                CREATE FUNCTION shifted(n int) RETURNS int IMMUTABLE RETURN n + (SELECT amount FROM shift)""");
+        cluster.run(leader, "CREATE UNIQUE INDEX ON g (shifted(n)) ONLINE");
+        cluster.run(leader, "CREATE INDEX ON g (lies(n))");
         cluster.run(leader, "CREATE OR REPLACE FUNCTION twice(n int) RETURNS int IMMUTABLE RETURN -2 * n");
         assertFails("0A000", "supports only the database", () -> cluster.run(leader, "CREATE DATABASE other"));
         cluster.run(leader, "INSERT INTO g VALUES (2)");
         String drawn = "SELECT sum(drawn) FROM g WHERE twice(n) IN (-2, -4)";
         assertEquals(cluster.run(leader, "SELECT sum(drawn) FROM g"), cluster.run(follower, drawn));
+        cluster.run(leader, "INSERT INTO g SELECT generate_series(3, 200); UPDATE shift SET amount = 1000");
+        cluster.run(leader, "UPDATE g SET n = 500 WHERE n = 2");
+        assertEquals("501", cluster.run(follower, "SELECT sum(n) FROM g WHERE shifted(n) IN (1, 2, 1500)"));
+        assertEquals(cluster.run(leader, "CHECK TABLE g"), cluster.run(follower, "CHECK TABLE g"));
         cluster.run(leader, """
                 CREATE EXTENSION citext; CREATE EXTENSION hstore; CREATE EXTENSION pg_trgm;
                 CREATE TABLE doc (name citext PRIMARY KEY, h hstore, body text);

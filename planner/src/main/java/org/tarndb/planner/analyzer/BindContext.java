@@ -120,9 +120,8 @@ public final class BindContext {
     private BindContext root = this;
 
     private final Set<Volatility> called = EnumSet.noneOf(Volatility.class);
-    private boolean isIndex;
 
-    /** Whether the catalog has only the types or routines of one expression, and lacks the extensions. */
+    /** Whether the catalog has only the types of one expression, and lacks the extensions. */
     private boolean isPartial;
 
     private @Nullable Function<PseudoType, SqlType> polymorphicTypes;
@@ -168,18 +167,6 @@ public final class BindContext {
         return context;
     }
 
-    /** Creates the context for an index whose expressions call {@linkplain IndexShape#routines stored functions}. */
-    public static BindContext ofIndex(List<RoutineDef> routines) {
-        Catalog catalog = Catalog.empty();
-        for (RoutineDef routine : routines) {
-            catalog = catalog.withSchema(routine.name().schema()).withObject(routine);
-        }
-        BindContext context = ofStoredSql(catalog);
-        context.isIndex = true;
-        context.isPartial = true;
-        return context;
-    }
-
     /** Creates the context for a stored expression that can name only the types of some columns, and extensions. */
     public static BindContext ofTypes(List<ColumnDef> columns) {
         BindContext context = new BindContext(NameResolver.ofTypes(columns), null, Cancellation.never());
@@ -194,7 +181,7 @@ public final class BindContext {
 
     /** Returns whether a column reference may stand for an aggregate or a set, so that inlining must not drop it. */
     boolean hasVirtualColumns() {
-        return root == this && !isIndex;
+        return root == this;
     }
 
     /** Makes the {@link #tree} complete, so that the SQL that is bound next can be stored or printed. */
@@ -428,7 +415,6 @@ public final class BindContext {
         if (body != null) {
             sideEffects += inner.sideEffects;
             stateful |= inner.stateful;
-            coercer.addRoutines(inner.coercer);
         }
         return body;
     }

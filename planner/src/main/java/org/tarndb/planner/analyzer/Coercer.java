@@ -260,13 +260,9 @@ public final class Coercer {
         return word.equals("now") ? coerce(Call.of("now"), type) : null;
     }
 
-    /** Returns the stored routines that the bound SQL calls, including those in the bodies of inlined functions. */
+    /** Returns the stored routines that the bound SQL calls. */
     public Set<RoutineDef> routines() {
         return new LinkedHashSet<>(called);
-    }
-
-    void addRoutines(Coercer inlined) {
-        called.addAll(inlined.called);
     }
 
     void setRoutine(QualifiedName name, Routine routine) {

@@ -2,11 +2,11 @@ package org.tarndb.planner.analyzer;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
+import java.util.function.Supplier;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
-import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 
 /** The bound index expressions and partial index predicates of tables. Thread-safe. */
@@ -17,26 +17,37 @@ public final class IndexTerms {
 
     private IndexTerms() {}
 
-    /** Returns the columns and indexed expressions of a table. */
-    public static TableTerms of(TableDef table, Catalog catalog) {
+    /**
+     * Returns the columns and indexed expressions of a table.
+     *
+     * @param names the names of the query, which decide how it inlines stored functions
+     */
+    public static TableTerms of(TableDef table, NameResolver names) {
+        if (!table.filledIndexes().isEmpty()) {
+            // An index of an earlier version may hold the results of other functions than the query calls.
+            TableDef current = names.catalog().table(table.id());
+            TableDef usable = table.toBuilder()
+                    .indexes(table.indexes().stream()
+                            .filter(index -> index.shape().fill() == null
+                                    || (current != null
+                                            && current.hasIndexFill(
+                                                    table.entries(index).fillId())))
+                            .toList())
+                    .build();
+            return TableTerms.of(usable, sql -> bind(table, sql, BindContext.of(names.catalog(), names.path())));
+        }
         TableTerms terms = CACHE.getIfPresent(table);
         if (terms == null) {
-            terms = TableTerms.of(table, sql -> bind(table, sql, catalog));
+            terms = TableTerms.of(table, sql -> bind(table, sql, BindContext.ofStoredSql(names.catalog())));
             CACHE.put(table, terms);
         }
         return terms;
     }
 
-    /** Binds an expression with the functions that the index's entries are derived from. */
-    private static Expr bind(TableDef table, String sql, Catalog catalog) {
-        BindContext context = table.indexes().stream()
-                .map(IndexDef::shape)
-                .filter(shape ->
-                        !shape.routines().isEmpty() && shape.expressions().contains(sql))
-                .findFirst()
-                .map(shape -> BindContext.ofIndex(shape.routines()))
-                .orElseGet(() -> BindContext.ofStoredSql(catalog));
-        return new ExpressionBinder(context, RowScope.of(table, null), "index expressions")
-                .bind(new SqlParser().parseExpression(sql));
+    /** Binds an expression or the predicate of an index. */
+    public static Expr bind(TableDef table, StoredSql sql, BindContext context) {
+        Supplier<Expr> binder = () -> new ExpressionBinder(context, RowScope.of(table, null), "index expressions")
+                .bind(new SqlParser().parseExpression(sql.text()));
+        return sql.callsRoutines() ? context.inStoredSql(sql, binder) : context.inStoredSql(binder);
     }
 }

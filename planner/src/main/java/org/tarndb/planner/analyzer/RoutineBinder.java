@@ -412,12 +412,7 @@ public final class RoutineBinder {
         }
         return context.inline(definition, inner -> {
             Expr body = bindBody(routine, inner);
-            return body == null
-                    ? null
-                    : substitute(
-                            definition.volatility() == Volatility.IMMUTABLE ? withImmutableCalls(body) : body,
-                            definition,
-                            arguments);
+            return body == null ? null : substitute(body, definition, arguments);
         });
     }
 
@@ -438,14 +433,6 @@ public final class RoutineBinder {
             inner.cancellation().throwIfCancelled();
             return null; // The body has a subquery or an aggregate, or the call will report its error.
         }
-    }
-
-    /** Replaces the stable calls that are immutable for their argument types, so that an index can use the body. */
-    private static Expr withImmutableCalls(Expr body) {
-        Expr expr = Exprs.mapChildren(body, RoutineBinder::withImmutableCalls);
-        return expr instanceof Call call && call.function() instanceof FunctionDefinition function
-                ? Call.of(function.forArguments(Exprs.types(call.arguments())), call.type(), call.arguments())
-                : expr;
     }
 
     private static Expr toColumns(Expr expr) {

@@ -9,7 +9,6 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.Projection;
-import org.tarndb.planner.analyzer.RoutineBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.Call;
@@ -19,7 +18,6 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.Coercions;
-import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
@@ -37,15 +35,10 @@ public final class RowExpressionBinder {
      * reads. {@code description} is the role of the expression in errors, such as "check constraint".
      */
     public RowExpressionBinder(TableDef table, String description, Expression node) {
-        this(table, description, node, List.of());
+        this(table, description, node, contextOf(table, node));
     }
 
-    /** Creates a binder for an index. If it has {@linkplain IndexShape#routines functions}, it can name nothing else. */
-    public RowExpressionBinder(TableDef table, String description, Expression node, List<RoutineDef> routines) {
-        this(table, description, node, routines.isEmpty() ? contextOf(table, node) : BindContext.ofIndex(routines));
-    }
-
-    RowExpressionBinder(TableDef table, String description, Expression node, BindContext context) {
+    public RowExpressionBinder(TableDef table, String description, Expression node, BindContext context) {
         this.table = table;
         this.description = description;
         this.node = node;
@@ -102,14 +95,6 @@ public final class RowExpressionBinder {
                 throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
                         .withDetail("Function " + call.function().sqlName()
                                 + " can return different results for the same row.");
-            }
-            if (RoutineBinder.isStoredCall(part)) {
-                throw StatementErrors.unsupported(
-                                "calling " + ((Call) part).function().sqlName() + " in an " + description, node)
-                        .withDetail("Recovery and replicas compute index entries too, so Tarn must be able to verify"
-                                + " that the function is immutable.")
-                        .withHint(
-                                "Make its body a single expression over immutable functions, or index a generated column.");
             }
             if (part instanceof CastExpr cast
                     && !(cast.operand() instanceof Literal)

@@ -28,7 +28,6 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.JobDef;
-import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.RowExpressionCompiler;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -59,7 +58,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private record Parsed(Expression node, List<String> names) {}
 
     /** A cache key: the SQL text, and the names and types of the table columns that it references. */
-    private record Key(String sql, List<ColumnDef> columns, List<TypeDef> definitions, List<RoutineDef> routines) {}
+    private record Key(String sql, List<ColumnDef> columns, List<TypeDef> definitions) {}
 
     private static final Cache<String, Parsed> PARSED =
             Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
@@ -76,11 +75,6 @@ public final class RowExpressionService implements RowExpressionCompiler {
 
     @Override
     public RowExpression compile(TableDef table, String sql) {
-        return compile(table, sql, List.of());
-    }
-
-    @Override
-    public RowExpression compile(TableDef table, String sql, List<RoutineDef> routines) {
         List<ColumnDef> columns = new ArrayList<>();
         List<Integer> ordinals = new ArrayList<>();
         for (String name : parseCached(sql).names) {
@@ -91,11 +85,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
                 ordinals.add(ordinal);
             }
         }
-        List<SqlType> used =
-                new ArrayList<>(columns.stream().map(ColumnDef::type).toList());
-        routines.forEach(routine -> routine.parameters()
-                .forEach(parameter -> used.add(parameter.value().type())));
-        CompiledRowExpression compiled = compileCached(table, new Key(sql, columns, TypeDef.usedBy(used), routines));
+        List<SqlType> used = columns.stream().map(ColumnDef::type).toList();
+        CompiledRowExpression compiled = compileCached(table, new Key(sql, columns, TypeDef.usedBy(used)));
         return compiled.withColumns(
                 compiled.columns().stream().map(ordinals::get).toList());
     }
@@ -213,8 +204,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private static CompiledRowExpression compileCached(TableDef table, Key key) {
         CompiledRowExpression cached = COMPILED.getIfPresent(key);
         if (cached == null) {
-            cached = new RowExpressionBinder(
-                            tableOf(table, key), "index expression", parseCached(key.sql).node, key.routines)
+            cached = new RowExpressionBinder(tableOf(table, key), "index expression", parseCached(key.sql).node)
                     .bind()
                     .compile();
             COMPILED.put(key, cached);

@@ -3,6 +3,7 @@ package org.tarndb.planner.constraint;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
@@ -14,6 +15,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.statement.RowCheck;
@@ -27,6 +29,7 @@ public final class SessionRowEvaluator implements RowEvaluator {
     private final TableChecks.Cache checks;
     private final BooleanSupplier inReplicaRole;
     private final TriggerEvaluator triggers;
+    private final Function<Boolean, IndexEvaluator> indexes;
     private final Supplier<? extends EvaluationContext> context;
     /** The assembler of the table that a referential action last updated. */
     private @Nullable RowAssembler lastAssembler;
@@ -42,7 +45,9 @@ public final class SessionRowEvaluator implements RowEvaluator {
             TableChecks.Cache checks,
             Supplier<? extends EvaluationContext> context,
             BooleanSupplier inReplicaRole,
-            TriggerEvaluator triggers) {
+            TriggerEvaluator triggers,
+            Function<Boolean, IndexEvaluator> indexes) {
+        this.indexes = indexes;
         this.checks = checks;
         this.context = context;
         this.inReplicaRole = inReplicaRole;
@@ -67,6 +72,11 @@ public final class SessionRowEvaluator implements RowEvaluator {
     @Override
     public TriggerEvaluator triggers() {
         return triggers;
+    }
+
+    @Override
+    public IndexEvaluator indexEvaluator(boolean builds) {
+        return indexes.apply(builds);
     }
 
     @Override

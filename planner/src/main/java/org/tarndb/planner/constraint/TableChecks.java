@@ -102,9 +102,10 @@ public final class TableChecks {
     private static List<ZonedKey> zonedKeys(TableDef table, String index, IndexShape shape) {
         List<ZonedKey> keys = new ArrayList<>();
         Function<String, CompiledRowExpression> compiler =
-                sql -> (CompiledRowExpression) new RowExpressionService().compile(table, sql, shape.routines());
+                sql -> (CompiledRowExpression) new RowExpressionService().compile(table, sql);
         String predicate = shape.predicate();
-        for (String sql : shape.expressions()) {
+        // A fill keeps the values that the writer's session has computed.
+        for (String sql : shape.fill() == null ? shape.expressions() : List.<String>of()) {
             CompiledRowExpression value = compiler.apply(sql);
             if (value.namesZone()) {
                 keys.add(new ZonedKey(

@@ -10,6 +10,7 @@ import java.util.function.IntConsumer;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.expr.CompiledExpr;
@@ -17,6 +18,8 @@ import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.NestedStatements;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.planner.vector.Batch;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.error.Cancellation;
@@ -155,13 +158,22 @@ public final class ExecutionContext implements PooledContext {
         if (stored != table
                 && (stored == null
                         || stored.layout().schemaId() != table.layout().schemaId()
-                        || !stored.indexes().equals(table.indexes()))) {
+                        || !hasIndexes(stored, table.indexes()))) {
             throw new TarnException(
                             ErrorCode.SCHEMA_CHANGED,
                             "table \"" + table.name() + "\" changed after the statement was planned")
                     .withHint("Run the statement again.");
         }
         return view.table(table);
+    }
+
+    /** Compares the indexes of a table with those of a plan, which may have ignored some. */
+    private static boolean hasIndexes(TableDef table, List<IndexDef> planned) {
+        List<IndexDef> stored = table.indexes();
+        return stored.size() == planned.size()
+                && IntStream.range(0, stored.size())
+                        .allMatch(i -> planned.get(i).equals(stored.get(i))
+                                || planned.get(i).equals(stored.get(i).withState(IndexState.BUILDING)));
     }
 
     @Override

@@ -81,7 +81,6 @@ public final class Declarations {
         Volatility volatility = Volatility.IMMUTABLE;
         Input input = Input.TIME_ZONE;
         boolean random;
-        boolean printsArguments;
 
         @Nullable
         String extension;
@@ -121,12 +120,6 @@ public final class Declarations {
             volatility = Volatility.STABLE;
             input = read;
             return this;
-        }
-
-        /** States that the function is stable only because the text form of some types depends on the session. */
-        public Declaration printsArguments() {
-            printsArguments = true;
-            return stable(Input.TIME_ZONE);
         }
 
         /** States that the result can change with every call, or that the function has side effects. */

@@ -4,8 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -16,7 +14,6 @@ import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /** One overload of a function or operator in the {@link FunctionRegistry}, or a stored function. Immutable. */
 public final class FunctionDefinition implements Function {
@@ -33,7 +30,6 @@ public final class FunctionDefinition implements Function {
     private final Declaration declaration;
     private final @Nullable Routine routine;
     private final AtomicReference<@Nullable FunctionDefinition> spread = new AtomicReference<>();
-    private final AtomicReference<@Nullable FunctionDefinition> immutable = new AtomicReference<>();
 
     FunctionDefinition(Signature signature, Declaration declaration) {
         this(signature, declaration, null);
@@ -79,27 +75,6 @@ public final class FunctionDefinition implements Function {
             spread.compareAndSet(null, new FunctionDefinition(signature, variant));
         }
         return spread.get();
-    }
-
-    /** Returns an immutable variant if the function only prints values that have one text form, or else this function. */
-    public FunctionDefinition forArguments(List<SqlType> types) {
-        if (!declaration.printsArguments || !types.stream().allMatch(FunctionDefinition::hasFixedText)) {
-            return this;
-        }
-        if (immutable.get() == null) {
-            Declaration variant = new Declaration(Kind.SCALAR, "", "", declaration.implementation);
-            variant.nullPolicy = declaration.nullPolicy;
-            immutable.compareAndSet(null, new FunctionDefinition(signature, variant));
-        }
-        return Objects.requireNonNull(immutable.get());
-    }
-
-    private static boolean hasFixedText(SqlType type) {
-        TypeKind kind = type.baseType().kind();
-        return switch (kind) {
-            case UNKNOWN, BOOLEAN, DECIMAL, UUID, JSON, JSONB -> true;
-            default -> kind.isCharacter() || kind.isInteger();
-        };
     }
 
     private @Nullable Object applySpread(Arguments packed) {

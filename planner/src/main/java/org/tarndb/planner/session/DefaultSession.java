@@ -80,6 +80,7 @@ public final class DefaultSession implements Session {
     private final StatementPreparer preparer;
     private final StatementExecutor executor;
     private final SessionTriggers triggers = new SessionTriggers(this);
+    private final SessionIndexes indexes = new SessionIndexes(this);
 
     private final SessionIdentity identity = new SessionIdentity(this);
 
@@ -121,7 +122,8 @@ public final class DefaultSession implements Session {
                         engine.checks(),
                         () -> executor().currentContext(),
                         () -> settings().isReplica(),
-                        triggers),
+                        triggers,
+                        indexes::evaluator),
                 this::runDeferredWork,
                 () -> afterTransaction(false));
         this.settings = new SessionSettings(
@@ -232,6 +234,10 @@ public final class DefaultSession implements Session {
     @Override
     public void logIn(String user) {
         identity.logIn(Identifier.truncate(user));
+    }
+
+    SessionIndexes indexes() {
+        return indexes;
     }
 
     RoutineCalls routines() {

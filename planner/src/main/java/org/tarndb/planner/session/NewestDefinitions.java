@@ -6,6 +6,8 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -65,6 +67,14 @@ final class NewestDefinitions {
         for (long id : snapshot.idsNotSharedWith(newest)) {
             if (snapshot.object(id) instanceof RoutineDef old && !old.equals(newest.object(id))) {
                 result = result.withoutObject(id);
+            } else if (snapshot.object(id) instanceof TableDef old) {
+                // An index that has been rebuilt or dropped may hold the results of an older routine.
+                for (IndexEntries index : old.filledIndexes()) {
+                    if (!index.isTask()
+                            && !(newest.object(id) instanceof TableDef table && table.hasIndexFill(index.fillId()))) {
+                        result = result.withIndex(index.index().withState(IndexState.BUILDING));
+                    }
+                }
             }
         }
         for (long id : newest.idsNotSharedWith(snapshot)) {

@@ -612,7 +612,12 @@ final class StatementExecutor {
 
     /** Fires the deferred triggers of the open transaction, as part of any running statement that commits it. */
     void fireDeferredTriggers(Cancellation commit) {
-        // A trigger can loop forever, even in a commit that is not a statement and so has no cancellation or timeout.
+        runInternal("COMMIT", commit, StatementScope::fireDeferredTriggers);
+    }
+
+    /** Runs an action that may call routines as a statement of the open transaction. */
+    void runInternal(String description, Cancellation parent, Consumer<StatementScope> action) {
+        // A routine can loop forever, even in a commit that is not a statement and so has no cancellation or timeout.
         Cancellation cancellation = session.newCancellation();
         long limitNanos = running == null ? limitNanos(0) : 0;
         StatementContext outer = running;
@@ -621,12 +626,12 @@ final class StatementExecutor {
         context.enter(outer, false);
         running = context;
         phase = before == Phase.IDLE ? Phase.ATOMIC : before;
-        try (Cancellation.Registration link = cancellation.follow(commit);
+        try (Cancellation.Registration link = cancellation.follow(parent);
                 Cancellation.Registration timer =
                         limitNanos == 0 ? null : engine.timer().schedule(cancellation, limitNanos)) {
-            transaction.current().execute("COMMIT", cancellation, scope -> {
+            transaction.current().execute(description, cancellation, scope -> {
                 context.setView(scope.view());
-                scope.fireDeferredTriggers();
+                action.accept(scope);
                 return true;
             });
         } finally {

@@ -595,6 +595,10 @@ public final class Catalog implements NameSource {
      */
     public Catalog withActivatedIndex(IndexDef index) {
         TableDef table = requireTable(index.tableId());
+        IndexFill fill = index.shape().fill();
+        if (index.isReplacement() && fill != null) {
+            table = table.withIndexFill(index.replaces(), fill.id(), false);
+        }
         return withTable(index.isReplacement() ? table.withoutIndex(index.id()) : table.withIndex(index.asActive()));
     }
 

@@ -60,23 +60,52 @@ final class ComputedKey {
     static ComputedKey compile(TableDef table, IndexDef index) {
         @Nullable
         RowExpression[] parts = new @Nullable RowExpression[index.columns().size()];
+        IndexFill fill = index.shape().fill();
+        if (fill != null) {
+            RowLayout values = layoutOf(fill);
+            List<Integer> inputs = index.shape().uses().stream()
+                    .filter(used -> used.kind() == ObjectKind.COLUMN && (used.id() == 0 || used.id() == table.id()))
+                    .map(used -> table.ordinalOfNumber(used.part()))
+                    .toList();
+            for (int i = 0, position = 0; i < parts.length; i++) {
+                if (index.columns().get(i).isExpression()) {
+                    parts[i] = new Filled(fill.id(), values, position++, inputs);
+                }
+            }
+            return new ComputedKey(table, index, parts, new Filled(fill.id(), values, Filled.PREDICATE, inputs));
+        }
         for (int i = 0; i < parts.length; i++) {
             String sql = index.columns().get(i).expression();
-            if (sql != null) {
-                RowExpression expression = CompilerHolder.COMPILER.compile(
-                        table, sql, index.shape().routines());
-                parts[i] = expression;
-            }
+            parts[i] = sql == null ? null : CompilerHolder.COMPILER.compile(table, sql);
         }
         String condition = index.shape().predicate();
-        RowExpression predicate = condition == null
-                ? null
-                : CompilerHolder.COMPILER.compile(
-                        table, condition, index.shape().routines());
+        RowExpression predicate = condition == null ? null : CompilerHolder.COMPILER.compile(table, condition);
         if (predicate != null && predicate.type().kind() != TypeKind.BOOLEAN) {
             throw new IllegalArgumentException("predicate of index \"" + index.name() + "\" is not boolean");
         }
         return new ComputedKey(table, index, parts, predicate);
+    }
+
+    static RowLayout layoutOf(IndexFill fill) {
+        return new RowLayout(fill.values().stream().map(ColumnDef::type).toList());
+    }
+
+    /** A result that is read from a row's fill. The predicate is false if that fill is missing or empty. */
+    private record Filled(long id, RowLayout values, int position, List<Integer> columns) implements RowExpression {
+        static final int PREDICATE = -1;
+
+        @Override
+        public SqlType type() {
+            return position == PREDICATE ? SqlType.BOOLEAN : values.type(position);
+        }
+
+        @Override
+        public @Nullable Object evaluate(RowLayout layout, byte[] row) {
+            byte[] fill = layout.fill(row, id);
+            return position == PREDICATE
+                    ? (Object) (fill != null && fill.length > 0)
+                    : values.get(Objects.requireNonNull(fill), position);
+        }
     }
 
     private static OperatorClass operatorClass(IndexDef index, int part, SqlType type) {

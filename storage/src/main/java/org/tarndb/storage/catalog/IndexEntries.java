@@ -4,7 +4,10 @@ import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyWriter;
@@ -38,6 +41,8 @@ public sealed class IndexEntries permits TaskEntries {
     private final @Nullable RowLayout included;
     private final boolean isComputed;
     private final boolean isInverted;
+    private final long fillId;
+    private final @Nullable RowLayout fillLayout;
     /** Compiled lazily, so that a catalog can be loaded without an expression compiler. */
     private volatile @Nullable ComputedKey computed;
 
@@ -46,6 +51,9 @@ public sealed class IndexEntries permits TaskEntries {
         this.index = index;
         this.isComputed = index.shape().isComputed();
         this.isInverted = index.shape().isInverted();
+        IndexFill fill = index.shape().fill();
+        this.fillId = fill == null ? 0 : fill.id();
+        this.fillLayout = fill == null ? null : ComputedKey.layoutOf(fill);
         this.columnCodec = !isInverted && index.columns().stream().anyMatch(IndexColumn::isExpression)
                 ? null
                 : ComputedKey.codec(table, index, List.of());
@@ -122,7 +130,54 @@ public sealed class IndexEntries permits TaskEntries {
 
     /** Returns whether deriving an entry needs the value of a column of {@link #table()}. */
     public boolean reads(int ordinal) {
-        return usesColumn(ordinal);
+        return fillId == 0 ? usesColumn(ordinal) : index.shape().ordinals().contains(ordinal);
+    }
+
+    /** Returns the ID of the index's {@link IndexFill}, or 0. */
+    public long fillId() {
+        return fillId;
+    }
+
+    /** Returns whether a row has no entries only because its fill has not been computed. */
+    public boolean lacksFill(byte[] row) {
+        return fillId != 0 && table().layout().fill(row, fillId) == null;
+    }
+
+    /** Returns whether a change to only the fills of a row can affect the entries. */
+    public boolean followsFills() {
+        IndexFill fill = index.shape().fill();
+        return fill != null && !fill.pending() && !isTask();
+    }
+
+    /**
+     * Returns a row with this index's fill, or the same array if it needs none.
+     *
+     * @param oldRow the replaced version of the row, whose fill is kept if the inputs are the same, or null
+     * @param attached returns the row with the large values of the selected columns
+     */
+    public byte[] fill(
+            byte[] row, byte @Nullable [] oldRow, Function<IntPredicate, byte[]> attached, IndexEvaluator evaluator) {
+        if (!lacksFill(row)) {
+            return row;
+        }
+        RowLayout layout = table().layout();
+        IntPredicate inputs = isTask() ? this::reads : this::usesInExpression;
+        byte[] value = oldRow == null ? null : layout.fill(oldRow, fillId);
+        for (int i = 0; oldRow != null && value != null && i < layout.columns(); i++) {
+            value = inputs.test(i) && !layout.sameValue(oldRow, row, i) ? null : value;
+        }
+        if (value == null) {
+            @Nullable Object[] values = evaluator.evaluate(table, index, convert(attached.apply(inputs)));
+            value = values == null
+                    ? NO_VALUE
+                    : Objects.requireNonNull(fillLayout).encode(values);
+        }
+        return RowLayout.withFill(row, fillId, value);
+    }
+
+    /** Returns a row of {@link #table()} as the expressions see it. */
+    byte[] convert(byte[] row) {
+        return row;
     }
 
     /** Returns whether a key expression or the predicate uses the column. */
@@ -148,7 +203,7 @@ public sealed class IndexEntries permits TaskEntries {
      * @throws TarnException a data exception (SQLSTATE class 22) if evaluating the predicate fails
      */
     public boolean contains(byte[] row) {
-        return index.shape().predicate() == null || computed().accepts(table.layout(), row);
+        return (fillId == 0 && index.shape().predicate() == null) || computed().accepts(table.layout(), row);
     }
 
     /**
@@ -237,7 +292,7 @@ public sealed class IndexEntries permits TaskEntries {
                 return false;
             }
         }
-        return true;
+        return fillId == 0 || Arrays.equals(layout().fill(before, fillId), layout().fill(after, fillId));
     }
 
     /** Returns true if an update certainly needs neither a change to the index nor a check of the new row. */
@@ -308,9 +363,9 @@ public sealed class IndexEntries permits TaskEntries {
         }
     }
 
-    /** Returns whether keys depend on the {@linkplain RowConversion#fill fills} of a job. */
+    /** Returns whether keys depend on the {@linkplain RowConversion#fill fills} of a job, or on an {@link IndexFill}. */
     public boolean usesFills() {
-        return false;
+        return fillId != 0;
     }
 
     /** Returns the key like {@link #keyIfComputable}, but also for a row that only lacks fills that it does not use. */

@@ -1,8 +1,12 @@
 package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Set;
 import java.util.function.UnaryOperator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
@@ -20,8 +24,7 @@ import org.tarndb.storage.index.IndexMethod;
  * @param uses the objects and columns that the key expressions and the predicate refer to, as in {@link StoredSql}
  * @param deferral whether a transaction's write set may hold duplicate keys for a time. A version never does.
  * @param primary whether the index is a deferrable primary key. Its table has row IDs, because row keys cannot repeat.
- * @param routines copies of the stored functions that the expressions call, directly or not. Entries are derived from
- *     these alone, so recovery and followers need neither a catalog nor a session.
+ * @param fill null unless an expression calls a stored function
  * @param using null for a B-tree without storage parameters
  */
 public record IndexShape(
@@ -33,8 +36,12 @@ public record IndexShape(
         @Stored(6) List<ObjectAddress> uses,
         @Stored(7) Deferral deferral,
         @Stored(8) boolean primary,
-        @Stored(9) List<RoutineDef> routines,
+        @Stored(value = 12, nullable = true) @Nullable IndexFill fill,
         @Stored(value = 10, nullable = true) @Nullable Using using) {
+
+    /** A quoted or unquoted name before a parenthesis. */
+    private static final Pattern CALL =
+            Pattern.compile("(?:\"([^\"\\n]++)\"|(?<![\\w\\P{ASCII}])([\\w\\P{ASCII}]++))\\s*+\\(");
 
     /**
      * The declared method of an index.
@@ -56,7 +63,6 @@ public record IndexShape(
         columns = List.copyOf(columns);
         included = List.copyOf(included);
         uses = uses.stream().distinct().toList();
-        routines = List.copyOf(routines);
     }
 
     /** Creates a shape that is not deferrable. */
@@ -67,17 +73,7 @@ public record IndexShape(
             List<Integer> included,
             @Nullable StoredSql condition,
             List<ObjectAddress> uses) {
-        this(
-                columns,
-                unique,
-                nullsDistinct,
-                included,
-                condition,
-                uses,
-                Deferral.NOT_DEFERRABLE,
-                false,
-                List.of(),
-                null);
+        this(columns, unique, nullsDistinct, included, condition, uses, Deferral.NOT_DEFERRABLE, false, null, null);
     }
 
     /** Creates a shape with NULLS DISTINCT, no included columns and no predicate. */
@@ -87,42 +83,42 @@ public record IndexShape(
 
     public IndexShape withUnique(boolean isUnique) {
         return new IndexShape(
-                columns, isUnique, nullsDistinct, included, condition, uses, deferral, primary, routines, using);
+                columns, isUnique, nullsDistinct, included, condition, uses, deferral, primary, fill, using);
     }
 
     public IndexShape withDeferral(Deferral changed, boolean isPrimary) {
         return new IndexShape(
-                columns, unique, nullsDistinct, included, condition, uses, changed, isPrimary, routines, using);
+                columns, unique, nullsDistinct, included, condition, uses, changed, isPrimary, fill, using);
     }
 
     public IndexShape withNullsDistinct(boolean distinct) {
-        return new IndexShape(columns, unique, distinct, included, condition, uses, deferral, primary, routines, using);
+        return new IndexShape(columns, unique, distinct, included, condition, uses, deferral, primary, fill, using);
     }
 
     public IndexShape withIncluded(List<Integer> ordinals) {
         return new IndexShape(
-                columns, unique, nullsDistinct, ordinals, condition, uses, deferral, primary, routines, using);
+                columns, unique, nullsDistinct, ordinals, condition, uses, deferral, primary, fill, using);
     }
 
     public IndexShape withPredicate(@Nullable StoredSql sql) {
-        return new IndexShape(columns, unique, nullsDistinct, included, sql, uses, deferral, primary, routines, using);
+        return new IndexShape(columns, unique, nullsDistinct, included, sql, uses, deferral, primary, fill, using);
     }
 
-    public IndexShape withRoutines(List<RoutineDef> called) {
+    public IndexShape withFill(@Nullable IndexFill changed) {
         return new IndexShape(
-                columns, unique, nullsDistinct, included, condition, uses, deferral, primary, called, using);
+                columns, unique, nullsDistinct, included, condition, uses, deferral, primary, changed, using);
     }
 
     public IndexShape withUses(List<ObjectAddress> addresses) {
         return new IndexShape(
-                columns, unique, nullsDistinct, included, condition, addresses, deferral, primary, routines, using);
+                columns, unique, nullsDistinct, included, condition, addresses, deferral, primary, fill, using);
     }
 
     public IndexShape withMethod(IndexMethod method, boolean inverted, List<String> parameters) {
         Using changed =
                 method == IndexMethod.BTREE && parameters.isEmpty() ? null : new Using(method, inverted, parameters);
         return new IndexShape(
-                columns, unique, nullsDistinct, included, condition, uses, deferral, primary, routines, changed);
+                columns, unique, nullsDistinct, included, condition, uses, deferral, primary, fill, changed);
     }
 
     public IndexMethod method() {
@@ -166,9 +162,56 @@ public record IndexShape(
     }
 
     IndexShape resolve(NameSource names) {
-        return withExpressions(sql -> sql.resolve(names))
-                .withRoutines(
-                        routines.stream().map(routine -> routine.resolve(names)).toList());
+        return withExpressions(sql -> sql.resolve(names));
+    }
+
+    /** Returns a copy whose fill, if it has one, has another ID and state. */
+    public IndexShape withFill(long id, boolean pending) {
+        return fill == null ? this : withFill(fill.with(id, pending));
+    }
+
+    /** Returns the stored routines that the expressions may call, directly or not. */
+    public Set<RoutineDef> routines(Catalog catalog) {
+        Set<RoutineDef> found = new LinkedHashSet<>();
+        if (fill != null) {
+            addRoutines(catalog, uses, fill.settings().getOrDefault("search_path", ""), found);
+        }
+        return found;
+    }
+
+    private static void addRoutines(Catalog catalog, List<ObjectAddress> used, String path, Set<RoutineDef> found) {
+        for (ObjectAddress address : used) {
+            if (catalog.object(address.id()) instanceof RoutineDef routine && found.add(routine)) {
+                addRoutines(catalog, routine.body().uses(), path, found);
+                if (routine.form() == RoutineDef.Form.STRING) {
+                    addRoutines(catalog, mentionedBy(routine, path, catalog), path, found);
+                }
+            }
+        }
+    }
+
+    /** Returns every overload that a quoted body seems to call, because such a body has no dependencies. */
+    private static List<ObjectAddress> mentionedBy(RoutineDef caller, String path, Catalog catalog) {
+        String body = caller.body().text();
+        String schemas = String.join(
+                " ",
+                body,
+                path,
+                caller.name().schema(),
+                caller.attributes().settings().toString());
+        return CALL.matcher(body)
+                .results()
+                .map(call ->
+                        call.group(1) != null ? call.group(1) : call.group(2).toLowerCase(Locale.ROOT))
+                .distinct()
+                .flatMap(name -> catalog.schemas().stream()
+                        .flatMap(schema -> catalog.routines(new ObjectName(schema, name)).stream()))
+                .filter(routine -> Pattern.compile(
+                                "(?i)(?<!\\w)" + Pattern.quote(routine.name().schema()) + "(?!\\w)")
+                        .matcher(schemas)
+                        .find())
+                .map(ObjectAddress::of)
+                .toList();
     }
 
     /** Returns a copy with the key expressions and the predicate replaced. */
@@ -185,7 +228,7 @@ public record IndexShape(
                 uses,
                 deferral,
                 primary,
-                routines,
+                fill,
                 using);
     }
 
@@ -203,7 +246,7 @@ public record IndexShape(
                 uses,
                 deferral,
                 primary,
-                routines,
+                fill,
                 using);
     }
 
@@ -212,6 +255,6 @@ public record IndexShape(
         List<IndexColumn> changed = new ArrayList<>(columns);
         changed.set(part, columns.get(part).withTuning(tuning));
         return new IndexShape(
-                changed, unique, nullsDistinct, included, condition, uses, deferral, primary, routines, using);
+                changed, unique, nullsDistinct, included, condition, uses, deferral, primary, fill, using);
     }
 }

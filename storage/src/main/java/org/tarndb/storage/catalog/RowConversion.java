@@ -339,6 +339,9 @@ public final class RowConversion {
         for (BinaryOperator<byte[]> step : compiled().steps) {
             result = step.apply(result, row);
         }
+        if (!target.filledIndexes().isEmpty()) {
+            result = target.withIndexFills(result, storedLayout().fills(row));
+        }
         older = first;
         newest = new Converted(row, result);
         return result;

@@ -1,6 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import java.util.List;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
@@ -23,11 +22,6 @@ public interface RowExpressionCompiler {
      * @throws TarnException if the expression is invalid, which cannot happen once {@code CREATE INDEX} has accepted it
      */
     RowExpression compile(TableDef table, String sql);
-
-    /** Compiles an expression of an index, which may call the {@linkplain IndexShape#routines given functions}. */
-    default RowExpression compile(TableDef table, String sql, List<RoutineDef> routines) {
-        return compile(table, sql);
-    }
 
     /**
      * Compiles an expression of a {@linkplain JobDef job}. Its result may depend only on the row and the environment.

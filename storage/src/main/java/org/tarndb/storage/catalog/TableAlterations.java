@@ -138,14 +138,16 @@ public final class TableAlterations {
     }
 
     /**
-     * Replaces index shapes. The new shapes must produce the same entries.
+     * Replaces index shapes. The new shapes must produce the same entries. Fills are kept, because a build may have
+     * changed them meanwhile.
      *
      * @param shapes the new shapes by index ID
      */
     public static TableDef withShapes(TableDef table, Map<Long, IndexShape> shapes) {
         return table.toBuilder()
                 .indexes(table.indexes().stream()
-                        .map(index -> index.withShape(shapes.getOrDefault(index.id(), index.shape())))
+                        .map(index -> index.withShape(shapes.getOrDefault(index.id(), index.shape())
+                                .withFill(index.shape().fill())))
                         .toList())
                 .build();
     }

@@ -3,7 +3,9 @@ package org.tarndb.storage.catalog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -50,6 +52,7 @@ public final class TableDef implements SchemaObject {
     private final List<TriggerDef> triggers;
     private final List<Long> disabledKeyIds;
     private final List<IndexEntries> deferrableKeys;
+    private final List<IndexEntries> filledIndexes;
     private final boolean hasComputedUniqueIndex;
     private final List<Integer> droppedColumnNumbers;
     private final List<JobDef> jobs;
@@ -121,6 +124,7 @@ public final class TableDef implements SchemaObject {
         this.deferrableKeys = mappings.stream()
                 .filter(index -> index.index().unique() && !index.index().isAlwaysUnique())
                 .toList();
+        this.filledIndexes = without(mappings, index -> index.fillId() == 0);
         this.hasComputedUniqueIndex = indexes.stream()
                 .anyMatch(index -> index.unique() && index.shape().isComputed());
     }
@@ -240,6 +244,22 @@ public final class TableDef implements SchemaObject {
     public @Nullable RowConversion fills() {
         RowConversion last = jobs.isEmpty() ? null : jobs.get(jobs.size() - 1).conversion();
         return last != null && last.hasFills() ? last : null;
+    }
+
+    /** Returns the indexes and tasks that have an {@link IndexFill}, which every written row needs. */
+    public List<IndexEntries> filledIndexes() {
+        return filledIndexes;
+    }
+
+    public boolean hasIndexFill(long fillId) {
+        return filledIndexes.stream().anyMatch(index -> index.fillId() == fillId);
+    }
+
+    /** Returns a row whose only fills are those among {@code fills} that an index uses. */
+    public byte[] withIndexFills(byte[] row, Map<Long, byte[]> fills) {
+        Map<Long, byte[]> used = new LinkedHashMap<>(fills);
+        used.keySet().removeIf(fillId -> !hasIndexFill(fillId));
+        return layout().withFills(row, used);
     }
 
     /** Returns whether a job, an index or a foreign key exists only for an uncommitted transaction. */
@@ -655,6 +675,7 @@ public final class TableDef implements SchemaObject {
     public long highestId() {
         return Stream.of(
                         indexes.stream().map(IndexDef::id),
+                        filledIndexes.stream().map(IndexEntries::fillId),
                         checks.stream().map(CheckDef::id),
                         jobs.stream().map(JobDef::id),
                         triggers.stream().map(TriggerDef::id),
@@ -664,11 +685,20 @@ public final class TableDef implements SchemaObject {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // The versions of a user-defined type are equal.
     public TableDef withTypes(UnaryOperator<ColumnDef> replacement) {
         List<ColumnDef> changed = ColumnDef.withTypes(columns, replacement);
+        TableDef table = this;
+        for (IndexDef index : indexes) {
+            IndexFill fill = index.shape().fill();
+            IndexFill current = fill == null ? null : fill.withTypes(replacement);
+            table = current == fill
+                    ? table
+                    : table.withIndex(index.withShape(index.shape().withFill(current)));
+        }
         return changed == null
-                ? this
-                : toBuilder()
+                ? table
+                : table.toBuilder()
                         .columns(changed)
                         .schemas(schemas.withNewerTypes(type -> replacement
                                 .apply(new ColumnDef("", type, true, null))
@@ -760,6 +790,12 @@ public final class TableDef implements SchemaObject {
         changed.add(index);
         changed.sort((a, b) -> Long.compare(a.id(), b.id()));
         return toBuilder().indexes(changed).build();
+    }
+
+    /** Returns a copy in which an index that has a fill gives it another ID and state. */
+    public TableDef withIndexFill(long indexId, long fillId, boolean pending) {
+        IndexDef index = Objects.requireNonNull(index(indexId));
+        return withIndex(index.withShape(index.shape().withFill(fillId, pending)));
     }
 
     /** Returns a copy without the index and without its replacement, if it has one. */

@@ -135,6 +135,11 @@ final class TaskEntries extends IndexEntries {
     }
 
     @Override
+    byte[] convert(byte[] row) {
+        return conversion.convert(row);
+    }
+
+    @Override
     void evaluate(byte[] row) {
         super.evaluate(conversion.convert(row));
     }
@@ -143,12 +148,19 @@ final class TaskEntries extends IndexEntries {
     public boolean usesFills() {
         Boolean uses = usesFills;
         if (uses == null) {
-            uses = conversion.hasFills()
-                    && (kind != Kind.INDEX
-                            || rekeyed
-                            || IntStream.range(0, conversion.target().columns().size())
-                                    .anyMatch(ordinal -> conversion.mayDependOnFill(ordinal)
-                                            && (super.usesColumn(ordinal) || super.usesInExpression(ordinal))));
+            uses = super.usesFills()
+                    || (conversion.hasFills()
+                            && (kind != Kind.INDEX
+                                    || rekeyed
+                                    || IntStream.range(
+                                                    0,
+                                                    conversion
+                                                            .target()
+                                                            .columns()
+                                                            .size())
+                                            .anyMatch(ordinal -> conversion.mayDependOnFill(ordinal)
+                                                    && (super.usesColumn(ordinal)
+                                                            || super.usesInExpression(ordinal)))));
             usesFills = uses;
         }
         return uses;
@@ -199,7 +211,7 @@ final class TaskEntries extends IndexEntries {
                 values[column.ordinal()] = largeValue(converted, column, rowKey).detach();
             }
         }
-        return values == null ? converted : layout.encode(values);
+        return values == null ? converted : layout.withFills(layout.encode(values), layout.fills(converted));
     }
 
     private boolean isLarge(byte[] converted, JobDef.Task column) {

@@ -35,6 +35,7 @@ import org.tarndb.storage.version.TableVersion;
  * <ul>
  *   <li>all trees are structurally valid, and all runs have valid checksums, key order and Bloom filters;
  *   <li>each row is well formed, is stored under its primary key and satisfies NOT NULL constraints;
+ *   <li>each row holds the results of the stored functions that its indexes call;
  *   <li>the large values are exactly those that the rows refer to;
  *   <li>each index contains exactly the entries derived from the rows, up to the build cursor during a build;
  *   <li>unique indexes contain no duplicates;
@@ -166,6 +167,11 @@ public final class TableCheck {
             if (!table.columns().get(i).nullable() && table.layout().isNull(rows.value(), i)) {
                 problems.add("row " + table.describeKey(rows.key()) + " has NULL in not-null column \""
                         + table.columns().get(i).name() + "\"");
+            }
+        }
+        for (IndexEntries index : table.filledIndexes()) {
+            if (index.followsFills() && index.lacksFill(rows.value())) {
+                problems.add("row " + table.describeKey(rows.key()) + " lacks the values of index \"" + index + "\"");
             }
         }
     }

@@ -3,7 +3,9 @@ package org.tarndb.storage.codec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
@@ -160,11 +162,18 @@ public final class RowLayout implements RowReader {
         return sameApartFromFills(row, other) || (hasDroppedColumns && sameApartFromFills(trim(row), trim(other)));
     }
 
-    private static boolean sameApartFromFills(byte[] row, byte[] other) {
+    private boolean sameApartFromFills(byte[] row, byte[] other) {
         int common = Arrays.mismatch(row, other);
-        return common < 0
-                || (common == Math.min(row.length, other.length)
-                        && RowFormat.isFill(row.length > common ? row : other, common));
+        if (common < RowFormat.NULLS_OFFSET) {
+            return common < 0;
+        }
+        if (!canRead(row)) {
+            return common == Math.min(row.length, other.length)
+                    && RowFormat.isFill(row.length > common ? row : other, common);
+        }
+        int valuesEnd = valuesEnd(row);
+        int end = common < valuesEnd ? valuesEnd : RowFormat.stampEnd(row, valuesEnd);
+        return common >= end && RowFormat.stampEnd(other, valuesEnd) == end;
     }
 
     /** Returns whether stored rows may have values of dropped columns. */
@@ -182,20 +191,44 @@ public final class RowLayout implements RowReader {
         return reader == null ? stored : reader.stored.withNulls(stored, reader.dropped);
     }
 
-    /** Returns a copy of a stamped row, followed by a value that only a job's conversion reads. */
+    /** Returns a copy of a row, followed by a value that only a job's conversion or an index reads. */
     public static byte[] withFill(byte[] row, long fillId, byte[] value) {
+        return withFills(row, LargeValue.attachmentsStart(row), Map.of(fillId, value));
+    }
+
+    /** Returns a copy of a row with its fills replaced. */
+    public byte[] withFills(byte[] row, Map<Long, byte[]> fills) {
+        return withFills(row, RowFormat.stampEnd(LargeValue.detachAll(row), valuesEnd(row)), fills);
+    }
+
+    private static byte[] withFills(byte[] row, int keptBytes, Map<Long, byte[]> fills) {
         int start = LargeValue.attachmentsStart(row);
-        int end = start + RowFormat.FILL_HEADER_BYTES + value.length;
-        ByteBuffer filled = ByteBuffer.allocate(end + row.length - start)
-                .put(row, 0, start)
-                .putShort(RowFormat.FILL_MARKER)
-                .putLong(fillId)
+        int end = keptBytes;
+        for (byte[] value : fills.values()) {
+            end = Math.addExact(end, RowFormat.FILL_HEADER_BYTES + value.length);
+        }
+        ByteBuffer filled = ByteBuffer.allocate(end + row.length - start).put(row, 0, keptBytes);
+        fills.forEach((id, value) -> filled.putShort(RowFormat.FILL_MARKER)
+                .putLong(id)
                 .putInt(value.length)
-                .put(value);
+                .put(value));
         if (start < row.length) {
             filled.put(row, start, row.length - start - Integer.BYTES).putInt(end);
         }
         return filled.array();
+    }
+
+    /** Returns a modifiable copy of a row's fills, by ID. */
+    public Map<Long, byte[]> fills(byte[] stored) {
+        Map<Long, byte[]> fills = new LinkedHashMap<>();
+        byte[] row = LargeValue.detachAll(stored);
+        for (int start = RowFormat.stampEnd(row, valuesEnd(row)), end; start < row.length; start = end) {
+            end = (int) RowFormat.fillEnd(row, start);
+            fills.put(
+                    (long) RowFormat.LONG.get(row, start + Short.BYTES),
+                    Arrays.copyOfRange(row, start + RowFormat.FILL_HEADER_BYTES, end));
+        }
+        return fills;
     }
 
     /** Returns the value that {@link #withFill} has appended to a row under an ID, or null. */

@@ -5,6 +5,7 @@ import java.util.Set;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.view.WriteSet;
@@ -15,7 +16,7 @@ public final class ConcurrentRegistrations {
 
     /**
      * Returns the IDs of the foreign keys from or to the written tables that only {@code now} has, and of the new
-     * jobs that fill these tables.
+     * jobs and index fills that their rows need.
      */
     public static Set<Long> between(Catalog before, Catalog now, WriteSet writeSet) {
         if (before == now) {
@@ -31,6 +32,11 @@ public final class ConcurrentRegistrations {
             for (JobDef job : table.jobs()) {
                 if (job.conversion().hasFills() && (known == null || known.job(job.id()) == null)) {
                     late.add(job.id());
+                }
+            }
+            for (IndexEntries index : table.filledIndexes()) {
+                if (known == null || !known.hasIndexFill(index.fillId())) {
+                    late.add(index.fillId());
                 }
             }
             for (ForeignKeyDef key : table.foreignKeys()) {

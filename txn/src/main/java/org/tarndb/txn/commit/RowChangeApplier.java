@@ -97,18 +97,17 @@ final class RowChangeApplier {
             if (LargeValue.isReferencedBy(oldRow) || LargeValue.isReferencedBy(newRow)) {
                 changeLargeValues(oldRow, newRow);
             }
-            if (indexes.length > 0 && table.layout().sameVersion(oldRow, newRow)) {
-                continue; // A fill, which precedes the tasks that read it.
-            }
             applyToIndexes(key, oldRow, newRow);
         }
         return rows.build();
     }
 
     private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
+        // The fill of an online job precedes the entries that are derived from it.
+        boolean onlyFills = indexes.length > 0 && table.layout().sameVersion(oldRow, newRow);
         for (int i = 0; i < indexes.length; i++) {
             IndexEntries index = table.entries().get(i);
-            if (!index.keepsEntries(oldRow, newRow)) {
+            if (onlyFills ? index.followsFills() : !index.keepsEntries(oldRow, newRow)) {
                 IndexUpdate update = indexes[i];
                 if (update == null) {
                     update = new IndexUpdate(index);

@@ -56,6 +56,7 @@ final class SpilledRows {
     private final Runnable cancellationCheck;
     private final Map<Long, IndexLayer> indexLayers = new HashMap<>();
     private final Map<Long, UnaryOperator<SortedStore>> writtenKeyLayers = new HashMap<>();
+    private final Map<Long, Long> fillIds = new HashMap<>();
     private @Nullable UnaryOperator<SortedStore> rowLayer;
     private UnaryOperator<LargeValues> valueLayers = UnaryOperator.identity();
 
@@ -166,6 +167,12 @@ final class SpilledRows {
         TableDef table = version.catalog().table(tableId);
         if (table == null) {
             throw ChangeApplier.tableDroppedError();
+        }
+        for (IndexEntries index : table.filledIndexes()) {
+            Long earlier = fillIds.put(index.index().id(), index.fillId());
+            if (earlier != null && earlier != index.fillId()) {
+                indexLayers.remove(index.index().id()); // A REINDEX has swapped in entries with other values.
+            }
         }
         return table;
     }

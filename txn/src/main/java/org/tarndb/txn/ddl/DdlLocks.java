@@ -69,6 +69,7 @@ public final class DdlLocks {
         if (change instanceof CatalogChange.AlterTable alter) {
             return alter.change() instanceof TableChange.RenameIndex
                     || alter.change() instanceof TableChange.SetIndexParameters
+                    || alter.change() instanceof TableChange.SetFill // A rebuild or rewrite has its own lock.
                     || alter.change() instanceof TableChange.TuneColumn
                     || alter.change() instanceof TableChange.TuneIndex;
         }

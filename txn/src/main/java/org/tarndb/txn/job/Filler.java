@@ -2,12 +2,14 @@ package org.tarndb.txn.job;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Waits;
@@ -29,8 +31,8 @@ import org.tarndb.txn.statement.TransactionContext;
 import org.tarndb.txn.view.WriteSet;
 
 /**
- * One pass of the leader over a table, which journals the values of a job's volatile defaults for the existing rows.
- * Writers fill their own rows, so the pass takes no locks and skips every row that has changed. Not thread-safe.
+ * One pass of the leader over a table, which journals the values of a job's volatile defaults and indexed functions
+ * for the existing rows. Writers fill their own rows, so the pass takes no locks and skips every row that has changed. Not thread-safe.
  */
 final class Filler {
     /** The limits of one commit, which is applied under the commit latch. */
@@ -43,7 +45,8 @@ final class Filler {
     private record FilledRow(byte[] key, byte[] before, byte[] after) {}
 
     private final TransactionContext context;
-    private final JobDef job;
+    private final JobTarget target;
+    private final @Nullable RowConversion defaults;
     private final long tableId;
     private final JobPacer pacer;
     private final Deque<PendingCommit> pending = new ArrayDeque<>();
@@ -55,10 +58,12 @@ final class Filler {
     /** Whether a commit has been rolled back, or the job has been removed. */
     private boolean interrupted;
 
-    Filler(TransactionContext context, JobDef job, JobPacer pacer) {
+    Filler(TransactionContext context, TableDef table, JobTarget target, JobPacer pacer) {
         this.context = context;
-        this.job = job;
-        this.tableId = job.target().id();
+        this.target = target;
+        this.defaults =
+                target instanceof JobTarget.Alteration change ? change.job().conversion() : null;
+        this.tableId = table.id();
         this.pacer = pacer;
     }
 
@@ -67,14 +72,14 @@ final class Filler {
         boolean atEnd = false;
         while (!atEnd && !interrupted) {
             pacer.awaitResume();
-            try (Pin pin = context.stores.pin()) {
+            try (Pin pin = context.stores.pin();
+                    IndexEvaluator evaluator = context.openIndexEvaluator(pacer.cancellation())) {
                 DatabaseVersion version = context.pipeline.confirmed();
                 TableDef table = version.catalog().table(tableId);
-                if (table == null) {
+                if (table == null || !target.existsIn(table)) {
                     return false;
                 }
-                atEnd = scan(
-                        table, Objects.requireNonNull(version.table(tableId)).rows());
+                atEnd = scan(table, Objects.requireNonNull(version.table(tableId)), evaluator);
             }
         }
         awaitCommits(0);
@@ -82,7 +87,10 @@ final class Filler {
     }
 
     /** Continues on a confirmed version until the pacer ends the step. Returns whether no rows remain. */
-    private boolean scan(TableDef table, SortedStore rows) {
+    private boolean scan(TableDef table, TableVersion data, IndexEvaluator evaluator) {
+        SortedStore rows = data.rows();
+        List<IndexEntries> indexes =
+                target.indexesIn(table).stream().map(table::entries).toList();
         pacer.startScan(Math.min(rowsDone, rows.size()), rows.size());
         Cursor<byte[]> cursor = rows.cursor(new KeyRange(lastKey, false, null, false));
         boolean atEnd = false;
@@ -100,7 +108,15 @@ final class Filler {
                 break;
             }
             lastKey = cursor.key();
-            add(table, lastKey, cursor.value());
+            add(table, lastKey, cursor.value(), row -> {
+                byte[] filled = defaults == null ? row : context.fill(defaults, row, null, pacer.cancellation());
+                for (IndexEntries index : indexes) {
+                    byte[] input = filled;
+                    filled = index.fill(
+                            input, null, columns -> data.largeValues().attach(table, input, columns), evaluator);
+                }
+                return filled;
+            });
         }
         commit();
         pacer.endScan(read);
@@ -108,15 +124,19 @@ final class Filler {
         return atEnd;
     }
 
-    private void add(TableDef table, byte[] key, byte[] row) {
+    private void add(TableDef table, byte[] key, byte[] row, UnaryOperator<byte[]> fill) {
         byte[] filled;
         try {
-            filled = context.fill(job.conversion(), row, null, pacer.cancellation());
+            filled = fill.apply(row);
         } catch (TarnException e) {
-            // A sequence position was rolled back, or its outcome is not known yet.
+            TableVersion newest = context.pipeline.tip().table(tableId);
+            // A sequence position was rolled back or is undecided, the SQL layer is missing, or the row has changed.
             if (e.code().sqlState().startsWith("40")
                     || e.code() == ErrorCode.OUTCOME_UNKNOWN
-                    || e.code() == ErrorCode.LOCK_TIMEOUT) {
+                    || e.code() == ErrorCode.LOCK_TIMEOUT
+                    || e.code() == ErrorCode.DATABASE_CLOSED
+                    || newest == null
+                    || !table.layout().sameVersion(newest.rows().get(key), row)) {
                 interrupted = true;
                 return;
             }
@@ -166,17 +186,23 @@ final class Filler {
         public DatabaseVersion applyTo(DatabaseVersion tip) {
             TableDef table = tip.catalog().table(tableId);
             TableVersion data = tip.table(tableId);
-            if (table == null || data == null || table.job(job.id()) == null) {
+            if (table == null || data == null || !target.existsIn(table)) {
                 interrupted = true;
                 return tip;
             }
             WriteSet.Editor unchanged = WriteSet.EMPTY.edit(tableId);
             for (FilledRow row : rows) {
                 byte[] stored = data.rows().get(row.key);
-                if (stored != null
-                        && Arrays.equals(
-                                table.layout().trim(stored), table.layout().trim(row.before))) {
-                    unchanged.put(row.key, stored, row.after);
+                if (stored != null && table.layout().sameVersion(stored, row.before)) {
+                    // Another job may have added a fill since the scan.
+                    Map<Long, byte[]> fills = table.layout().fills(row.after);
+                    fills.putAll(table.layout().fills(stored));
+                    unchanged.put(
+                            row.key,
+                            stored,
+                            table.fills() == null
+                                    ? table.withIndexFills(stored, fills)
+                                    : table.layout().withFills(stored, fills));
                 }
             }
             changes = Changes.ofRows(unchanged.build());

@@ -42,7 +42,10 @@ final class JobHints implements AutoCloseable {
                 if (state == null || state.index().isComplete() || state.isActive() || !pipeline.isLeader()) {
                     continue;
                 }
-                if (state.entries().usesFills() && state.table().jobs().stream().anyMatch(JobDef::filling)) {
+                if (state.entries().usesFills()
+                        && (state.entries().isTask()
+                                ? state.table().jobs().stream().anyMatch(JobDef::filling)
+                                : !state.entries().followsFills())) {
                     continue; // Its keys do not exist yet.
                 }
                 boolean leftToScan = !hints.containsKey(index.id())

@@ -8,9 +8,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexFill;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.ddl.TableChange;
 
 /**
  * The catalog entry that a job completes. Every job builds {@link #indexesIn indexes} and then validates {@link
@@ -51,6 +53,13 @@ sealed interface JobTarget {
     default CatalogChange setOptions(TableDef table, SortedMap<String, String> options) {
         return new CatalogChange.SetIndexOptions(
                 table.id(), indexesIn(table).get(0).id(), options);
+    }
+
+    /**
+     * Returns the change that ends the job's fill, or null if the rows need none. The table need not contain the entry.
+     */
+    default @Nullable CatalogChange endOfFill(TableDef table) {
+        return null;
     }
 
     /** Returns the changes that remove the entry. */
@@ -97,6 +106,15 @@ sealed interface JobTarget {
         @Override
         public List<IndexDef> indexesIn(TableDef table) {
             return List.of(Objects.requireNonNullElse(table.index(id()), index));
+        }
+
+        @Override
+        public @Nullable CatalogChange endOfFill(TableDef table) {
+            IndexDef current = table.index(id());
+            IndexFill fill = current == null ? null : current.shape().fill();
+            return fill == null || !fill.pending()
+                    ? null
+                    : new CatalogChange.AlterTable(table.id(), new TableChange.SetFill(id(), fill.id()));
         }
 
         @Override
@@ -242,6 +260,14 @@ sealed interface JobTarget {
         public CatalogChange setOptions(TableDef table, SortedMap<String, String> options) {
             return new CatalogChange.PutJob(
                     table.id(), Objects.requireNonNull(table.job(id())).withOptions(options));
+        }
+
+        @Override
+        public @Nullable CatalogChange endOfFill(TableDef table) {
+            JobDef current = table.job(id());
+            return current == null || !current.filling()
+                    ? null
+                    : new CatalogChange.PutJob(table.id(), current.asFilled());
         }
 
         @Override

@@ -87,7 +87,7 @@ final class JobWorker implements Runnable {
     /** Runs the job to its end. Returns false to retry after an error that affects only this node. */
     private boolean attempt() {
         try {
-            while (job.target() instanceof JobTarget.Alteration change && !fill(change.job())) {
+            while (!fill()) {
                 stop.throwIfCancelled();
             }
             buildIndexes();
@@ -126,7 +126,9 @@ final class JobWorker implements Runnable {
     /** Starts a scan that is followed by {@code remaining - 1} others. A new foreign key reports each scan in full. */
     private void startScan(int remaining) {
         if (job.target() instanceof JobTarget.Alteration change) {
-            int count = Math.max(remaining, (change.job().conversion().hasFills() ? 1 : 0) + scansAfterFill());
+            int count = Math.max(
+                    remaining,
+                    (change.job().filling() || change.job().conversion().hasFills() ? 1 : 0) + scansAfterFill());
             job.pacer().startTask(count - remaining, count);
         }
     }
@@ -151,10 +153,9 @@ final class JobWorker implements Runnable {
     }
 
     /** Fills the rows, or waits on a follower. Returns true once the end of the fill is confirmed. */
-    private boolean fill(JobDef definition) {
+    private boolean fill() {
         TableDef table = job.tableIn(pipeline.confirmed());
-        JobDef confirmed = table == null ? null : table.job(definition.id());
-        if (confirmed == null || !confirmed.filling()) {
+        if (table == null || job.target().endOfFill(table) == null) {
             return true;
         }
         progress.setPhase(JobPhase.FILLING);
@@ -166,11 +167,11 @@ final class JobWorker implements Runnable {
         job.pacer().awaitResume();
         hints.collect(job.indexesIn(pipeline.confirmed()), List.of());
         job.pacer().limitScan(SAVE_NANOS);
-        if (new Filler(context.transactions(), definition, job.pacer()).run()) {
+        if (new Filler(context.transactions(), table, job.target(), job.pacer()).run()) {
             CatalogCommit.prepareIf(pipeline, tip -> {
                 TableDef current = job.tableIn(tip);
-                JobDef stored = current == null ? null : current.job(definition.id());
-                return stored == null ? null : List.of(new CatalogChange.PutJob(job.tableId(), stored.asFilled()));
+                CatalogChange end = current == null ? null : job.target().endOfFill(current);
+                return end == null ? null : List.of(end);
             });
         } else {
             progress.recordRestart();

@@ -198,11 +198,12 @@ public final class Jobs implements AutoCloseable {
      *     {@code OUTCOME_UNKNOWN} if its removal cannot be confirmed.
      */
     public Job start(TableDef table, IndexSpec spec, Cancellation cancellation) {
+        long id = objectIds.getAsLong();
         IndexDef index = new IndexDef(
-                objectIds.getAsLong(),
+                id,
                 spec.name(),
                 table.id(),
-                spec.shape(),
+                spec.shape().withFill(id, true),
                 spec.constraint(),
                 IndexState.BUILDING,
                 spec.options(),
@@ -297,7 +298,7 @@ public final class Jobs implements AutoCloseable {
                             .withHint("Retry after that transaction ends.");
                 }
             }
-            registration.expressionObjects().forEach(used -> lockUsed(owner, used));
+            registration.expressionObjects(pipeline.tip().catalog()).forEach(used -> lockUsed(owner, used));
             Job job = awaitRegistered(registration, cancellation);
             launch(job);
             return job;

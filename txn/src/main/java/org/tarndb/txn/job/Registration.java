@@ -63,12 +63,12 @@ abstract class Registration {
     }
 
     /** Returns the functions that the index's expressions call, and the enum types that they may mention. */
-    List<SchemaObject> expressionObjects() {
+    List<SchemaObject> expressionObjects(Catalog catalog) {
         List<SchemaObject> objects = new ArrayList<>();
         if (target() instanceof JobTarget.Index built && built.index().shape().isComputed()) {
             objects.addAll(TypeDef.usedBy(
                     plannedTable.columns().stream().map(ColumnDef::type).toList()));
-            objects.addAll(built.index().shape().routines());
+            objects.addAll(built.index().shape().routines(catalog));
         }
         return objects;
     }
@@ -87,11 +87,13 @@ abstract class Registration {
         }
         if (current.layout().schemaId() != plannedTable.layout().schemaId()
                 || !current.name().equals(plannedTable.name())
-                || !expressionObjects().stream()
+                || !expressionObjects(tip.catalog()).stream()
                         .allMatch(type -> type.equals(tip.catalog().object(type.id())))
                 || (target() instanceof JobTarget.Index built
                         && built.index().shape().uses().stream()
-                                .anyMatch(used -> used.kind() == ObjectKind.EXTENSION
+                                .anyMatch(used -> (used.kind() == ObjectKind.EXTENSION
+                                                || used.kind() == ObjectKind.TYPE
+                                                || used.kind().isRoutine())
                                         && !tip.catalog().contains(used)))) {
             throw schemaChanged();
         }
@@ -236,7 +238,7 @@ abstract class Registration {
                     id,
                     replaced.name(),
                     replaced.tableId(),
-                    replaced.shape(),
+                    replaced.shape().withFill(id, true),
                     replaced.constraint(),
                     IndexState.BUILDING,
                     options,

@@ -2,9 +2,12 @@ package org.tarndb.txn.schema;
 
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -14,6 +17,7 @@ import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.view.RowCursor;
 
 /** A blocking index build within a transaction. The table must have no other writers or pending commits. */
 final class BlockingIndexBuild {
@@ -61,12 +65,33 @@ final class BlockingIndexBuild {
         if (!rows.isEmpty() || transaction.changes().builtIndexes().containsKey(def.id())) {
             transaction.setChanges(transaction.changes().withEntries(def.id(), loaded));
         }
+        if (index.fillId() != 0) {
+            fillRows(statement.currentTable(table));
+        }
         if (def.unique() || def.shape().isComputed()) {
             SortedStore entries = withOwnRows(def, loaded);
             if (def.unique()) {
                 requireUnique(index, entries, duplicate);
             }
         }
+    }
+
+    /** Writes every row with its fills and its old stamp. The commit derives the entries from these changes. */
+    private void fillRows(TableDef filled) {
+        if (statement.isStale(filled, tip)) { // The write set would add newer rows to the read snapshot.
+            throw new TarnException(
+                    ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update");
+        }
+        transaction.advanceReadVersion(tip);
+        transaction.beforeRowChange();
+        IndexEvaluator evaluator = transaction.evaluator().indexEvaluator(true);
+        for (RowCursor rows = transaction.viewOf(tip).table(filled).scan(KeyRange.all(), false); rows.next(); ) {
+            statement.throwIfCancelled();
+            byte[] row = rows.row();
+            byte[] current = filled.withIndexFills(row, filled.layout().fills(row));
+            statement.putRow(filled, rows.key(), row, statement.values().fill(filled, current, evaluator));
+        }
+        statement.endBatch();
     }
 
     /** Returns the entries with the write set applied, which can both introduce and resolve violations. */

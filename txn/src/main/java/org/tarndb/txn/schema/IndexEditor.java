@@ -60,7 +60,9 @@ public final class IndexEditor {
     }
 
     IndexDef newIndex(long tableId, IndexSpec spec) {
-        return new IndexDef(schema.nextId(), spec.name(), tableId, spec.shape(), spec.constraint(), IndexState.ACTIVE);
+        long id = schema.nextId();
+        return new IndexDef(
+                id, spec.name(), tableId, spec.shape().withFill(id, false), spec.constraint(), IndexState.ACTIVE);
     }
 
     private static long sortBytes(IndexSpec spec) {
@@ -99,9 +101,21 @@ public final class IndexEditor {
             schema.requireBlocking("Only REINDEX ... ONLINE rebuilds an index in the background.");
             return;
         }
+        if (index.shape().fill() != null) {
+            renewFill(table, index);
+            table = statement.currentTable(table);
+        }
         CatalogChange reindex = new CatalogChange.Reindex(table.id(), index.id());
         new BlockingIndexBuild(statement, tip, table, SortSpace.defaultBytes())
                 .build(reindex, table.entries(index), IndexLoader::corruptionError);
+    }
+
+    /** Discards the results that the rows hold for an index. The caller must fill the rows again. */
+    void renewFill(TableDef table, IndexDef index) {
+        if (table.replacementOf(index.id()) != null) {
+            throw new TarnException(ErrorCode.OBJECT_IN_USE, "index \"" + index.name() + "\" is already being rebuilt");
+        }
+        schema.changeTable(table.id(), new TableChange.SetFill(index.id(), schema.nextId()));
     }
 
     /**

@@ -118,6 +118,10 @@ final class JobPlanner {
             recorder.requireBlocking("The rows of a table that loses its primary key need new row IDs.");
             return null;
         }
+        List<IndexEntries> fills = target.filledIndexes().stream()
+                .filter(index -> !index.isTask() && !known.hasIndexFill(index.fillId()))
+                .toList();
+        fills.forEach(index -> checkFill(index.index()));
         // Indexes are built in the order of their IDs, and the rekeyed ones must come last.
         target.foreignKeys().forEach(this::planForeignKey);
         if (newKeys) {
@@ -154,8 +158,25 @@ final class JobPlanner {
                 stores,
                 new TreeMap<>(),
                 null,
-                newSteps.stream().anyMatch(Step::isFill));
+                newSteps.stream().anyMatch(Step::isFill) || !fills.isEmpty());
         return new Plan(committed, job, foreignKeys);
+    }
+
+    /** Checks that other sessions can evaluate an index, and that the results will reach the table's final rows. */
+    private void checkFill(IndexDef index) {
+        Catalog own = statement.catalog();
+        Catalog shared = statement.tip().catalog();
+        if (!own.extensions().equals(shared.extensions())
+                || !index.shape().routines(own).equals(index.shape().routines(shared))
+                || index.shape().uses().stream()
+                        .anyMatch(used -> used.kind() == ObjectKind.TYPE
+                                && !Objects.equals(own.object(used.id()), shared.object(used.id())))) {
+            recorder.requireBlocking(
+                    "Index \"" + index.name() + "\" uses a function or type that the transaction has changed.");
+        } else if (newSteps.isEmpty() && !steps.isEmpty()) {
+            recorder.requireBlocking(
+                    "Index \"" + index.name() + "\" calls a function on a table that the transaction has rewritten.");
+        }
     }
 
     private RowConversion conversion(List<CheckDef> checks) {

@@ -57,6 +57,15 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
                                     && Objects.requireNonNull(column.domain()).hasConstraints()));
         }
         Set<SchemaObject> users = schema.lockUsersOf(before);
+        for (TableDef table : dropped || converted ? schema.latestCatalog().tables() : List.<TableDef>of()) {
+            for (IndexEntries index : table.filledIndexes()) {
+                if (Objects.requireNonNull(index.index().shape().fill()).values().stream()
+                        .anyMatch(value -> value.containsType(before.id()))) {
+                    throw error("index \"" + index + "\" uses it")
+                            .withHint("Drop the index first, and recreate it afterwards.");
+                }
+            }
+        }
         for (SchemaObject user : users) {
             if (user instanceof TableDef table) {
                 checkColumns(table, converted, dropped, added);

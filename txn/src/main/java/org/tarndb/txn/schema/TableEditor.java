@@ -224,6 +224,11 @@ final class TableEditor {
                 statement,
                 recorder == null || using == null ? List.of() : recorder.locks().keySet());
         schema.changeTable(table.id(), change);
+        for (IndexEntries index : table.filledIndexes()) {
+            if (changed != null && index.usesInExpression(changed.ordinal())) {
+                schema.indexes().renewFill(table, index.index());
+            }
+        }
         Step step = new Step(
                 table,
                 statement.currentTable(table),

@@ -115,6 +115,12 @@ final class TableRewriter {
             byte[] key = newKey(after, row, rows.key());
             check.check(key, row);
             after.checkKeyLength(key.length);
+            if (!after.filledIndexes().isEmpty()) {
+                row = after.withIndexFills(row, table.layout().fills(rows.row()));
+                row = statement
+                        .values()
+                        .fill(after, row, transaction.evaluator().indexEvaluator(true));
+            }
             put(after, key, row);
             pollCancellation(i);
         }
@@ -153,7 +159,10 @@ final class TableRewriter {
             throw DuplicateKeys.primaryKeyViolation(after, key);
         }
         StatementValues.Separated separated = statement.values().separate(after, key, null, row);
-        statement.putRow(table, key, null, LargeValue.attachAll(separated.row(), separated.added()));
+        byte[] stored = after.filledIndexes().isEmpty()
+                ? separated.row()
+                : after.withIndexFills(separated.row(), after.layout().fills(row));
+        statement.putRow(table, key, null, LargeValue.attachAll(stored, separated.added()));
     }
 
     /** Applies the changes on a trial basis, because converted values may collide or make an index expression fail. */

@@ -5,6 +5,7 @@ import java.time.ZoneOffset;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
 
@@ -65,6 +66,15 @@ public interface RowEvaluator {
 
     default TriggerEvaluator triggers() {
         throw TarnException.internal("no trigger evaluator");
+    }
+
+    /**
+     * Returns the evaluator of the indexes that call stored functions.
+     *
+     * @param builds whether it runs them as the table's owner and with the index's settings, instead of as a writer
+     */
+    default IndexEvaluator indexEvaluator(boolean builds) {
+        throw TarnException.internal("no index evaluator");
     }
 
     /** Returns the compiled constraints of a table that has CHECK constraints. */

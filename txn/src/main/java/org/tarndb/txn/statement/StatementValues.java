@@ -7,10 +7,13 @@ import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexEvaluator;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.LargeValues;
 
@@ -60,6 +63,24 @@ public final class StatementValues {
     /** Returns a row with the values of its {@linkplain TableDef#isKeyColumn key columns}. */
     public byte[] attachKeys(TableDef table, byte[] row) {
         return LargeValue.isReferencedBy(row) ? attach(table, row, table::isKeyColumn) : row;
+    }
+
+    /** Returns a row with the fill of an index. See {@link IndexEntries#fill}. */
+    public byte[] fill(IndexEntries index, byte[] row, byte @Nullable [] oldRow, IndexEvaluator evaluator) {
+        try {
+            return index.fill(row, oldRow, inputs -> attach(index.table(), row, inputs), evaluator);
+        } catch (TarnException e) {
+            throw RowConversion.isRowError(e) || e.code().sqlState().startsWith("P0") ? index.rejection(e) : e;
+        }
+    }
+
+    /** Returns a row with the fills of all indexes, or the same array if it has them. */
+    public byte[] fill(TableDef table, byte[] row, IndexEvaluator evaluator) {
+        byte[] filled = row;
+        for (IndexEntries index : table.filledIndexes()) {
+            filled = fill(index, filled, null, evaluator);
+        }
+        return filled;
     }
 
     private LargeValue load(TableDef table, LargeValue value) {

@@ -4,14 +4,18 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.lsm.StoreManager;
 import org.tarndb.storage.lsm.WriteThrottle;
 import org.tarndb.storage.store.SortedStore;
@@ -60,6 +64,9 @@ public final class TransactionContext {
 
     /** The server to which the database belongs. */
     public volatile DatabaseGroup group = new DatabaseGroup(this);
+
+    /** See {@link #openIndexEvaluator}. Null while the database has no SQL layer. */
+    public volatile @Nullable Function<Cancellation, IndexEvaluator> indexEvaluators;
 
     private final AtomicLong lastTransactionNumber = new AtomicLong();
     private final AtomicLong lastObjectId = new AtomicLong();
@@ -212,6 +219,19 @@ public final class TransactionContext {
         if (scheduler != null) {
             scheduler.afterCommit(bytes);
         }
+    }
+
+    /**
+     * Returns an evaluator that works like a {@linkplain RowEvaluator#indexEvaluator build's}, in a read-only session of
+     * its own. It throws DATABASE_CLOSED if the database has no SQL layer.
+     */
+    public IndexEvaluator openIndexEvaluator(Cancellation cancellation) {
+        Function<Cancellation, IndexEvaluator> source = indexEvaluators;
+        return source != null
+                ? source.apply(cancellation)
+                : (table, index, row) -> {
+                    throw new TarnException(ErrorCode.DATABASE_CLOSED, "stored functions are not available");
+                };
     }
 
     /** Evaluates the volatile defaults that a row lacks. See {@link RowConversion#fill}. */

@@ -235,7 +235,8 @@ public final class TransactionState extends ActiveTransaction {
 
     public WriteSetIndexes writeSetIndexes() {
         if (writeSetIndexes == null) {
-            writeSetIndexes = new WriteSetIndexes(context.sorts, this::throwIfStatementCancelled);
+            writeSetIndexes = new WriteSetIndexes(
+                    context.sorts, this::throwIfStatementCancelled, () -> context.openIndexEvaluator(abortSignal()));
         }
         return writeSetIndexes;
     }

@@ -3,9 +3,13 @@ package org.tarndb.txn.view;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.DeadRanges;
@@ -28,9 +32,16 @@ public final class WriteSetIndexes {
      *
      * @param layout the layout used to decode the rows; the entries are recomputed if it changes
      * @param uncomputable the rows for which an index expression fails, by row key
+     * @param late the rows that were written without the index's fill, with the fill that their entries have
      */
     private record Cached(
-            RowLayout layout, SortedStore changes, LargeValues values, SortedStore entries, SortedStore uncomputable) {}
+            RowLayout layout,
+            long fillId,
+            SortedStore changes,
+            LargeValues values,
+            SortedStore entries,
+            SortedStore uncomputable,
+            SortedStore late) {}
 
     /** The committed rows or index entries that a scan reads, and the changed rows that hide some of them. */
     record ScanState(SortedStore stored, SortedStore changes) {}
@@ -43,14 +54,16 @@ public final class WriteSetIndexes {
     private final ReentrantLock lock = new ReentrantLock();
     private final SortSpace sorts;
     private final Runnable cancellationCheck;
+    private final @Nullable Supplier<IndexEvaluator> evaluators;
 
     /** Creates a cache that never spills. */
     public WriteSetIndexes() {
-        this(SortSpace.HEAP, () -> {});
+        this(SortSpace.HEAP, () -> {}, null);
     }
 
     /** Creates a cache that moves the entries for LSM tables to runs when they are large. */
-    public WriteSetIndexes(SortSpace sorts, Runnable cancellationCheck) {
+    public WriteSetIndexes(SortSpace sorts, Runnable cancellationCheck, @Nullable Supplier<IndexEvaluator> evaluators) {
+        this.evaluators = evaluators;
         this.sorts = sorts;
         this.cancellationCheck = cancellationCheck;
     }
@@ -83,17 +96,21 @@ public final class WriteSetIndexes {
 
     private Cached cached(IndexEntries index, SortedStore changes, LargeValues values) {
         lock.lock();
-        try {
+        try (IndexEvaluator evaluator = index.fillId() == 0 || evaluators == null ? null : evaluators.get()) {
             Cached cached = cache.get(index.index().id());
-            if (cached == null || cached.layout != index.layout() || changes.size() < cached.changes.size() / 2) {
-                cached = new Cached(
-                        index.layout(), SortedStore.empty(), values, SortedStore.empty(), SortedStore.empty());
+            if (cached == null
+                    || cached.layout != index.layout()
+                    || cached.fillId != index.fillId()
+                    || changes.size() < cached.changes.size() / 2) {
+                SortedStore none = SortedStore.empty();
+                cached = new Cached(index.layout(), index.fillId(), none, values, none, none, none);
             }
             if (cached.changes == changes) {
                 return cached;
             }
             StoreEditor entries = cached.entries.edit();
             StoreEditor uncomputable = cached.uncomputable.edit();
+            StoreEditor late = evaluator == null ? null : cached.late.edit();
             StoreSpace space = sorts.stores().space(index);
             DiffCursor<byte[]> diff = changes.changesSince(cached.changes, KeyRange.all(), cancellationCheck);
             while (diff.next()) {
@@ -102,14 +119,27 @@ public final class WriteSetIndexes {
                 if (index.isInverted()
                         && before != WriteSet.DELETED
                         && diff.after() != WriteSet.DELETED
-                        && index.haveSameInputs(before, diff.after())) {
+                        && index.haveSameInputs(before, diff.after())
+                        && !index.lacksFill(Objects.requireNonNull(before))) {
                     continue;
                 }
                 if (before != null && before != WriteSet.DELETED) {
-                    remove(index, entries, key, cached.values.attach(index, before));
+                    byte[] filled = late == null ? null : late.remove(key);
+                    remove(index, entries, key, cached.values.attach(index, filled == null ? before : filled));
                     uncomputable.remove(key);
                 }
                 byte[] after = values.attachIfPresent(index, diff.after());
+                if (evaluator != null
+                        && late != null
+                        && after != null
+                        && after != WriteSet.DELETED
+                        && !index.isTask()
+                        && index.lacksFill(after)) {
+                    byte[] row = after;
+                    after = index.fill(row, null, inputs -> values.attach(index.table(), row, inputs), evaluator);
+                    late.put(key, after);
+                    late = sorts.spillIfLarge(late, sorts.stores().space(index.table()), cancellationCheck);
+                }
                 if (after != null && after != WriteSet.DELETED && !put(index, entries, key, after)) {
                     uncomputable.put(key, after);
                     uncomputable =
@@ -117,7 +147,14 @@ public final class WriteSetIndexes {
                 }
                 entries = sorts.spillIfLarge(entries, space, cancellationCheck);
             }
-            Cached current = new Cached(index.layout(), changes, values, entries.build(), uncomputable.build());
+            Cached current = new Cached(
+                    index.layout(),
+                    index.fillId(),
+                    changes,
+                    values,
+                    entries.build(),
+                    uncomputable.build(),
+                    late == null ? cached.late : late.build());
             cache.put(index.index().id(), current);
             return current;
         } finally {

@@ -8,11 +8,11 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.Insert.ConflictClause;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
+import org.tarndb.planner.analyzer.IndexTerms;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.ColumnRef;
@@ -23,6 +23,7 @@ import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.Upsert;
@@ -111,9 +112,9 @@ final class ArbiterInference {
     }
 
     private boolean matches(IndexDef index, Set<Expr> keys, List<Expr> conditions) {
-        String predicate = index.shape().predicate();
+        StoredSql predicate = index.shape().condition();
         return keys.equals(normalize(index.columns().stream()
-                        .map(part -> part.expression() == null ? column(part.ordinal()) : bind(part.expression()))))
+                        .map(part -> part.sql() == null ? column(part.ordinal()) : bind(part.sql()))))
                 && (predicate == null
                         || new ImplicationProver(TableTerms.ofColumns(table))
                                 .implies(conditions, Exprs.conjuncts(bind(predicate))));
@@ -123,9 +124,8 @@ final class ArbiterInference {
         return new ColumnRef(ordinal, table.columns().get(ordinal).type(), true);
     }
 
-    private Expr bind(String sql) {
-        return context.inStoredSql(() ->
-                new ExpressionBinder(context, row, "index expressions").bind(new SqlParser().parseExpression(sql)));
+    private Expr bind(StoredSql sql) {
+        return IndexTerms.bind(table, sql, context);
     }
 
     private static Set<Expr> normalize(Stream<Expr> keys) {

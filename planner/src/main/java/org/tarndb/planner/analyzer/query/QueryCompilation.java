@@ -50,6 +50,7 @@ import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.optimizer.PhysicalPlanner;
+import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
 import org.tarndb.planner.optimizer.rewrite.ConstantConditions;
 import org.tarndb.planner.optimizer.rewrite.Decorrelator;
@@ -61,6 +62,7 @@ import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.view.ReadView;
 
@@ -76,6 +78,7 @@ public final class QueryCompilation implements QueryPlanner {
     private final Subqueries subqueries = new Subqueries(this);
     private final List<ReadView> asOfViews = new ArrayList<>();
     private final Map<RelNode, CommonTableDefinition> commonTableScans = new IdentityHashMap<>();
+    private final Map<TableDef, TableTerms> terms = new IdentityHashMap<>(2);
     private final Set<SubPlan> subPlans = new LinkedHashSet<>();
     private Environment environment = Environment.root(this);
     private int relations;
@@ -255,7 +258,7 @@ public final class QueryCompilation implements QueryPlanner {
         return new TableStatistics(
                 sources.view(),
                 asOfViews,
-                table -> IndexTerms.of(table, sources.view().catalog()),
+                table -> terms.computeIfAbsent(table, key -> IndexTerms.of(key, context.names())),
                 sources.guards());
     }
 

@@ -71,6 +71,7 @@ final class ColumnTypeDependents {
     static Runnable prepare(DdlContext ddl, TableDef table, List<AlterTableAction> actions) {
         Set<String> changed = new HashSet<>();
         Set<String> retyped = new HashSet<>();
+        Set<String> resized = new HashSet<>();
         boolean sameOperators = true;
         for (AlterTableAction action : actions) {
             if (action instanceof AlterTableAction.SetDataType set) {
@@ -78,6 +79,9 @@ final class ColumnTypeDependents {
                 var after = TypeNames.declare(set.type(), ddl.names());
                 changed.add(before.name());
                 sameOperators &= set.using() == null && haveSameOperators(before.type(), after.type());
+                if (!before.type().equals(after.type())) {
+                    resized.add(before.name());
+                }
                 if (!before.type().unconstrained().equals(after.type().unconstrained())
                         || !Objects.equals(before.domain(), after.domain())) {
                     retyped.add(before.name());
@@ -90,6 +94,7 @@ final class ColumnTypeDependents {
         return suspend(
                 ddl,
                 ddl.current(table),
+                resized,
                 (sql, uses) -> countColumns(sql, converted) > 1
                         || (countColumns(sql, retyped) > 0
                                 && uses.stream().anyMatch(used -> used.kind() == ObjectKind.FUNCTION)));
@@ -132,13 +137,20 @@ final class ColumnTypeDependents {
         }
     }
 
-    /** Drops the checks and indexes that have a matching expression, and returns the step that creates them again. */
-    private static Runnable suspend(DdlContext ddl, TableDef table, BiPredicate<String, List<ObjectAddress>> matches) {
+    /**
+     * Drops the checks and indexes that have a matching expression, and returns the step that creates them again.
+     *
+     * @param resized the columns whose types change in any way, which can change the types in an index's fill
+     */
+    private static Runnable suspend(
+            DdlContext ddl, TableDef table, Set<String> resized, BiPredicate<String, List<ObjectAddress>> matches) {
         List<Runnable> restore = new ArrayList<>();
 
         for (IndexDef index : table.indexes()) {
             IndexShape shape = index.shape();
-            if (shape.expressions().stream().anyMatch(sql -> matches.test(sql, shape.uses()))) {
+            if (shape.expressions().stream()
+                    .anyMatch(sql -> matches.test(sql, shape.uses())
+                            || (shape.fill() != null && countColumns(sql, resized) > 0))) {
                 restore.add(CreateIndexPlan.suspend(ddl, table, index));
             }
         }

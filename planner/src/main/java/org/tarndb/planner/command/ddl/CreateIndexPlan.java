@@ -4,7 +4,6 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -132,23 +131,9 @@ public final class CreateIndexPlan extends DdlCommand {
 
     /** Locks the routines and extensions that an index uses, and builds it within the transaction. */
     private static IndexDef create(DdlContext ddl, TableDef table, IndexSpec spec) {
-        spec.shape().routines().forEach(routine -> ddl.lockUsed(routine, table.name()));
+        spec.shape().routines(ddl.catalog()).forEach(routine -> ddl.lockUsed(routine, table.name()));
         ddl.lockExtensions(spec.shape().uses());
         return ddl.schema().indexes().createIndex(table, spec);
-    }
-
-    /** Throws FEATURE_NOT_SUPPORTED if {@link #suspend} would bind an index to other routines than it uses. */
-    static void requireSameRoutines(DdlContext ddl, TableDef table, IndexDef index) {
-        CreateIndex node = (CreateIndex) new SqlParser().parse(DdlGenerator.createIndex(table, index));
-        IndexShape shape =
-                new IndexShapeBuilder(table, ddl.catalog(), ddl.session().context()).shape(node);
-        if (!Set.copyOf(shape.uses()).equals(Set.copyOf(index.shape().uses()))) {
-            throw new TarnException(
-                            ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "cannot rebuild index \"" + index.name()
-                                    + "\" because its names now denote other functions")
-                    .withHint("Drop the index first.");
-        }
     }
 
     /** Drops an index on expressions, and returns the step that binds and builds it again after a change. */

@@ -92,6 +92,7 @@ public record CreateRoutinePlan(
         if (old == null || !node.orReplace()) {
             routine = ddl.schema().createObject(routine::withId);
             ddl.own(routine);
+            RoutineHandler.afterNewName(ddl, routine);
         } else {
             ddl.latestAuthorizer().requireOwner(old);
             ddl.schema().lock(old);

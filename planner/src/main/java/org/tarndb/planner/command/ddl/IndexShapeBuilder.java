@@ -5,13 +5,18 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Collate;
@@ -34,11 +39,13 @@ import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.builtin.OperatorClasses;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.IndexColumn;
-import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexFill;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
@@ -50,7 +57,6 @@ import org.tarndb.storage.index.InvertedKeys;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
-import org.tarndb.storage.type.TypeKind;
 
 /**
  * Converter from CREATE INDEX to the index's key, included columns and predicate.
@@ -64,7 +70,8 @@ final class IndexShapeBuilder {
     private final Catalog catalog;
     private final EvaluationContext statement;
     private final List<ObjectAddress> uses = new ArrayList<>();
-    private final List<RoutineDef> routines = new ArrayList<>();
+    private final List<ColumnDef> values = new ArrayList<>();
+    private final Set<RoutineDef> routines = new LinkedHashSet<>();
     private boolean inverted;
 
     IndexShapeBuilder(TableDef table, Catalog catalog, EvaluationContext statement) {
@@ -93,7 +100,27 @@ final class IndexShapeBuilder {
                 .withIncluded(included(node))
                 .withPredicate(node.where() == null ? null : predicate(node.where()))
                 .withUses(uses)
-                .withRoutines(routines);
+                .withFill(routines.isEmpty() ? null : new IndexFill(0, values, buildSettings(), false));
+    }
+
+    /** Returns the settings that commonly affect a function that is declared immutable. */
+    private SortedMap<String, String> buildSettings() {
+        SortedMap<String, String> settings = new TreeMap<>();
+        for (String name : List.of("search_path", "timezone", "datestyle", "intervalstyle")) {
+            settings.put(
+                    name, Objects.requireNonNull(statement.session().services().setting(name)));
+        }
+        // A dump is restored with an empty path, in which a quoted body would not find its neighbors.
+        Stream.concat(routines.stream().map(RoutineDef::name), Stream.of(table.name()))
+                .filter(name -> !name.isTemporary())
+                .map(ObjectName::schema)
+                .distinct()
+                .filter(schema -> !statement.session().searchPath().schemas().contains(schema))
+                .forEach(schema -> settings.merge(
+                        "search_path",
+                        Identifiers.quote(schema),
+                        (path, last) -> path.isEmpty() ? last : path + ", " + last));
+        return settings;
     }
 
     /** Returns the method, which must support the clauses that it does in PostgreSQL. */
@@ -179,6 +206,7 @@ final class IndexShapeBuilder {
                 throw StatementErrors.unsupported("a cast of a COLLATE expression as an index key", item)
                         .withHint("Write COLLATE after the cast.");
             }
+            values.add(new ColumnDef("value", type.get(0), true, null));
             column = new IndexColumn(sql, item.descending(), nullsFirst);
         }
         if (key.collation() != null) {
@@ -223,9 +251,7 @@ final class IndexShapeBuilder {
     /** Checks an expression, compiles it into the shared cache, and returns its stored form. */
     private StoredSql store(String description, Expression node, Consumer<RowExpressionBinder> check) {
         // Binding with the whole catalog first distinguishes a missing type from one that an index cannot name.
-
-        BindContext whole =
-                BindContext.of(catalog, statement.session().searchPath()).withCompleteTree();
+        BindContext whole = newContext().withoutInlining().withCompleteTree();
         whole.coercer().fixLiterals(statement);
         DomainBinder.checkConstants(
                 new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node), statement);
@@ -241,43 +267,45 @@ final class IndexShapeBuilder {
                     node, table.name(), table, NameResolver.ofTypes(table.columns()), whole.tree());
         } else {
             sql = ObjectReferences.inRowExpression(node, table.name(), table, whole.names(), whole.tree());
-            whole.coercer().routines().forEach(routine -> add(routine, sql.text(), node));
-            check.accept(
-                    new RowExpressionBinder(table, description, new SqlParser().parseExpression(sql.text()), routines));
+            Expression stored = new SqlParser().parseExpression(sql.text());
+            if (sql.callsRoutines()) {
+                checkCalls(description, sql, stored, check);
+            } else {
+                check.accept(new RowExpressionBinder(table, description, stored));
+            }
         }
-        StoredExpressions.rejectStyledCasts(
-                BindContext.of(catalog, statement.session().searchPath()), table, description, node);
-        new RowExpressionService().compile(table, sql.text(), List.copyOf(routines));
+        StoredExpressions.rejectStyledCasts(newContext(), table, description, node);
+        if (!sql.callsRoutines()) {
+            new RowExpressionService().compile(table, sql.text());
+        }
+        for (RoutineDef routine : whole.coercer().routines()) {
+            if (routine.name().isTemporary() && !table.name().isTemporary()) {
+                throw StatementErrors.unsupported("a temporary function in the index of a permanent table", node);
+            }
+            routines.add(routine);
+        }
         uses.addAll(sql.uses());
         return sql;
     }
 
-    /**
-     * Adds a function to the index. Its copy cannot follow changes to a type. Only an enum argument is safe, because
-     * its labels keep their keys.
-     */
-    private void add(RoutineDef routine, String sql, Node node) {
-        if (routine.parametersAndResult()
-                .anyMatch(parameter -> !parameter.value().typeAddresses().isEmpty()
-                        && (parameter.mode().isOutput()
-                                || parameter.value().domain() != null
-                                || parameter.value().type().kind() != TypeKind.ENUM))) {
-            throw StatementErrors.unsupported("a function of user-defined types in an index", node);
+    /** Like PostgreSQL, trusts a declaration, and also accepts a function that is inlined into an immutable body. */
+    private void checkCalls(String description, StoredSql sql, Expression node, Consumer<RowExpressionBinder> check) {
+        Consumer<BindContext> attempt = context -> context.inStoredSql(sql, () -> {
+            check.accept(new RowExpressionBinder(table, description, node, context));
+            return true;
+        });
+        try {
+            attempt.accept(newContext().withoutInlining());
+        } catch (TarnException e) {
+            if (e.code() != ErrorCode.INVALID_OBJECT_DEFINITION) {
+                throw e;
+            }
+            attempt.accept(newContext());
         }
-        if (routine.name().isTemporary() && !table.name().isTemporary()) {
-            throw StatementErrors.unsupported("a temporary function in the index of a permanent table", node);
-        }
-        // The optimizer identifies the expressions of a table by their text.
-        if (table.indexes().stream()
-                .map(IndexDef::shape)
-                .anyMatch(other ->
-                        other.expressions().contains(sql) && !other.uses().contains(ObjectAddress.of(routine)))) {
-            throw StatementErrors.unsupported("indexing one expression with different overloads", node);
-        }
-        if (!routines.contains(routine)) {
-            routines.add(routine);
-            uses.add(ObjectAddress.of(routine));
-        }
+    }
+
+    private BindContext newContext() {
+        return BindContext.of(catalog, statement.session().searchPath());
     }
 
     private int ordinal(ColumnReference reference) {

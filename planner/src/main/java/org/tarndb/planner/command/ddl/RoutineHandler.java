@@ -3,7 +3,6 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,8 +11,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.AlterRoutine;
 import org.tarndb.parser.ast.statement.ObjectType;
@@ -26,8 +23,8 @@ import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -78,40 +75,48 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
 
     /** Replaces a locked routine, and rebuilds the indexes whose entries may change. */
     static void replace(DdlContext ddl, RoutineDef old, RoutineDef routine) {
-        List<Runnable> rebuilds = new ArrayList<>();
+        ddl.schema().replaceObject(routine);
         // A migration may repeat a definition, or change attributes that do not affect the result.
         Attributes before = old.attributes();
         Attributes after = routine.attributes();
         if (!old.withAttributes(after).equals(routine)
-                || before.volatility() != after.volatility()
                 || before.strict() != after.strict()
                 || before.securityDefiner() != after.securityDefiner()
                 || !before.settings().equals(after.settings())) {
-            for (Dependency edge : ddl.catalog().dependentsOf(ObjectAddress.of(old))) {
-                if (edge.dependent().kind() == ObjectKind.INDEX) {
-                    TableDef table = (TableDef) ddl.catalog().containerOf(edge.dependent());
-                    ddl.latestAuthorizer().requireOwner(table); // An error of the build can reveal a row.
-                    ddl.schema().lock(table);
-                    IndexDef index = ddl.current(table).index(edge.dependent().part());
-                    if (index != null) {
-                        CreateIndexPlan.requireSameRoutines(ddl, ddl.current(table), index);
-                        rebuilds.add(CreateIndexPlan.suspend(ddl, ddl.current(table), index));
-                    }
-                }
-            }
+            rebuildIndexes(ddl, index -> calls(ddl, index, routine));
         }
-        ddl.schema().replaceObject(routine);
-        rebuilds.forEach(Runnable::run);
     }
 
-    static void requireNoIndex(DdlContext ddl, RoutineDef routine, String action) {
-        for (Dependency edge : ddl.catalog().dependentsOf(ObjectAddress.of(routine))) {
-            if (edge.dependent().kind() == ObjectKind.INDEX) {
-                throw new TarnException(
-                                ErrorCode.FEATURE_NOT_SUPPORTED,
-                                "cannot " + action + " " + routine.describe() + " because "
-                                        + edge.dependent().describe(ddl.catalog()) + " uses it")
-                        .withHint("Drop the index first, and create it again afterward.");
+    /** Rebuilds the user's unique indexes whose quoted bodies may find a routine under its new name. */
+    static void afterNewName(DdlContext ddl, RoutineDef routine) {
+        rebuildIndexes(
+                ddl,
+                index -> index.index().unique()
+                        && !index.index().shape().uses().contains(ObjectAddress.of(routine))
+                        && calls(ddl, index, routine)
+                        && ddl.latestAuthorizer().owns(ObjectAddress.of(index.table())));
+    }
+
+    private static boolean calls(DdlContext ddl, IndexEntries index, RoutineDef routine) {
+        return index.index().shape().routines(ddl.schema().latestCatalog()).stream()
+                .anyMatch(called -> called.id() == routine.id());
+    }
+
+    /** Evaluates some of the indexes that call stored functions again, so that a unique one finds all duplicates. */
+    static void rebuildIndexes(DdlContext ddl, Predicate<IndexEntries> isAffected) {
+        for (TableDef table : ddl.schema().latestCatalog().tables()) {
+            for (IndexEntries index : table.filledIndexes()) {
+                if (isAffected.test(index)) {
+                    ddl.latestAuthorizer().requireOwner(table); // An error of the build can reveal a row.
+                    ddl.schema().lock(table);
+                    IndexDef current = ddl.current(table).index(index.index().id());
+                    if (current != null && !current.isActive()) {
+                        throw new TarnException(
+                                ErrorCode.OBJECT_IN_USE, "index \"" + current.name() + "\" is being built");
+                    } else if (current != null) {
+                        ddl.schema().indexes().reindex(ddl.current(table), current.name());
+                    }
+                }
             }
         }
     }
@@ -121,17 +126,8 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
         if (name.equals(routine.name())) {
             throw new TarnException(ErrorCode.DUPLICATE_FUNCTION, routine.describe() + " already exists");
         }
-        // An index must stay computable, but a quoted body finds functions and parameters by name.
-        Pattern word = Pattern.compile("(?i)(?<!\\w)("
-                + Pattern.quote(routine.name().name()) + "|" + Pattern.quote(name.name()) + ")(?!\\w)|\"\"|U&");
-        if (ddl.catalog().embeddersOf(routine.id()).stream()
-                .flatMap(user -> user instanceof TableDef table ? table.indexes().stream() : Stream.empty())
-                .flatMap(index -> index.shape().routines().stream())
-                .anyMatch(copy -> copy.form() == RoutineDef.Form.STRING
-                        && word.matcher(copy.body().text()).find())) {
-            requireNoIndex(ddl, routine, "rename");
-        }
         super.rename(ddl, routine, name);
+        afterNewName(ddl, routine);
     }
 
     /** Applies the clauses other than AS and LANGUAGE. */

@@ -66,7 +66,9 @@ final class StoredExpressions {
                 TableDef.builder(table.id(), table.name()).columns(columns).build();
         for (IndexEntries index : table.entries()) {
             if (index.usesColumn(ordinal)) {
-                validateExpressions(changed, index.index());
+                if (index.fillId() == 0) { // Otherwise a change of an input drops the index first.
+                    validateExpressions(changed, index.index());
+                }
                 if (!index.isTask()) {
                     validateKeys(table, changed, index);
                 }
@@ -82,11 +84,11 @@ final class StoredExpressions {
         IndexShape shape = index.index().shape();
         boolean inverted = false;
         for (IndexColumn part : shape.columns()) {
-            SqlType type = typeOf(changed, shape, part);
+            SqlType type = typeOf(changed, index, part);
             if (part.collation() != null) {
                 Collation named = Collation.named(part.collation());
                 boolean keepsName = type.baseType().kind().isCharacter() && named == Collation.of(type);
-                if (!keepsName && named == Collation.of(typeOf(table, shape, part))) {
+                if (!keepsName && named == Collation.of(typeOf(table, index, part))) {
                     throw cannotConvert(index);
                 }
                 TypeNames.collate(type, Collation.DEFAULT);
@@ -101,12 +103,13 @@ final class StoredExpressions {
         }
     }
 
-    private static SqlType typeOf(TableDef table, IndexShape shape, IndexColumn part) {
-        return part.expression() == null
-                ? table.columns().get(part.ordinal()).type()
-                : new RowExpressionService()
-                        .compile(table, part.expression(), shape.routines())
-                        .type();
+    private static SqlType typeOf(TableDef table, IndexEntries index, IndexColumn part) {
+        if (part.expression() == null) {
+            return table.columns().get(part.ordinal()).type();
+        }
+        return index.fillId() != 0
+                ? index.type(index.index().columns().indexOf(part))
+                : new RowExpressionService().compile(table, part.expression()).type();
     }
 
     private static TarnException cannotConvert(IndexEntries index) {
@@ -119,22 +122,16 @@ final class StoredExpressions {
         try {
             for (IndexColumn part : index.columns()) {
                 if (part.expression() != null) {
-                    new RowExpressionService()
-                            .compile(changed, part.expression(), index.shape().routines());
+                    new RowExpressionService().compile(changed, part.expression());
                 }
             }
             String predicate = index.shape().predicate();
             if (predicate != null) {
-                new RowExpressionBinder(
-                                changed,
-                                "index predicate",
-                                new SqlParser().parseExpression(predicate),
-                                index.shape().routines())
+                new RowExpressionBinder(changed, "index predicate", new SqlParser().parseExpression(predicate))
                         .bindCondition();
-                new RowExpressionService()
-                        .compile(changed, predicate, index.shape().routines());
+                new RowExpressionService().compile(changed, predicate);
             }
-            for (String sql : index.shape().routines().isEmpty() ? index.shape().expressions() : List.<String>of()) {
+            for (String sql : index.shape().expressions()) {
                 Expression node = new SqlParser().parseExpression(sql);
                 rejectStyledCasts(
                         new RowExpressionBinder(changed, "index expression", node)

@@ -146,7 +146,7 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
         for (int part = 0; part < shape.columns().size(); part++) {
             shape = shape.withTuning(part, List.of());
         }
-        shape.routines().forEach(routine -> ddl.lockUsed(routine, copy.name()));
+        shape.routines(ddl.catalog()).forEach(routine -> ddl.lockUsed(routine, copy.name()));
         ddl.lockExtensions(shape.uses());
         Stream<String> labels = Stream.concat(
                 shape.columns().stream()

@@ -2,6 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.stream.IntStream;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.AddEnumValue;
 import org.tarndb.parser.ast.statement.CreateEnum;
@@ -10,8 +11,6 @@ import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.RoutineDef;
-import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -53,12 +52,14 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
         TypeDef type = lock(ddl, node.name());
         TypeDef renamed = new TypeDef(type.definition().withRenamedLabel(node.label(), node.newLabel()));
         ddl.schema().lockEmbedders(type.id());
-        for (SchemaObject user : ddl.catalog().embeddersOf(type.id())) {
-            if (user instanceof RoutineDef routine) {
-                RoutineHandler.requireNoIndex(ddl, routine, "rename a label in");
-            }
-        }
         ddl.schema().replaceObject(renamed);
+        // A function can convert the label to text.
+        RoutineHandler.rebuildIndexes(
+                ddl,
+                index -> index.index().unique()
+                        && IntStream.range(0, index.table().columns().size())
+                                .anyMatch(i -> index.usesInExpression(i)
+                                        && index.table().columns().get(i).containsType(type.id())));
     }
 
     @Override

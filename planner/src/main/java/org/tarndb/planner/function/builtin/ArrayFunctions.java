@@ -180,7 +180,7 @@ final class ArrayFunctions implements FunctionLibrary {
                         "Joins the elements. NULL elements are omitted by default.",
                         ArrayFunctions::join)
                 .acceptsNulls()
-                .printsArguments();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "string_to_array(text, delimiter text [, null_string text]) -> text[]",
                         "Splits text at a delimiter, or into characters if it is NULL.",

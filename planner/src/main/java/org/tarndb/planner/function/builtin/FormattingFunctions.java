@@ -42,13 +42,13 @@ final class FormattingFunctions implements FunctionLibrary {
                 .stable(Input.TIME_ZONE);
         d.scalar("quote_ident(text) -> text", "Quotes an identifier if necessary.", a -> quoteIdentifier(a.text(0), a));
         d.scalar("quote_literal(any) -> text", "Quotes a value as a string literal.", a -> quoteLiteral(asText(a)))
-                .printsArguments();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "quote_nullable(any) -> text",
                         "Quotes a value, or returns the text `NULL`.",
                         a -> a.isNull(0) ? "NULL" : quoteLiteral(asText(a)))
                 .neverNull()
-                .printsArguments();
+                .stable(Input.TIME_ZONE);
         d.scalar("to_bin(T) -> text for integer, bigint", "Two's complement in base 2.", a -> unsigned(a, 2));
         d.scalar("to_oct(T) -> text for integer, bigint", "Two's complement in base 8.", a -> unsigned(a, 8));
         d.scalar("to_hex(T) -> text for integer, bigint", "Two's complement in base 16.", a -> unsigned(a, 16));

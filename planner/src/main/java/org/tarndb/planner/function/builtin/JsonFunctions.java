@@ -201,7 +201,7 @@ final class JsonFunctions implements FunctionLibrary {
                         both("to_json(anyelement) -> json"),
                         "Converts any value.",
                         a -> new JsonWriter(a).value(a.value(0), a.type(0)).result())
-                .printsArguments();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "array_to_json(anyarray, pretty boolean = false) -> json;"
                                 + " row_to_json(record, pretty boolean = false) -> json",
@@ -212,13 +212,13 @@ final class JsonFunctions implements FunctionLibrary {
                 .stable(Input.TIME_ZONE);
         d.scalar(both("json_build_array([any...]) -> json"), "Builds an array.", a -> buildArray(a, 0, false))
                 .neverNull()
-                .printsArguments();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         both("json_build_object([any...]) -> json"),
                         "Builds an object from alternating keys and values.",
                         a -> buildObject(a, 0, false, false))
                 .neverNull()
-                .printsArguments();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                 both("json_object(text[]) -> json; json_object(keys text[], values text[]) -> json"),
                 "Builds an object of strings. A single array alternates keys and values, or holds pairs.",

@@ -12,6 +12,7 @@ import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
+import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -104,13 +105,13 @@ final class TextFunctions implements FunctionLibrary {
                 a -> concat(a.text(0), a.text(1)));
         d.scalar("concat(any...) -> text", "Concatenates the non-null arguments.", a -> join("", a, 0))
                 .neverNull()
-                .printsArguments();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                         "concat_ws(separator text, any...) -> text",
                         "Joins the non-null arguments.",
                         a -> a.isNull(0) ? null : join(a.text(0), a, 1))
                 .acceptsNulls()
-                .printsArguments();
+                .stable(Input.TIME_ZONE);
         d.scalar(
                 "lpad(text, length integer, fill text = ' ') -> text",
                 "Pads at the start, or truncates.",

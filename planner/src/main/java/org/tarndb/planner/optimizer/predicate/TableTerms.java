@@ -21,6 +21,7 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
@@ -63,8 +64,8 @@ public final class TableTerms {
         return new TableTerms(table.columns().stream().map(ColumnDef::type).toList());
     }
 
-    /** Returns the terms of a table. {@code binder} binds the SQL text of index expressions and predicates. */
-    public static TableTerms of(TableDef table, Function<String, Expr> binder) {
+    /** Returns the terms of a table. {@code binder} binds index expressions and predicates. */
+    public static TableTerms of(TableDef table, Function<StoredSql, Expr> binder) {
         TableTerms result = ofColumns(table);
         for (IndexDef index : table.indexes()) {
             if (index.isActive() && index.shape().isComputed()) {
@@ -116,16 +117,16 @@ public final class TableTerms {
         return result;
     }
 
-    private void add(TableDef table, IndexDef index, Function<String, Expr> binder) {
+    private void add(TableDef table, IndexDef index, Function<StoredSql, Expr> binder) {
         int[] partTerms = new int[index.columns().size()];
         for (int part = 0; part < partTerms.length; part++) {
-            String expression = index.columns().get(part).expression();
+            StoredSql expression = index.columns().get(part).sql();
             partTerms[part] = expression == null
                     ? index.columns().get(part).ordinal()
                     : register(binder.apply(expression), table.entries(index).type(part));
         }
         termsByIndex.put(index.id(), partTerms);
-        String sql = index.shape().predicate();
+        StoredSql sql = index.shape().condition();
         Expr predicate = sql == null ? Literal.TRUE : binder.apply(sql);
         if (!Exprs.dependsOnSession(predicate)) {
             predicates.put(index.id(), Exprs.conjuncts(predicate));
