@@ -414,3 +414,85 @@ n: SET online_ddl = prefer; BEGIN; CREATE TABLE u (a int); SELECT h()
 w: COMMIT
 --> m: [[2]]
 --> n: [[2]]
+
+-- DDL that skips its work starts a migration too, also if a handler catches the error.
+m: CREATE TABLE t (id int); CREATE TABLE archive (id int); SET online_ddl = prefer
+m: BEGIN; CREATE TABLE IF NOT EXISTS archive (id int); INSERT INTO archive TABLE t
+w: INSERT INTO t VALUES (1)
+--> w waits
+m: DELETE FROM t; COMMIT
+--> w: 1
+m: BEGIN; DROP INDEX IF EXISTS missing; TABLE t
+--> m: [[1]]
+w: INSERT INTO t VALUES (2)
+--> w waits
+m: COMMIT
+--> w: 1
+m: BEGIN; DO $$BEGIN CREATE TABLE archive (id int);EXCEPTION WHEN duplicate_table THEN NULL;END$$; SELECT count(*) FROM t
+--> m: [[2]]
+w: INSERT INTO t VALUES (3)
+--> w waits
+m: COMMIT
+--> w: 1
+
+-- Skipped DDL on a temporary table does not, and neither does a refresh.
+m: CREATE TABLE t (id int); CREATE TEMP TABLE n (id int); CREATE MATERIALIZED VIEW v AS TABLE t; SET online_ddl = prefer
+m: BEGIN; CREATE TEMP TABLE IF NOT EXISTS n (id int); ALTER TABLE n ADD IF NOT EXISTS id int; TRUNCATE n
+m: REFRESH MATERIALIZED VIEW v; TABLE t
+--> m: []
+w: INSERT INTO t VALUES (1)
+--> w: 1
+
+-- A row that makes DDL fail has been read if a handler acts on the error.
+m: CREATE TABLE t (a text); INSERT INTO t VALUES ('x'); SET online_ddl = prefer; BEGIN
+m: DO $$BEGIN ALTER TABLE t ALTER a TYPE int USING a::int;EXCEPTION WHEN OTHERS THEN ALTER TABLE t ALTER a TYPE int USING NULL;END$$
+w: UPDATE t SET a = '5'
+--> w waits
+m: COMMIT
+--> w: 1
+w: TABLE t
+--> w: [[5]]
+
+-- A read before the first DDL is stale once the table or its columns have other names.
+m: CREATE TABLE t (a int, b int); CREATE TABLE u (a int); SET online_ddl = prefer; BEGIN; TABLE t
+--> m: []
+w: ALTER TABLE t RENAME TO old; ALTER TABLE u RENAME TO t
+m: DROP TABLE t
+--> m: error 40001
+m: ROLLBACK; BEGIN; SELECT a FROM old
+--> m: []
+w: ALTER TABLE old RENAME a TO c; ALTER TABLE old RENAME b TO a
+m: ALTER TABLE old DROP a
+--> m: error 40001
+
+-- As in PostgreSQL, rolling back ALTER SEQUENCE restores the position, but a later savepoint does not.
+m: CREATE SEQUENCE s AS int; SET online_ddl = require; BEGIN; ALTER SEQUENCE s AS bigint
+w: SELECT nextval('s')
+--> w: [[1]]
+m: SELECT nextval('s'), setval('s', 3000000000), nextval('s')
+--> m: [[2, 3000000000, 3000000001]]
+m: ROLLBACK; BEGIN; ALTER SEQUENCE s INCREMENT 10
+w: SELECT nextval('s')
+--> w: [[2]]
+m: SAVEPOINT a; SELECT nextval('s')
+--> m: [[12]]
+m: ROLLBACK TO a; SELECT nextval('s')
+--> m: [[22]]
+m: ROLLBACK TO a; COMMIT; BEGIN; ALTER SEQUENCE s INCREMENT 100
+w: SELECT nextval('s')
+--> w: [[32]]
+m: COMMIT; SELECT nextval('s')
+--> m: [[132]]
+
+-- A migration that waits to read a table yields to the cut-over of another.
+m: CREATE TABLE t (a int); SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD b int
+n: SET online_ddl = prefer; BEGIN; CREATE TABLE copy AS TABLE t; ALTER TABLE t DROP a; SELECT count(b) FROM copy
+--> n waits
+m: COMMIT
+--> n: [[0]]
+n: COMMIT
+m: BEGIN; ALTER TABLE t ADD c int
+n: BEGIN; UPDATE t SET b = 1; ALTER TABLE t ALTER b SET NOT NULL
+--> n waits
+m: COMMIT
+--> n: error 40001

@@ -299,13 +299,22 @@ public final class Transaction {
     }
 
     /**
-     * Reports that a statement is about to use a sequence. Fails like {@link #execute}.
+     * Reports that a statement is about to use a sequence, and returns its definition. Fails like {@link #execute}.
      *
      * @param changes whether it will advance or set the sequence
      */
-    public void open(SequenceDef sequence, boolean changes, Cancellation cancellation) {
+    public SequenceDef open(SequenceDef sequence, boolean changes, Cancellation cancellation) {
         try {
-            state.migration().open(sequence, changes, cancellation);
+            return state.migration().open(sequence, changes, cancellation);
+        } catch (TarnException e) {
+            throw rollBackIfFatal(e);
+        }
+    }
+
+    /** See {@link MigrationGuard#onErrorCaught}. Fails like {@link #execute}. */
+    public void onErrorCaught(TarnException error, Cancellation cancellation) {
+        try {
+            state.migration().onErrorCaught(error, cancellation);
         } catch (TarnException e) {
             throw rollBackIfFatal(e);
         }
@@ -493,6 +502,7 @@ public final class Transaction {
                     version = state.versionForAttempt(true);
                     continue;
                 }
+                state.migration().onError(scope.statement(), e);
                 // An error that only a prepared commit explains would be untrue if that commit rolled back.
                 // Uniqueness checks have already waited for the commits that matter.
                 if (e.code() != ErrorCode.UNIQUE_VIOLATION

@@ -214,8 +214,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     private long advance(SequenceDef sequence, Cancellation cancellation) {
-        session.transaction().open(sequence, true, cancellation);
-        long value = counters().next(sequence, cancellation);
+        long value = counters().next(session.transaction().open(sequence, true, cancellation), cancellation);
         currentValues.put(sequence.id(), value);
         lastSequenceId = sequence.id();
         return value;
@@ -255,17 +254,15 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     private SequencePosition position(SequenceDef sequence) {
-        session.transaction()
-                .open(sequence, false, session.executor().currentContext().cancellation());
-        return counters().position(sequence);
+        Cancellation cancellation = session.executor().currentContext().cancellation();
+        return counters().position(session.transaction().open(sequence, false, cancellation));
     }
 
     @Override
     public void setPosition(String name, SequencePosition position, Cancellation cancellation) {
         SequenceDef sequence = writable(name, "setval", cancellation);
         authorize(sequence, Privilege.UPDATE);
-        session.transaction().open(sequence, true, cancellation);
-        counters().set(sequence, position, cancellation);
+        counters().set(session.transaction().open(sequence, true, cancellation), position, cancellation);
         if (position.called()) {
             currentValues.put(sequence.id(), position.value());
         }

@@ -511,11 +511,9 @@ final class SessionTransaction {
     }
 
     /** See {@link Transaction#open(SequenceDef, boolean, Cancellation)}. */
-    void open(SequenceDef sequence, boolean changes, Cancellation cancellation) {
+    SequenceDef open(SequenceDef sequence, boolean changes, Cancellation cancellation) {
         Transaction transaction = commitsEachStatement() ? readingTransaction() : current();
-        if (transaction != null) {
-            transaction.open(sequence, changes, cancellation);
-        }
+        return transaction == null ? sequence : transaction.open(sequence, changes, cancellation);
     }
 
     /** See {@link Transaction#openDefinition}. */

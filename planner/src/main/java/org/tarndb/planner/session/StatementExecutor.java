@@ -993,6 +993,9 @@ final class StatementExecutor {
                 transaction.restoreAccessMode(becameReadOnly);
             }
             undo.run();
+            if (!readOnly && transaction.current().isActive()) {
+                transaction.current().onErrorCaught(error, caller.cancellation());
+            }
             handler.accept(error);
         }
 

@@ -201,7 +201,10 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
             statements.addAll(step(List.of(online ? REDIRECT : "ALTER TABLE users ADD c$v int | " + REDIRECT)));
         }
         if (online && statements.stream().noneMatch(sql -> sql.matches("(ALTER|CREATE|DROP).*"))) {
-            statements.add("CREATE TABLE empty" + ++lastValue + " (id int)");
+            statements.add(
+                    ++lastValue % 2 == 0
+                            ? "DROP TABLE IF EXISTS missing"
+                            : "CREATE TABLE empty" + lastValue + " (id int)");
         }
         if (random.nextInt(8) == 0) {
             statements.addAll(

@@ -36,8 +36,9 @@ final class LockErrors {
         }
         detail.append('.');
         LockRequest lost = cycle.get(0);
-        boolean yields = !lost.owner().isMigrating()
-                && cycle.stream().anyMatch(request -> request.owner().isMigrating());
+        boolean yields = cycle.stream()
+                .anyMatch(
+                        request -> request.owner().deadlockRank() > lost.owner().deadlockRank());
         if (yields) {
             lost.owner().setLostRequest(new LockInfo(lost.entry().key(), lost.owner(), lost.mode(), false, List.of()));
         }

@@ -18,7 +18,7 @@ public abstract class LockOwner {
     private LockOwner group = this;
 
     private volatile @Nullable Instant waitStart;
-    private volatile boolean migrating;
+    private volatile @Nullable LockOwner migrationReader;
     private @Nullable LockInfo lostRequest;
 
     /** @param startNanos the {@code Clock.nanoTime} at which the owner began its work */
@@ -57,13 +57,18 @@ public abstract class LockOwner {
         return group;
     }
 
-    /** Declares whether the owner's group runs a migration, which loses a deadlock only to another migration. */
+    /** Declares whether this owner holds the read locks of a migration that its group runs. */
     public final void setMigrating(boolean value) {
-        group.migrating = value;
+        group.migrationReader = value ? this : null;
     }
 
-    final boolean isMigrating() {
-        return group.migrating;
+    /**
+     * Returns the rank of this owner's requests, of which the lowest loses a deadlock. Tools do not retry a migration,
+     * so it outranks other transactions. Its reads rank below its other requests, because their statement can restart.
+     */
+    final int deadlockRank() {
+        LockOwner reader = group.migrationReader;
+        return reader == null ? 0 : reader == this ? 1 : 2;
     }
 
     /** Returns and forgets the request with which the owner's group has last yielded to a migration, or returns null. */

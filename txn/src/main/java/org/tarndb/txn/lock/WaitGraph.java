@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
  * owner releases nothing, so an edge to a waiting owner cannot disappear. Every cycle found is therefore real, and
  * every cycle is found by the wait that closes it.
  *
- * <p>The victim is the owner that closes the cycle. If that is a migration, which its tool would not retry, the victim
- * is the last owner in the cycle that is not one.
+ * <p>The victim is the owner that closes the cycle. If others have a lower {@linkplain LockOwner#deadlockRank
+ * rank}, the victim is the last of those with the lowest.
  *
  * <p>The latch order is this object, then a stripe.
  */
@@ -58,11 +58,14 @@ final class WaitGraph {
             waits.put(owner.group(), wait);
             owner.setWaiting(true);
             for (List<LockRequest> cycle; !(cycle = findCycle(wait)).isEmpty(); ) {
-                int victim = cycle.size() - 1;
-                while (victim > 0 && cycle.get(victim).owner().isMigrating()) {
-                    victim--;
+                int victim = 0;
+                for (int i = cycle.size() - 1; i > 0; i--) {
+                    if (cycle.get(i).owner().deadlockRank()
+                            < cycle.get(victim).owner().deadlockRank()) {
+                        victim = i;
+                    }
                 }
-                if (backsOff || !owner.isMigrating() || victim == 0) {
+                if (backsOff || victim == 0) {
                     throw new DeadlockException(cycle);
                 }
                 Collections.rotate(cycle, -victim);

@@ -158,7 +158,9 @@ public final class OnlineChanges {
             if (object instanceof TableDef table && cutOver != null) {
                 adoptStores(statement, table, cutOver);
             } else if (object instanceof SequenceDef sequence) {
-                checkBounds(sequence, transaction.context().sequences.position(sequence));
+                SequencePosition position = transaction.context().sequences.position(sequence);
+                checkBounds(sequence, position);
+                new SchemaEditor(statement).cutOver(sequence, position);
             }
         }
         transaction.advanceReadVersion(statement.tip());

@@ -52,6 +52,7 @@ import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.KeyMoves;
+import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionState;
@@ -355,6 +356,18 @@ public final class SchemaEditor {
         }
     }
 
+    /** Completes a deferred {@link #continueSequence} under the locks of the cut-over. */
+    void cutOver(SequenceDef sequence, SequencePosition position) {
+        if (statement.tip().catalog().object(sequence.id()) instanceof SequenceDef committed
+                && committed.counterId() == sequence.counterId()
+                && !committed.options().equals(sequence.options())) {
+            replaceObject(transaction.migration().copyOf(sequence, () -> {
+                continueSequence(sequence, position);
+                return (SequenceDef) statement.catalog().containerOf(ObjectAddress.of(sequence));
+            }));
+        }
+    }
+
     /**
      * Locks the objects that may embed a domain or row type, and returns them. This excludes the tables' writers (S1).
      */
@@ -485,6 +498,16 @@ public final class SchemaEditor {
         transaction.migration().onCatalogRead();
     }
 
+    /** Records that the statement would create a temporary object, which starts no migration. */
+    public void onTemporaryObject() {
+        statement.onTemporaryObject();
+    }
+
+    /** Runs the work of a DDL statement. See {@link MigrationGuard#runDdl}. */
+    public void runDdl(Runnable ddl) {
+        transaction.migration().runDdl(statement, ddl);
+    }
+
     /** Sets a comment, or removes it if the text is null. */
     public void setComment(ObjectAddress address, @Nullable String text) {
         statement.changeCatalog(new CatalogChange.SetComment(address, text));
@@ -505,6 +528,8 @@ public final class SchemaEditor {
     public void lock(SchemaObject object, LockMode mode) {
         if (mode == LockMode.ACCESS_SHARE) {
             statement.lockDependents(object.id(), LockMode.SHARE);
+        } else if (object.name().isTemporary()) {
+            statement.onTemporaryObject();
         }
         statement.lock(LockKey.table(object.id()), mode);
         if (object instanceof TableDef table) {
@@ -592,7 +617,9 @@ public final class SchemaEditor {
 
     /** Blocks the writers of a table, and any change to the foreign keys that reference it. */
     public void lockToTruncate(TableDef table) {
-        if (!table.name().isTemporary()) {
+        if (table.name().isTemporary()) {
+            statement.onTemporaryObject();
+        } else {
             transaction.migration().beforeLock(statement.cancellation());
         }
         lockAltered(table);
@@ -619,6 +646,7 @@ public final class SchemaEditor {
      */
     boolean defers(TableDef table, DdlPlan.Work.Kind kind, String name) {
         JobConflicts.requireNoJob(statement.currentTable(table));
+        transaction.migration().beforeScan(table);
         DdlRecorder recorder = statement.recorder();
         return recorder != null && recorder.defer(table, kind, name);
     }

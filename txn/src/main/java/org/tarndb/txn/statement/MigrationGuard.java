@@ -1,13 +1,19 @@
 package org.tarndb.txn.statement;
 
+import java.util.ArrayList;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -24,7 +30,7 @@ import org.tarndb.txn.view.VersionReadView;
 
 /**
  * The guard that makes a migration behave as if it ran alone at its commit (invariant M2). A <em>migration</em> is a
- * transaction that has run DDL on a shared object under {@code online_ddl}.
+ * transaction that has run DDL under {@code online_ddl}, even without effect, unless that concerned a temporary object.
  *
  * <p>Every transaction reports each table, sequence, view and routine that it opens, because it may become a migration
  * later. A migration prevents changes to these objects until it ends. An object that it has read before its first DDL
@@ -60,6 +66,15 @@ public final class MigrationGuard implements VersionReadView.Guard {
     private @Nullable Consumer<RunningStatement> cutOver;
     /** The holder of the locks, or null unless the transaction is a migration. */
     private @Nullable TransactionOwner owner;
+
+    /** The tables whose rows the latest DDL statement has checked or converted, or null. */
+    private @Nullable List<TableDef> scanned;
+    /** The latest DDL statement, or null. */
+    private @Nullable RunningStatement latestDdl;
+    /** The error of that statement, or null. */
+    private @Nullable ErrorCode ddlError;
+    /** The copies that cut-overs have made of altered sequences, or null. */
+    private @Nullable Map<SequenceDef, SequenceDef> sequenceCopies;
 
     private boolean hadSnapshot;
     private long startCsn;
@@ -125,8 +140,11 @@ public final class MigrationGuard implements VersionReadView.Guard {
         if (read.object instanceof SequenceDef sequence) {
             return transaction.context().sequences.changeCount(sequence) != read.position;
         }
-        if (read.object instanceof TableDef) {
-            return statement.tip().rowsCsn(id) > read.position;
+        if (read.object instanceof TableDef table) {
+            TableDef newest = statement.tip().catalog().table(id);
+            return newest == null
+                    || !newest.hasSameDefinition(table)
+                    || statement.tip().rowsCsn(id) > read.position;
         }
         return !read.object.equals(statement.tip().catalog().object(id));
     }
@@ -144,7 +162,12 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Reports a change to the catalog. */
     void beforeChange(CatalogChange change, RunningStatement statement) {
-        if (canBegin() && !change.isTemporary(statement.catalog())) {
+        if (!canBegin()) {
+            return;
+        }
+        if (change.isTemporary(statement.catalog())) {
+            statement.onTemporaryObject();
+        } else {
             begin(statement.cancellation());
         }
     }
@@ -153,6 +176,46 @@ public final class MigrationGuard implements VersionReadView.Guard {
     public void beforeLock(Cancellation cancellation) {
         if (canBegin()) {
             begin(cancellation);
+        }
+    }
+
+    /** Runs a DDL statement, which starts a migration at the latest when it ends, even if it has skipped its work. */
+    public void runDdl(RunningStatement statement, Runnable ddl) {
+        scanned = null;
+        ddlError = null;
+        latestDdl = statement;
+        ddl.run();
+        if (!statement.definesTemporaryObject()) {
+            beforeLock(statement.cancellation());
+        }
+    }
+
+    /** Reports that DDL is about to check or convert the rows of a table, itself or in a job. */
+    public void beforeScan(TableDef table) {
+        if (scanned == null) {
+            scanned = new ArrayList<>();
+        }
+        scanned.add(table);
+    }
+
+    /** Reports the failure of a statement. */
+    public void onError(RunningStatement statement, TarnException error) {
+        if (statement == latestDdl) {
+            ddlError = statement.definesTemporaryObject() ? null : error.code();
+        }
+    }
+
+    /**
+     * Reports an error that a handler is about to act on. Failed DDL then counts as skipped, and as a read of its tables
+     * if a row has caused the error.
+     */
+    public void onErrorCaught(TarnException error, Cancellation cancellation) {
+        if (error.code() == ddlError) {
+            ddlError = null;
+            beforeLock(cancellation);
+            if (scanned != null && RowConversion.isRowError(error)) {
+                scanned.forEach(table -> lockToRead(table, cancellation));
+            }
         }
     }
 
@@ -210,7 +273,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
             if (read != null) {
                 read.position = Math.min(read.position, version.csn());
             } else if (!transaction.isReadOnly()) {
-                reads = new Read(table, version.csn(), reads);
+                addRead(id, version);
             }
             return version;
         }
@@ -231,6 +294,14 @@ public final class MigrationGuard implements VersionReadView.Guard {
         return newest;
     }
 
+    /** Records the committed definition, because the transaction's own changes may be rolled back. */
+    private void addRead(long tableId, DatabaseVersion version) {
+        TableDef committed = version.catalog().table(tableId);
+        if (committed != null) {
+            reads = new Read(committed, version.csn(), reads);
+        }
+    }
+
     private static boolean isShared(TableDef table, DatabaseVersion version) {
         return version.table(table.id()) != null && !table.name().isTemporary();
     }
@@ -245,29 +316,33 @@ public final class MigrationGuard implements VersionReadView.Guard {
         if (find(table.id()) == null) {
             RunningStatement statement = newStatement(cancellation);
             lockOrCutOver(statement, table, statement.tip().rowsCsn(table.id()) > startCsn);
-            reads = new Read(table, transaction.newestToRead().csn(), reads);
+            addRead(table.id(), transaction.newestToRead());
         }
     }
 
     /**
-     * Opens a sequence.
+     * Opens a sequence, and returns the definition to use, which a cut-over may have replaced.
      *
      * @param changes whether the caller is about to advance or set it
      */
-    public void open(SequenceDef sequence, boolean changes, Cancellation cancellation) {
+    public SequenceDef open(SequenceDef planned, boolean changes, Cancellation cancellation) {
         TransactionContext context = transaction.context();
+        SequenceDef sequence = planned;
         long id = sequence.id();
         if (owner != null) {
             if (context.sequences.isUsedByJob(sequence)) {
                 cutOver(cancellation); // Writers fill a column from it without locking it.
             }
             beforeRowAccess(id, cancellation);
+            if (sequenceCopies != null && newStatement(cancellation).catalog().object(id) instanceof SequenceDef own) {
+                sequence = own;
+            }
         }
         Read read = find(id);
         if (read == null) {
             if (sequence.name().isTemporary()
                     || context.pipeline.tip().catalog().object(id) == null) {
-                return;
+                return sequence;
             }
             if (owner != null) {
                 boolean isInUse = sequence.owner() != null
@@ -278,6 +353,21 @@ public final class MigrationGuard implements VersionReadView.Guard {
             reads = read;
         }
         read.position += changes ? 1 : 0;
+        return sequence;
+    }
+
+    /**
+     * Returns the copy of an altered sequence to which a cut-over switches. A cut-over that is repeated after a rollback
+     * to a savepoint gets the same copy if the migration has used it, because that rollback returns no values.
+     */
+    public SequenceDef copyOf(SequenceDef altered, Supplier<SequenceDef> newCopy) {
+        if (sequenceCopies == null) {
+            sequenceCopies = new IdentityHashMap<>();
+        }
+        if (find(altered.id()) == null || !sequenceCopies.containsKey(altered)) {
+            sequenceCopies.put(altered, newCopy.get());
+        }
+        return Objects.requireNonNull(sequenceCopies.get(altered));
     }
 
     /**

@@ -66,6 +66,7 @@ public final class RunningStatement {
     private long batchBytes;
     private boolean allowsOuterUse;
     private boolean dropsConcurrently;
+    private boolean definesTemporaryObject;
     /** The definitions that {@link #lockForWriting} has accepted. */
     private TableDef[] lockedTables = NO_TABLES;
     /** A locked table, and a catalog in which its definition is still the plan's. This saves lookups for each row. */
@@ -745,6 +746,15 @@ public final class RunningStatement {
             }
         });
         transaction.setChanges(transaction.changes().with(change));
+    }
+
+    /** Records that the statement's DDL concerns a temporary object, even if it changes nothing. */
+    public void onTemporaryObject() {
+        definesTemporaryObject = true;
+    }
+
+    boolean definesTemporaryObject() {
+        return definesTemporaryObject;
     }
 
     /** Lets the statement drop indexes without excluding writers. No later statement may rely on that lock. */

@@ -84,7 +84,7 @@ public abstract class DdlCommand implements CommandPlan {
     }
 
     private Consumer<StatementScope> body(SessionControl session) {
-        return scope -> apply(new DdlContext(session, scope));
+        return scope -> DdlContext.run(session, scope, this::apply);
     }
 
     @Override

@@ -50,7 +50,12 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
 
     /** Runs {@code body} in the session's transaction, and again if a concurrent change restarts the statement. */
     static void run(SessionControl session, Consumer<DdlContext> body) {
-        session.write(scope -> body.accept(new DdlContext(session, scope)));
+        session.write(scope -> run(session, scope, body));
+    }
+
+    /** Runs {@code body} as one attempt of a DDL statement. */
+    static void run(SessionControl session, StatementScope scope, Consumer<DdlContext> body) {
+        scope.schema().runDdl(() -> body.accept(new DdlContext(session, scope)));
     }
 
     /** Returns the resolver for names outside a transaction, or before the statement has entered one. */
@@ -166,6 +171,7 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
                     "cannot create temporary relation in non-temporary schema");
         }
         session.authorizer().require(ObjectAddress.DATABASE, Privilege.TEMPORARY);
+        schema().onTemporaryObject();
         String schema = session.temporarySchema();
         if (!catalog().schemas().contains(schema)) {
             schema().createSchema(schema);

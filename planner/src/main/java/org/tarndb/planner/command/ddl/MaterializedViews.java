@@ -118,7 +118,8 @@ public final class MaterializedViews {
             Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources,
             BiFunction<ReadView, StatementContext, QueryPlanner> queries) {
         MaterializedViews execution = new MaterializedViews(session, sources);
-        Runnable statement = () -> DdlContext.run(session, ddl -> execution.refresh(ddl, node));
+        // A refresh only changes rows, so it starts no migration.
+        Runnable statement = () -> session.write(scope -> execution.refresh(new DdlContext(session, scope), node));
         Jobs jobs = session.database().jobs();
         OnlineClause online = node.online();
         execution.job = session.backgroundJob();
