@@ -496,3 +496,11 @@ n: BEGIN; UPDATE t SET b = 1; ALTER TABLE t ALTER b SET NOT NULL
 --> n waits
 m: COMMIT
 --> n: error 40001
+
+-- The size of a table is a read of its rows.
+m: CREATE TABLE t (a int); SET online_ddl = prefer; BEGIN
+m: DO $$BEGIN IF pg_relation_size('t') = 0 THEN DROP TABLE t;CREATE TABLE t (a bigint);END IF;END$$
+w: INSERT INTO t VALUES (1)
+--> w waits
+m: COMMIT
+--> w: 1

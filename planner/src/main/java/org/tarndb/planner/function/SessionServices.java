@@ -220,6 +220,9 @@ public interface SessionServices {
     /** Records that the transaction reads a system view. */
     default void onCatalogRead() {}
 
+    /** Reports that a result depends on the rows of a table, although the statement does not scan it. */
+    default void onTableRead(long tableId) {}
+
     /** Reports a view or routine that the transaction uses, or will use after another lookup. A migration locks it. */
     default void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {}
 

@@ -13,6 +13,7 @@ import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
@@ -23,7 +24,9 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.activity.DatabaseActivity;
 import org.tarndb.txn.cluster.Cluster;
+import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.status.TransactionId;
+import org.tarndb.txn.view.ReadView;
 
 /** The adapter through which SQL functions access their session. Not thread-safe. */
 final class FunctionServices implements SessionServices {
@@ -51,6 +54,17 @@ final class FunctionServices implements SessionServices {
     @Override
     public void onCatalogRead() {
         session.transaction().onCatalogRead();
+    }
+
+    @Override
+    public void onTableRead(long tableId) {
+        if (session.settings().onlineDdl() != OnlineDdl.OFF) {
+            ReadView view = session.transaction().view();
+            TableDef table = view.catalog().table(tableId);
+            if (table != null) {
+                view.table(table); // The view reports it to the migration guard.
+            }
+        }
     }
 
     @Override

@@ -660,6 +660,9 @@ final class ObjectFunctions implements FunctionLibrary {
     }
 
     private static long size(Arguments a, PgRelation relation) {
+        if (relation.object() != null) {
+            SystemFunctions.services(a).onTableRead(relation.object().id());
+        }
         return size(a, SystemFunctions.services(a).catalog().confirmed(), relation);
     }
 
