@@ -138,10 +138,9 @@ public final class RowWriter {
             foreignKeys().beforeInsert(current, key, row);
         }
         if (current.hasPrimaryKey()) {
-            insertAt(current, key, filled);
-        } else {
-            put(current, key, null, filled);
+lockNewKey(current, key);
         }
+        put(current, key, null, filled);
         count(table, Counter.ROWS_INSERTED);
     }
 
@@ -234,15 +233,18 @@ public final class RowWriter {
         return statement.writesTo(tableId) || (foreignKeys != null && foreignKeys.involves(tableId));
     }
 
-    private void insertAt(TableDef table, byte[] key, byte[] row) {
-        statement.lockToInsert(table, LockKey.row(table.id(), key), () -> requireAbsent(table, key));
+    /** Locks a primary key for an insert, and checks that it is unused. */
+    private void lockNewKey(TableDef table, byte[] key) {
+        LockKey lock = LockKey.row(table.id(), key);
+        if (!statement.tryLockKey(table, lock, LockMode.WRITE)) {
+            statement.waitToInsert(lock, () -> requireAbsent(table, key));
+        }
         byte[] own = transaction.ownRow(table.id(), key);
         if (own == null) {
             requireAbsent(table, key);
         } else if (own != WriteSet.DELETED) {
             throw DuplicateKeys.primaryKeyViolation(table, key);
         }
-        put(table, key, null, row);
     }
 
     /** Keeps the first entry for a key, which describes the row that concurrent statements have read. */
@@ -381,7 +383,7 @@ public final class RowWriter {
         return !table.layout()
                 .sameVersion(
                         transaction.ownRow(table.id(), key),
-                        view.writeSet().changesOf(table.id()).get(key));
+                        view.writeSet().writesOf(table.id()).get(key));
     }
 
     /** Throws TRIGGERED_DATA_CHANGE if a nested statement, rather than this one, has written the row with a key. */
@@ -457,7 +459,7 @@ public final class RowWriter {
         SortedStore newest = transaction.baseIn(statement.tip(), table.id()).rows();
         SortedStore read = view.writeSet().baseIn(view.version(), table.id()).rows();
         return (newest == read || (newest.hasRuns() && newest.sharesEntry(read, key)))
-                && view.writeSet().changesOf(table.id()).get(key) == null;
+                && view.writeSet().writesOf(table.id()).get(key) == null;
     }
 
     /** Returns whether a changed row is still the same row, with the same keys. */
@@ -492,7 +494,7 @@ public final class RowWriter {
     /** Follows a locked row to its current key, and releases the locks on the keys that it has left. */
     private LockedRow lockNewestVersion(TableDef table, byte[] oldKey, LockMode mode, LockWait wait, int lockCount) {
         byte[] key = oldKey;
-        if (view.writeSet().changesOf(table.id()).get(key) != null) {
+        if (view.writeSet().writesOf(table.id()).get(key) != null) {
             return skipModified(table, key, mode); // No other transaction can have changed it.
         }
         KeyMoves.Chain moves = statement.keyMoves(LockKey.row(table.id(), key));
@@ -526,14 +528,14 @@ public final class RowWriter {
             nested.beforeWrite(table, key, oldRow);
         }
         StatementValues.Separated separated = statement.values().separate(table, key, oldRow, newRow);
-        byte[] stamped = transaction.stamp(table, separated.row());
-        if (!table.filledIndexes().isEmpty()) {
-            stamped = table.layout().withFills(stamped, table.layout().fills(newRow));
-        }
+byte[] stamped = transaction.stamp(table, separated == null ? newRow : separated.row());
+if (!table.filledIndexes().isEmpty()) { stamped = table.layout().withFills(stamped, table.layout().fills(newRow)); }
         if (table.fills() != null) {
             stamped = fill(table, stamped, oldRow, statement.cancellation());
         }
-        stamped = LargeValue.attachAll(stamped, separated.added());
+        if (separated != null) {
+            stamped = LargeValue.attachAll(stamped, separated.added());
+        }
         lockUniqueKeys(table, key, oldRow, stamped);
         statement.putRow(table, key, oldRow, stamped);
     }
@@ -729,7 +731,8 @@ public final class RowWriter {
 
     private void reinsert(TableDef table, byte[] key, byte[] row, byte[] originalKey) {
         statement.throwIfCancelled();
-        insertAt(table, key, row);
+        lockNewKey(table, key);
+        put(table, key, null, row);
         if (hasForeignKeys(table)) {
             foreignKeys().recordMove(table, key, originalKey);
         }

@@ -401,16 +401,30 @@ public final class Transaction {
         }
     }
 
+    /** Runs the body until it needs no restart. A restart keeps the locks that prevent its cause from recurring. */
     private <R> R run(String description, Cancellation cancellation, StatementBody<R> body) {
         suspendOuterStatement();
         StatementScope outer = running;
         StatementFrame frame = state.beginStatement(description, cancellation, false);
         boolean inMigration = state.migration().isActive();
+        int sessionLockCount = sessionLocks == null ? 0 : sessionLocks.transactionLockCount();
         boolean done = false;
         try {
-            R result = runWithRestarts(cancellation, body, frame);
-            done = true;
-            return result;
+            for (DatabaseVersion version = state.versionForAttempt(false); ; ) {
+                StatementScope scope = beginAttempt(version, cancellation);
+                try {
+                    R result = body.run(scope);
+                    finishAttempt(scope, frame);
+                    done = true;
+                    return result;
+                } catch (TarnException e) {
+                    version = restartOrThrow(e, scope, frame, sessionLockCount);
+                } catch (StatementRestart e) {
+                    version = restart(e, scope, frame);
+                } finally {
+                    scope.rows().flushCount();
+                }
+            }
         } catch (TarnException e) {
             if (!inMigration) {
                 state.migration().onDdlUndone();
@@ -480,53 +494,63 @@ public final class Transaction {
         }
     }
 
-    /** Runs the body until it needs no restart. A restart keeps the locks that prevent its cause from recurring. */
-    private <R> R runWithRestarts(Cancellation cancellation, StatementBody<R> body, StatementFrame before) {
-        long sideEffects = state.sideEffects();
-        long lastingSideEffects = state.lastingSideEffects();
-        int sessionLockCount = sessionLocks == null ? 0 : sessionLocks.transactionLockCount();
-        DatabaseVersion version = state.versionForAttempt(false);
-        while (true) {
-            state.abortSignal().throwIfCancelled();
-            cancellation.throwIfCancelled();
-            state.advanceReadVersion(version); // Its functions and later statements must not read an older one.
-            StatementScope scope = new StatementScope(state, version, cancellation);
-            running = scope;
-            try {
-                return attempt(body, scope, version, before);
-            } catch (TarnException e) {
-                if (e.code() == ErrorCode.MIGRATION_CONFLICT
-                        && state.lastingSideEffects() == lastingSideEffects
-                        && yieldToMigration(scope, before, sessionLockCount)) {
-                    sideEffects = state.sideEffects();
-                    version = state.versionForAttempt(true);
-                    continue;
-                }
-                state.migration().onError(scope.statement(), e);
-                // An error that only a prepared commit explains would be untrue if that commit rolled back.
-                // Uniqueness checks have already waited for the commits that matter.
-                if (e.code() != ErrorCode.UNIQUE_VIOLATION
-                        && e.code().sqlState().matches("(22|23|42)...")) {
-                    scope.awaitReadsConfirmed();
-                }
-                awaitDefinitions(e, scope.statement());
-                throw e;
-            } catch (StatementRestart e) {
-                if (state.sideEffects() != sideEffects) {
-                    throw new TarnException(
-                                    ErrorCode.OBJECT_IN_USE,
-                                    "could not complete the statement due to a concurrent change")
-                            .withHint("Retry the statement.");
-                }
-                state.restore(before);
-                DatabaseVersion failed = version;
-                version = state.versionForAttempt(true);
-                if (version == failed && e != StatementRestart.AFTER_WAIT) {
-                    state.abortSignal().throwIfCancelled();
-                    throw TarnException.internal("statement restarts without a concurrent change");
-                }
-            }
+    private StatementScope beginAttempt(DatabaseVersion version, Cancellation cancellation) {
+        state.abortSignal().throwIfCancelled();
+        cancellation.throwIfCancelled();
+        state.advanceReadVersion(version); // Its functions and later statements must not read an older one.
+        StatementScope scope = new StatementScope(state, version, cancellation);
+        running = scope;
+        return scope;
+    }
+
+    private void finishAttempt(StatementScope scope, StatementFrame frame) {
+        requireActive(); // The body may have caught the fatal error of a nested statement.
+        scope.rows().finish();
+        if (hasDdlSince(frame)) {
+            state.protectDdl(frame);
         }
+    }
+
+    /** Returns the version for the next attempt if a restart can avoid an error, and otherwise throws the error. */
+    private DatabaseVersion restartOrThrow(
+            TarnException error, StatementScope scope, StatementFrame frame, int sessionLockCount) {
+        RunningStatement statement = scope.statement();
+        if (error.code() == ErrorCode.SCHEMA_CHANGED
+                && isolation() == IsolationLevel.READ_COMMITTED
+                && hasDdlSince(frame)
+                && context.pipeline.tip().catalog() != statement.readVersion().catalog()) {
+            return restart(StatementRestart.INSTANCE, scope, frame); // An online build has just started.
+        }
+        if (error.code() == ErrorCode.MIGRATION_CONFLICT
+                && !statement.hadLastingSideEffects()
+                && yieldToMigration(scope, frame, sessionLockCount)) {
+            return state.versionForAttempt(true);
+        }
+        state.migration().onError(statement, error);
+        // An error that only a prepared commit explains would be untrue if that commit rolled back.
+        // Uniqueness checks have already waited for the commits that matter.
+        if (error.code() != ErrorCode.UNIQUE_VIOLATION
+                && error.code().sqlState().matches("(22|23|42)...")) {
+            scope.awaitReadsConfirmed();
+        }
+        awaitDefinitions(error, statement);
+        throw error;
+    }
+
+    /** Undoes an attempt, and returns the version for the next one. */
+    private DatabaseVersion restart(StatementRestart cause, StatementScope scope, StatementFrame frame) {
+        if (scope.statement().hadSideEffects()) {
+            throw new TarnException(
+                            ErrorCode.OBJECT_IN_USE, "could not complete the statement due to a concurrent change")
+                    .withHint("Retry the statement.");
+        }
+        state.restore(frame);
+        DatabaseVersion version = state.versionForAttempt(true);
+        if (version == scope.statement().readVersion() && cause != StatementRestart.AFTER_WAIT) {
+            state.abortSignal().throwIfCancelled();
+            throw TarnException.internal("statement restarts without a concurrent change");
+        }
+        return version;
     }
 
     /**
@@ -557,30 +581,6 @@ public final class Transaction {
                 && context.exclusiveCommits.isPending(
                         id -> context.locks.holds(state.owner(), LockKey.table(id), LockMode.ACCESS_SHARE))) {
             statement.awaitConfirmed(statement.tip());
-        }
-    }
-
-    /** Runs the body once. READ COMMITTED restarts DDL that conflicts with an online build that has just started. */
-    private <R> R attempt(
-            StatementBody<R> body, StatementScope scope, DatabaseVersion version, TransactionState.Mark before) {
-        try {
-            R result = body.run(scope);
-            requireActive(); // The body may have caught the fatal error of a nested statement.
-            scope.rows().finish();
-            if (hasDdlSince(before)) {
-                state.protectDdl(before);
-            }
-            return result;
-        } catch (TarnException e) {
-            if (e.code() == ErrorCode.SCHEMA_CHANGED
-                    && isolation() == IsolationLevel.READ_COMMITTED
-                    && hasDdlSince(before)
-                    && context.pipeline.tip().catalog() != version.catalog()) {
-                throw StatementRestart.INSTANCE;
-            }
-            throw e;
-        } finally {
-            scope.rows().flushCount();
         }
     }
 
@@ -664,7 +664,7 @@ public final class Transaction {
         try {
             Changes changes = state.changes();
             DatabaseVersion before = context.pipeline.confirmed();
-            PendingCommit commit = prepareAndFlush();
+            PendingCommit commit = prepare();
             if (commit != null) {
                 own = commit.transactionId() == state.id();
                 awaitConfirmed(commit, own);
@@ -707,18 +707,9 @@ public final class Transaction {
         }
     }
 
-    private @Nullable PendingCommit prepareAndFlush() {
-        boolean changed = hasChanges() || journalsOutcome;
-        try {
-            return prepare();
-        } finally {
-            if (changed) {
-                context.pipeline.flush();
-            }
-        }
-    }
-
+    /** Prepares the commit and releases the locks, before it writes the record. */
     private @Nullable PendingCommit prepare() {
+        boolean changed = hasChanges() || journalsOutcome;
         try {
             try {
                 checkDeferredConstraints();
@@ -735,7 +726,13 @@ public final class Transaction {
                     ? context.pipeline.prepare(state.changes(), durability, state, null, catalog())
                     : lastPendingRead();
         } finally {
-            end();
+            try {
+                end();
+            } finally {
+                if (changed) {
+                    context.pipeline.flush();
+                }
+            }
         }
     }
 

@@ -98,7 +98,7 @@ public final class KeyCodec {
         if (singleInteger) {
             return IntegerKeys.encode(layout.reader(row).getLong(row, columns[0]));
         }
-        KeyWriter writer = fixedLength > 0 ? new KeyWriter(fixedLength) : new KeyWriter();
+        KeyWriter writer = new KeyWriter(fixedLength > 0 ? fixedLength : 16 * parts.length);
         write(writer, layout, row);
         return writer.takeBytes();
     }

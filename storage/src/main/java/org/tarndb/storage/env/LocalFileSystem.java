@@ -342,6 +342,10 @@ enum LocalFileSystem implements FileSystem {
 
         private final @Nullable AsynchronousFileChannel syncChannel;
 
+        /** The file pointer after a successful write, or -1. An append then needs no seek, which is a system call. */
+        @GuardedBy("this")
+        private long writeEnd = -1;
+
         LocalFile(Path path, RandomAccessFile file, @Nullable AsynchronousFileChannel syncChannel) {
             this.syncChannel = syncChannel;
             this.path = path;
@@ -351,6 +355,7 @@ enum LocalFileSystem implements FileSystem {
         @Override
         public synchronized int read(long position, byte[] target, int offset, int length) {
             try {
+                writeEnd = -1;
                 file.seek(position);
                 int done = 0;
                 while (done < length) {
@@ -369,8 +374,13 @@ enum LocalFileSystem implements FileSystem {
         @Override
         public synchronized void write(long position, byte[] source, int offset, int length) {
             try {
-                file.seek(position);
+                boolean appends = position == writeEnd;
+                writeEnd = -1;
+                if (!appends) {
+                    file.seek(position);
+                }
                 file.write(source, offset, length);
+                writeEnd = position + length;
             } catch (IOException e) {
                 throw IoErrors.of("write to", path, e);
             }
@@ -407,6 +417,7 @@ enum LocalFileSystem implements FileSystem {
         public synchronized void truncate(long size) {
             try {
                 if (size < file.length()) {
+                    writeEnd = -1;
                     file.setLength(size);
                 }
             } catch (IOException e) {

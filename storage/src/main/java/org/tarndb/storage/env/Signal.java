@@ -1,8 +1,10 @@
 package org.tarndb.storage.env;
 
 import com.google.errorprone.annotations.ThreadSafe;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.locks.LockSupport;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A one-shot event that threads wait for through {@link Waits}. Thread-safe.
@@ -11,13 +13,16 @@ import java.util.concurrent.locks.LockSupport;
  */
 @ThreadSafe
 public final class Signal {
-    private final ConcurrentLinkedQueue<Thread> waiters = new ConcurrentLinkedQueue<>();
+    /** Created by the first waiter, because most signals have none. */
+    private volatile @Nullable Queue<Thread> waiters;
+
     private volatile boolean set;
 
     /** Sets the signal and wakes all waiters. Idempotent and non-blocking. */
     public void set() {
         set = true;
-        for (Thread waiter; (waiter = waiters.poll()) != null; ) {
+        Queue<Thread> queue = waiters;
+        for (Thread waiter; queue != null && (waiter = queue.poll()) != null; ) {
             LockSupport.unpark(waiter);
         }
     }
@@ -27,10 +32,19 @@ public final class Signal {
     }
 
     void addWaiter(Thread thread) {
-        waiters.add(thread);
+        waiters().add(thread);
     }
 
     void removeWaiter(Thread thread) {
-        waiters.remove(thread);
+        waiters().remove(thread);
+    }
+
+    private synchronized Queue<Thread> waiters() {
+        Queue<Thread> queue = waiters;
+        if (queue == null) {
+            queue = new ConcurrentLinkedQueue<>();
+            waiters = queue;
+        }
+        return queue;
     }
 }

@@ -93,6 +93,13 @@ public final class StoreManager {
         return options.largeValueBytes();
     }
 
+    /** Returns the engine of a new table that names none. */
+    public TableEngine defaultEngine() {
+        return directory == null || options.defaultEngine() == TableEngine.MEMORY
+                ? TableEngine.MEMORY
+                : TableEngine.LSM;
+    }
+
     public TableEngine engineOf(TableDef table) {
         return directory == null ? TableEngine.MEMORY : table.engine();
     }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Varint;
+import org.tarndb.storage.tree.Keys;
 
 /**
  * A decoded block of sorted entries. Keys are expanded when the block is read, so searches and reverse scans need no
@@ -88,7 +89,7 @@ final class Block extends Page {
     }
 
     int compare(int index, byte[] key) {
-        return Arrays.compareUnsigned(keys, keyOffsets[index], keyOffsets[index + 1], key, 0, key.length);
+        return Keys.compare(keys, keyOffsets[index], keyOffsets[index + 1], key, 0, key.length);
     }
 
     /** Returns the number of keys less than the key, or less than or equal if {@code orEqual} is set. */

@@ -19,6 +19,7 @@ import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Keys;
 
 /**
  * A non-empty file of sorted entries. A root block points to partitions, each of which has an index block and a Bloom
@@ -140,7 +141,7 @@ public final class Run {
         int high = runs.size();
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (Arrays.compareUnsigned(runs.get(middle).lastKey(), key) < 0) {
+            if (Keys.compare(runs.get(middle).lastKey(), key) < 0) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -181,7 +182,7 @@ public final class Run {
 
     /** Returns the number of entries less than the key, or less than or equal if {@code orEqual} is set. */
     public long rank(byte[] key, boolean orEqual) {
-        if (Arrays.compareUnsigned(key, firstKey()) < 0) {
+        if (Keys.compare(key, firstKey()) < 0) {
             return 0;
         }
         Block root = root();

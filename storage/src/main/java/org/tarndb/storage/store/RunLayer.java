@@ -1,12 +1,12 @@
 package org.tarndb.storage.store;
 
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunCursor;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Keys;
 
 /** A layer on disk: a non-empty list of runs with ascending, disjoint key ranges. */
 final class RunLayer implements Layer {
@@ -40,11 +40,11 @@ final class RunLayer implements Layer {
     }
 
     private @Nullable Run runFor(byte[] key) {
-        if (Arrays.compareUnsigned(key, lastKey()) > 0) {
+        if (Keys.compare(key, lastKey()) > 0) {
             return null; // The usual case for an insert.
         }
         Run run = runs.get(Run.countBefore(runs, key));
-        return Arrays.compareUnsigned(run.firstKey(), key) <= 0 ? run : null;
+        return Keys.compare(run.firstKey(), key) <= 0 ? run : null;
     }
 
     @Override
@@ -96,7 +96,7 @@ final class RunLayer implements Layer {
     }
 
     boolean isBefore(RunLayer other) {
-        return Arrays.compareUnsigned(lastKey(), other.runs.get(0).firstKey()) < 0;
+        return Keys.compare(lastKey(), other.runs.get(0).firstKey()) < 0;
     }
 
     /** Returns whether a run of this store has tombstones that a compaction can drop. */

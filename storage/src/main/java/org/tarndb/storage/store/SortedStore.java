@@ -72,6 +72,11 @@ public final class SortedStore {
         return EMPTY;
     }
 
+    /** Returns what an entry adds to {@link #heapBytes}, or 0 if the value is null. */
+    public static long entryBytes(byte[] key, byte @Nullable [] value) {
+        return Memtable.entryBytes(key.length, value);
+    }
+
     /** Returns the exact number of entries. */
     public long size() {
         return size;
@@ -184,11 +189,7 @@ public final class SortedStore {
     }
 
     public SortedStore put(byte[] key, byte[] value) {
-        if (this == EMPTY) {
-            Memtable first =
-                    new Memtable(Memtable.EMPTY.tree().put(key, value), Memtable.entryBytes(key.length, value));
-            return new SortedStore(Representation.onHeap(first), 1);
-        }
+
         StoreEditor editor = edit();
         editor.put(key, value);
         return editor.build();

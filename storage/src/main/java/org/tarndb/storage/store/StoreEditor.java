@@ -10,12 +10,16 @@ import org.tarndb.storage.tree.TreeEditor;
  * value. The other updates read no run, and rely on the caller to know whether the key exists. Not thread-safe.
  */
 public final class StoreEditor {
-    private final Representation base;
-    /** The memtable while there is no {@link #editor}, which a single change does not need. */
+    /** Copying a path for each of this many changes costs less than a tree editor. */
+private static final int MAX_SINGLE_WRITES = 2;
+
+private final Representation base;
+    /** The memtable while there is no {@link #editor}, which the first changes do not need. */
     private Tree<byte[]> tree;
 
     private @Nullable TreeEditor<byte[]> editor;
-    private long heapBytes;
+    private int writes;
+private long heapBytes;
     private long size;
 
     /** The store with the current contents, or null if there have been changes since it was built. */
@@ -83,7 +87,7 @@ public final class StoreEditor {
     byte @Nullable [] write(byte[] key, byte @Nullable [] value) {
         byte[] entry = value == null && base.stack().mayContain(key) ? Run.TOMBSTONE : value;
         byte[] previous;
-        if (entry != null && editor == null && tree == base.memtable().tree()) {
+        if (entry != null && editor == null && writes++ < MAX_SINGLE_WRITES) {
             previous = tree.get(key);
             tree = tree.put(key, previous, entry);
         } else {

@@ -1,6 +1,5 @@
 package org.tarndb.storage.tree;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +24,7 @@ public interface Cursor<V> {
 
     /** Compares the current keys of two cursors. */
     default int compareKey(Cursor<?> other) {
-        return Arrays.compareUnsigned(
-                keyBytes(), keyStart(), keyEnd(), other.keyBytes(), other.keyStart(), other.keyEnd());
+        return Keys.compare(keyBytes(), keyStart(), keyEnd(), other.keyBytes(), other.keyStart(), other.keyEnd());
     }
 
     /**
@@ -55,7 +53,7 @@ public interface Cursor<V> {
 
     /** Returns whether the current key precedes a target in the specified direction. */
     default boolean isBefore(byte[] target, boolean descending) {
-        int order = Arrays.compareUnsigned(keyBytes(), keyStart(), keyEnd(), target, 0, target.length);
+        int order = Keys.compare(keyBytes(), keyStart(), keyEnd(), target, 0, target.length);
         return descending ? order > 0 : order < 0;
     }
 

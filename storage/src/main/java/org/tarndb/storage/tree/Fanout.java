@@ -3,7 +3,7 @@ package org.tarndb.storage.tree;
 /**
  * The node capacities of a tree. They affect only speed and memory use.
  *
- * <p>Nodes are at least one-third full, except on the left and right edges of the tree, where one entry or two children
+ * <p>Nodes are at least a quarter full, except on the left and right edges of the tree, where one entry or two children
  * suffice. Sequential inserts therefore leave full leaves, and sequential deletes drop whole leaves without
  * rebalancing.
  *
@@ -20,13 +20,21 @@ record Fanout(int leaf, int inner) {
         }
     }
 
-    int max(Node node) {
+    /** Returns the size at which a single insertion splits a leaf, because each such insertion copies all of its keys. */
+    int singleInsertLeaf() {
+        return leaf / 2;
+    }
+
+    /** Returns the size above which a single update splits a leaf. It copies only the values. */
+int singleUpdateLeaf() { return leaf - leaf / 4; }
+
+int max(Node node) {
         return node instanceof LeafNode ? leaf : inner;
     }
 
     /** Returns the minimum number of entries or children. */
     int min(Node node, boolean onEdge) {
         int edgeMinimum = node instanceof LeafNode ? 1 : 2;
-        return onEdge ? edgeMinimum : Math.max(edgeMinimum, max(node) / 3);
+        return onEdge ? edgeMinimum : Math.max(edgeMinimum, max(node) / 4);
     }
 }

@@ -20,9 +20,9 @@ final class HeapBytes {
     private static final int ARRAY_HEADER_BYTES = 16;
     private static final int ALIGNMENT = 8;
     /** The shallow size of a leaf. */
-    private static final int LEAF_BYTES = 56;
+    private static final int LEAF_BYTES = 48;
 
-    private static final int INNER_NODE_BYTES = 56;
+    private static final int INNER_NODE_BYTES = 48;
     static final int PACKED_KEYS_BYTES = 24;
 
     private HeapBytes() {}

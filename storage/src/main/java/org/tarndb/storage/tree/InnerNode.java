@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * in the right child are greater or equal.
  */
 final class InnerNode extends Node {
-    private final int level;
+    private final byte level;
     Node[] children;
     /** The number of entries in each child's subtree. */
     int[] counts;
@@ -16,16 +16,18 @@ final class InnerNode extends Node {
     /** Takes ownership of the arrays. There must be one separator fewer than children. */
     InnerNode(@Nullable Owner owner, int level, byte[][] separators, Node[] children, int[] counts) {
         super(owner, separators, separators.length);
-        this.level = level;
+        this.level = (byte) level;
         this.children = children;
         this.counts = counts;
     }
 
-    private InnerNode(@Nullable Owner owner, InnerNode original) {
+    private InnerNode(@Nullable Owner owner, InnerNode original, boolean sharesCounts) {
         super(owner, original);
         level = original.level;
-        children = Arrays.copyOf(original.children, original.size());
-        counts = owner == null ? original.counts : Arrays.copyOf(original.counts, original.size());
+        // Arrays.copyOf would use reflection until the last tier of the JIT compiler.
+        children = new Node[keyCount + 1];
+        System.arraycopy(original.children, 0, children, 0, children.length);
+        counts = sharesCounts ? original.counts : Arrays.copyOf(original.counts, children.length);
     }
 
     private InnerNode(InnerNode original, int from) {
@@ -67,24 +69,12 @@ final class InnerNode extends Node {
 
     @Override
     InnerNode copy(Owner owner) {
-        return new InnerNode(owner, this);
+        return new InnerNode(owner, this, false);
     }
 
-    @Override
-    @Nullable
-    Node with(byte[] key, Object value, boolean isNew, Fanout fanout) {
-        int child = childIndex(key);
-        Node changed = children[child].with(key, value, isNew, fanout);
-        if (changed == null) {
-            return null;
-        }
-        InnerNode copy = new InnerNode(null, this);
-        copy.children[child] = changed;
-        if (isNew) {
-            copy.counts = Arrays.copyOf(counts, size());
-            copy.counts[child] = Math.incrementExact(counts[child]);
-        }
-        return copy;
+    /** Returns a copy without an owner. It may share the counts if they will not change. */
+    InnerNode copy(boolean sharesCounts) {
+        return new InnerNode(null, this, sharesCounts);
     }
 
     /**

@@ -1,14 +1,7 @@
 package org.tarndb.storage.tree;
 
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.VarHandle;
-import java.nio.ByteOrder;
-import java.util.Arrays;
-
 /** Abbreviated keys: eight key bytes packed into a long whose signed order matches the unsigned byte order. */
 final class KeyPrefix {
-    private static final VarHandle BIG_ENDIAN_LONG =
-            MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.BIG_ENDIAN);
 
     private KeyPrefix() {}
 
@@ -22,25 +15,19 @@ final class KeyPrefix {
 
     /** Returns the prefix of a key that ends at {@code end}. */
     static long of(byte[] bytes, int offset, int end) {
-        if (end - offset >= Long.BYTES) {
-            return (long) BIG_ENDIAN_LONG.get(bytes, offset) ^ Long.MIN_VALUE;
-        }
-        return ofTail(bytes, offset, end);
-    }
-
-    private static long ofTail(byte[] key, int offset, int end) {
         long bits = 0;
-        int shift = Long.SIZE;
-        for (int i = offset; i < end; i++) {
-            shift -= Byte.SIZE;
-            bits |= (key[i] & 0xFFL) << shift;
+        for (int i = offset, shift = Long.SIZE - Byte.SIZE; i < end && shift >= 0; i++, shift -= Byte.SIZE) {
+            bits |= (bytes[i] & 0xFFL) << shift;
         }
         return bits ^ Long.MIN_VALUE;
     }
 
     /** Returns the length of the longest common prefix. */
     static int commonLength(byte[] a, int aFrom, int aTo, byte[] b, int bFrom, int bTo) {
-        int mismatch = Arrays.mismatch(a, aFrom, aTo, b, bFrom, bTo);
-        return mismatch < 0 ? aTo - aFrom : mismatch;
+        int length = 0;
+        while (aFrom + length < aTo && bFrom + length < bTo && a[aFrom + length] == b[bFrom + length]) {
+            length++;
+        }
+        return length;
     }
 }

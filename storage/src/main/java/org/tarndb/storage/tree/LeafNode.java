@@ -35,7 +35,11 @@ final class LeafNode extends Node {
     private LeafNode(@Nullable Owner owner, LeafNode original, int capacity) {
         super(owner, original);
         commonValue = original.commonValue;
-        values = commonValue == null && keyCount > 0 ? Arrays.copyOf(original.values, capacity) : NONE;
+        values = NONE;
+        if (commonValue == null && keyCount > 0) {
+            values = new Object[capacity];
+            System.arraycopy(original.values, 0, values, 0, keyCount);
+        }
     }
 
     private LeafNode(LeafNode original, int from) {
@@ -115,7 +119,7 @@ final class LeafNode extends Node {
 
     @Nullable
     Object get(byte[] key) {
-        int found = findExact(key);
+        int found = find(key);
         return found < 0 ? null : value(found);
     }
 
@@ -125,24 +129,8 @@ final class LeafNode extends Node {
     }
 
     /** Returns a copy with room for {@code capacity} values. */
-    LeafNode copy(Owner owner, int capacity) {
+    LeafNode copy(@Nullable Owner owner, int capacity) {
         return new LeafNode(owner, this, capacity);
-    }
-
-    @Override
-    @Nullable
-    Node with(byte[] key, Object value, boolean isNew, Fanout fanout) {
-        int size = isNew ? keyCount + 1 : keyCount;
-        if (size > fanout.leaf()) {
-            return null;
-        }
-        LeafNode copy = new LeafNode(null, this, size);
-        if (isNew) {
-            copy.insert(~find(key), key, value, size);
-        } else {
-            copy.setValue(findExact(key), value);
-        }
-        return copy;
     }
 
     void setValue(int index, Object value) {

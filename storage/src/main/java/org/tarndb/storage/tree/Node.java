@@ -38,9 +38,6 @@ abstract sealed class Node extends SortedKeys permits LeafNode, InnerNode {
     /** Returns a copy that the specified owner may modify. */
     abstract Node copy(Owner owner);
 
-    /** Returns an immutable copy of this subtree with a key set, or null if that would split a leaf. */
-    abstract @Nullable Node with(byte[] key, Object value, boolean isNew, Fanout fanout);
-
     /** Returns the separator key for a {@link #splitOff} at the index. */
     abstract byte[] separator(int from);
 

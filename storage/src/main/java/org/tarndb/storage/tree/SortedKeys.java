@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 abstract class SortedKeys {
-    private static final int VARIABLE_LENGTH = -1;
+    private static final short VARIABLE_LENGTH = -1;
     private static final byte[][] NONE = {};
 
     /** Not used while the keys are packed. */
@@ -27,8 +27,9 @@ abstract class SortedKeys {
 
     long[] prefixes;
     int keyCount;
-    private int skip;
-    private int uniformLength = VARIABLE_LENGTH;
+    // Short fields save eight bytes in each node.
+    private short skip;
+    private short uniformLength = VARIABLE_LENGTH;
     /** Whether the arrays are shared with another node and must be copied before a write. */
     private boolean shared;
 
@@ -68,10 +69,8 @@ abstract class SortedKeys {
             keys = NONE;
             packed = original.packed.slice(from, original.keyCount);
         }
-        prefixes = Arrays.copyOfRange(original.prefixes, from, original.keyCount);
-        skip = original.skip;
-        uniformLength = original.uniformLength;
-        updateSkip();
+        prefixes = new long[keyCount];
+        computePrefixes();
     }
 
     /** Returns a key, copying it if the keys are packed. */
@@ -108,75 +107,38 @@ abstract class SortedKeys {
     }
 
     /** Returns the index of the key, or {@code ~insertionPoint} if it is absent. */
+    // Not split up: the JIT compiler would otherwise compile these loops again for each caller.
     final int find(byte[] key) {
         if (skip > 0) {
             // The first packed key is at the start of the array.
-            byte[] first = keyBytes(0);
-            int order = Arrays.compareUnsigned(key, 0, Math.min(key.length, skip), first, 0, skip);
+            int order = Keys.compare(key, 0, Math.min(key.length, skip), keyBytes(0), 0, skip);
             if (order != 0) {
                 return order < 0 ? ~0 : ~keyCount;
             }
         }
         long prefix = KeyPrefix.of(key, skip);
-        int low = lowerBound(prefix);
-        if (low == keyCount || prefixes[low] != prefix) {
-            return ~low;
-        }
-        return isPrefixConclusive(key) ? low : breakTie(key, prefix, low);
-    }
-
-    /**
-     * Returns the index of the key, or an arbitrary negative number if it is absent. Faster than {@link #find}, because
-     * it does not compare the skipped bytes first.
-     */
-    final int findExact(byte[] key) {
-        if (key.length < skip) {
-            return -1;
-        }
-        long prefix = KeyPrefix.of(key, skip);
-        int low = lowerBound(prefix);
-        if (low == keyCount || prefixes[low] != prefix) {
-            return -1;
-        }
-        return skip == 0 && isPrefixConclusive(key) ? low : breakTie(key, prefix, low);
-    }
-
-    /** Returns the number of keys less than the key, or less than or equal if {@code orEqual} is set. */
-    final int countBelow(byte[] key, boolean orEqual) {
-        int found = find(key);
-        if (found < 0) {
-            return ~found;
-        }
-        return orEqual ? found + 1 : found;
-    }
-
-    /** Returns whether equal prefixes imply equal keys: all lengths match and the prefix covers the rest of the key. */
-    private boolean isPrefixConclusive(byte[] key) {
-        return key.length == uniformLength && key.length - skip <= Long.BYTES;
-    }
-
-    /** Performs a branch-free binary search. The JIT compiles the comparison to a conditional move. */
-    private int lowerBound(long prefix) {
-        long[] sorted = prefixes;
-        int base = 0;
+        // A branch-free binary search. The JIT compiles the comparison to a conditional move.
+        int low = 0;
         int length = keyCount;
         while (length > 1) {
             int half = length >>> 1;
-            base += sorted[base + half - 1] < prefix ? half : 0;
+            low += prefixes[low + half - 1] < prefix ? half : 0;
             length -= half;
         }
-        return length == 1 && sorted[base] < prefix ? base + 1 : base;
-    }
-
-    private int breakTie(byte[] key, long prefix, int first) {
-        int low = first;
-        int high = first + 1;
+        low += length == 1 && prefixes[low] < prefix ? 1 : 0;
+        if (low == keyCount || prefixes[low] != prefix) {
+            return ~low;
+        }
+        if (key.length == uniformLength && key.length - skip <= Long.BYTES) {
+            return low; // The prefix covers the rest of the key.
+        }
+        int high = low + 1;
         while (high < keyCount && prefixes[high] == prefix) {
             high++;
         }
         while (low < high) {
             int middle = (low + high) >>> 1;
-            int order = compare(middle, key);
+            int order = Keys.compare(keyBytes(middle), keyStart(middle), keyEnd(middle), key, 0, key.length);
             if (order == 0) {
                 return middle;
             } else if (order < 0) {
@@ -188,10 +150,17 @@ abstract class SortedKeys {
         return ~low;
     }
 
+    /** Returns the number of keys less than the key, or less than or equal if {@code orEqual} is set. */
+    final int countBelow(byte[] key, boolean orEqual) {
+        int found = find(key);
+        if (found < 0) {
+            return ~found;
+        }
+        return orEqual ? found + 1 : found;
+    }
+
     final int compare(int index, byte[] key) {
-        return packed == null
-                ? Arrays.compareUnsigned(keys[index], key)
-                : Arrays.compareUnsigned(packed.bytes(), packed.start(index), packed.end(index), key, 0, key.length);
+        return Keys.compare(keyBytes(index), keyStart(index), keyEnd(index), key, 0, key.length);
     }
 
     /** Inserts a key, growing the arrays to {@code capacity} if they are full. */
@@ -204,14 +173,11 @@ abstract class SortedKeys {
         }
         System.arraycopy(prefixes, index, prefixes, index + 1, keyCount - index);
         keyCount++;
-        if (keyCount == 1) {
-            computePrefixes();
-            return;
-        }
+
         if (key.length != uniformLength) {
             uniformLength = VARIABLE_LENGTH;
         }
-        if (skip > 0 && commonLength(index, index == 0 ? 1 : 0) < skip) {
+        if (keyCount == 1 || (skip > 0 && commonLength(index, index == 0 ? 1 : 0) < skip)) {
             computePrefixes();
         } else {
             prefixes[index] = KeyPrefix.of(key, skip);
@@ -252,10 +218,10 @@ abstract class SortedKeys {
         } else {
             packed = packed.slice(0, count);
         }
-        prefixes = Arrays.copyOf(prefixes, count);
+        prefixes = new long[count];
         shared = false;
         keyCount = count;
-        updateSkip();
+        computePrefixes(); // The remaining keys may share more leading bytes.
     }
 
     /** Appends the keys of another node, which must all be greater than this node's keys. */
@@ -271,22 +237,17 @@ abstract class SortedKeys {
     private void ensureWritable(int capacity) {
         if (shared || prefixes.length != capacity) {
             if (packed == null) {
-                keys = Arrays.copyOf(keys, capacity);
+                byte[][] copy = new byte[capacity][];
+                System.arraycopy(keys, 0, copy, 0, keyCount);
+                keys = copy;
             }
             prefixes = Arrays.copyOf(prefixes, capacity);
             shared = false;
         }
     }
 
-    /** Recomputes the prefixes after a split if the remaining keys share more leading bytes. */
-    private void updateSkip() {
-        if (skip != computeSkip()) {
-            computePrefixes();
-        }
-    }
-
     private void computePrefixes() {
-        uniformLength = keyCount == 0 ? VARIABLE_LENGTH : keyLength(0);
+        uniformLength = keyCount == 0 || keyLength(0) > Short.MAX_VALUE ? VARIABLE_LENGTH : (short) keyLength(0);
         for (int i = 1; i < keyCount; i++) {
             if (keyLength(i) != uniformLength) {
                 uniformLength = VARIABLE_LENGTH;
@@ -311,11 +272,11 @@ abstract class SortedKeys {
     /**
      * Returns the number of bytes to skip. Short fixed-length keys skip none, so searches need only the prefix array.
      */
-    private int computeSkip() {
+    private short computeSkip() {
         if (keyCount == 0 || (uniformLength >= 0 && uniformLength <= Long.BYTES)) {
             return 0;
         }
-        return commonLength(0, keyCount - 1);
+        return (short) Math.min(Short.MAX_VALUE, commonLength(0, keyCount - 1));
     }
 
     /** Nulls unused slots so that their contents can be garbage collected. */

@@ -1,5 +1,6 @@
 package org.tarndb.storage.tree;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,24 +82,57 @@ public final class Tree<V> {
         if (previous == value) {
             return this;
         }
-        Node changed = root.with(key, value, previous == null, fanout);
-        if (changed != null) {
-            return new Tree<>(changed, previous == null ? size + 1 : size, fanout);
+        int added = previous == null ? 1 : 0;
+        Node newRoot = null;
+        InnerNode parent = null;
+        int slot = 0;
+        for (Node node = root; ; node = parent.children[slot]) {
+            int found = node.find(key);
+            int child = found < 0 ? ~found : found + 1;
+            Node copy;
+            if (node instanceof InnerNode inner) {
+                InnerNode changed = inner.copy(added == 0);
+                if (added != 0) {
+                    changed.counts[child] = Math.incrementExact(changed.counts[child]);
+                }
+                copy = changed;
+            } else if (added == 0 && node.keyCount <= fanout.singleUpdateLeaf()) {
+                LeafNode leaf = ((LeafNode) node).copy(null, node.keyCount);
+                leaf.setValue(found, value);
+                copy = leaf;
+            } else if (node.keyCount < fanout.singleInsertLeaf()) {
+                LeafNode leaf = ((LeafNode) node).copy(null, node.keyCount + 1);
+                leaf.insert(child, key, value, node.keyCount + 1);
+                copy = leaf;
+            } else {
+                TreeEditor<V> editor = new TreeEditor<>(this, fanout.singleInsertLeaf());
+if (added == 0) { editor.remove(key); // Inserting it again splits the leaf.
+}
+editor.put(key, value);
+                return editor.build();
+            }
+            if (parent == null) {
+                newRoot = copy;
+            } else {
+                parent.children[slot] = copy;
+            }
+            if (!(copy instanceof InnerNode next)) {
+                return new Tree<>(Objects.requireNonNull(newRoot), size + added, fanout);
+            }
+            parent = next;
+            slot = child;
         }
-        TreeEditor<V> editor = edit();
-        editor.put(key, value);
-        return editor.build();
     }
 
     /** Returns a tree without the key, or this tree if the key is absent. */
     public Tree<V> remove(byte[] key) {
-        TreeEditor<V> editor = new TreeEditor<>(this);
+        TreeEditor<V> editor = new TreeEditor<>(this, fanout.leaf());
         return editor.remove(key) == null ? this : editor.build();
     }
 
     /** Returns an editor, which applies a batch of changes with less copying than repeated calls to {@link #put}. */
     public TreeEditor<V> edit() {
-        return new TreeEditor<>(this);
+        return new TreeEditor<>(this, fanout.leaf());
     }
 
     /** Returns an ascending cursor over the range. */

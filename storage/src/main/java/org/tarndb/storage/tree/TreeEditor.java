@@ -13,6 +13,7 @@ public final class TreeEditor<V> {
     private static final int MAX_SLACK = 7;
 
     private final Fanout fanout;
+    private final int leafLimit;
     private final TreePath path = new TreePath();
     /** Null until a node is copied. */
     private @Nullable Owner owner;
@@ -26,7 +27,9 @@ public final class TreeEditor<V> {
     private Node root;
     private long size;
 
-    TreeEditor(Tree<V> tree) {
+    /** @param leafLimit the size at which an insertion splits a leaf */
+    TreeEditor(Tree<V> tree, int leafLimit) {
+        this.leafLimit = leafLimit;
         this.fanout = tree.fanout();
         this.root = tree.root();
         this.size = tree.size();
@@ -46,28 +49,54 @@ public final class TreeEditor<V> {
      *
      * @return the previous value, or null if the key was absent
      */
+    // Not split up: the JIT compiler would otherwise compile the parts again for each caller, which takes seconds.
     @SuppressWarnings("unchecked")
     public @Nullable V put(byte[] key, V value) {
         appending = appending && path.leaf().compare(path.leaf().size() - 1, key) < 0;
         LeafNode target = appending ? path.leaf() : path.descend(root, key);
         int found = appending ? ~target.size() : target.find(key);
-        if (found < 0) {
-            boolean appends = ~found == target.size()
-                    && target.size() < fanout.leaf()
-                    && (appending || path.onRightEdge(path.depth()));
-            makePathEditable(grownCapacity(target));
-            insert(~found, key, value);
-            appending = appends;
-            slack = Math.min(slack + 1, MAX_SLACK);
-            size++;
-            return null;
+        if (found >= 0) {
+            Object previous = target.value(found);
+            if (previous != value) {
+                makePathEditable(target.size());
+                path.leaf().setValue(found, value);
+            }
+            return (V) previous;
         }
-        Object previous = target.value(found);
-        if (previous != value) {
-            makePathEditable(target.size());
-            path.leaf().setValue(found, value);
+        int index = ~found;
+        int leafSize = target.size();
+        boolean atEnd = index == leafSize && (appending || path.onRightEdge(path.depth()));
+        makePathEditable(grownCapacity(target));
+        LeafNode leaf = path.leaf();
+        LeafNode right = null;
+        if (leafSize >= leafLimit) {
+            // An insert at either end of the tree starts a new leaf, so that sequential inserts produce full leaves.
+            int splitIndex = atEnd ? leafSize : index == 0 && path.onLeftEdge(path.depth()) ? 0 : leafSize / 2;
+            right = leaf.splitOff(splitIndex);
+            if (index > splitIndex || atEnd) {
+                leaf = right;
+                index -= splitIndex;
+            }
         }
-        return (V) previous;
+        leaf.insert(index, key, value, grownCapacity(leaf));
+        Split split = right == null ? null : new Split(right.key(0), right);
+        for (int depth = path.depth() - 1; depth >= 0; depth--) {
+            if (split == null) {
+                int[] counts = path.inner(depth).counts;
+                counts[path.slot(depth)] = Math.incrementExact(counts[path.slot(depth)]);
+            } else {
+                split = insertChild(depth, split);
+            }
+        }
+        if (split != null) {
+            Node[] children = {root, split.right()};
+            int[] counts = {root.entryCount(), split.right().entryCount()};
+            root = new InnerNode(owner, root.level() + 1, new byte[][] {split.separator()}, children, counts);
+        }
+        appending = atEnd && right == null;
+        slack = Math.min(slack + 1, MAX_SLACK);
+        size++;
+        return null;
     }
 
     /**
@@ -79,7 +108,7 @@ public final class TreeEditor<V> {
     public @Nullable V remove(byte[] key) {
         appending = false;
         LeafNode target = path.descend(root, key);
-        int found = target.findExact(key);
+        int found = target.find(key);
         if (found < 0) {
             return null;
         }
@@ -118,52 +147,11 @@ public final class TreeEditor<V> {
         }
     }
 
-    private void insert(int index, byte[] key, Object value) {
-        Split split = insertIntoLeaf(index, key, value);
-        for (int depth = path.depth() - 1; depth >= 0; depth--) {
-            split = propagateInsert(depth, split);
-        }
-        if (split != null) {
-            Node[] children = {root, split.right()};
-            int[] counts = {root.entryCount(), split.right().entryCount()};
-            root = new InnerNode(owner, root.level() + 1, new byte[][] {split.separator()}, children, counts);
-        }
-    }
-
-    /**
-     * Inserts an entry, splitting a full leaf in half. An insert at either end of the tree starts a new leaf instead,
-     * so that sequential inserts produce full leaves.
-     */
-    private @Nullable Split insertIntoLeaf(int index, byte[] key, Object value) {
-        LeafNode leaf = path.leaf();
-        int size = leaf.size();
-        if (size < fanout.leaf()) {
-            leaf.insert(index, key, value, grownCapacity(leaf));
-            return null;
-        }
-        int splitIndex = size / 2;
-        if (index == size && path.onRightEdge(path.depth())) {
-            splitIndex = size;
-        } else if (index == 0 && path.onLeftEdge(path.depth())) {
-            splitIndex = 0;
-        }
-        LeafNode right = leaf.splitOff(splitIndex);
-        if (index > splitIndex || splitIndex == size) {
-            right.insert(index - splitIndex, key, value, grownCapacity(right));
-        } else {
-            leaf.insert(index, key, value, grownCapacity(leaf));
-        }
-        return new Split(right.key(0), right);
-    }
-
-    /** Updates an inner node after an insert into its child. Returns the node's own split, if any. */
-    private @Nullable Split propagateInsert(int depth, @Nullable Split childSplit) {
+    /** Updates an inner node after the split of its child. Returns the node's own split, if any. */
+    private @Nullable Split insertChild(int depth, Split childSplit) {
         InnerNode inner = path.inner(depth);
         int slot = path.slot(depth);
-        if (childSplit == null) {
-            inner.counts[slot] = Math.incrementExact(inner.counts[slot]);
-            return null;
-        }
+
         inner.counts[slot] = inner.children[slot].entryCount();
         int index = slot + 1;
         int size = inner.size();

@@ -19,10 +19,11 @@ import org.tarndb.storage.tree.IdMap;
 
 /** The catalog and all table data at one commit sequence number (CSN). Immutable, so reads need no locks. */
 public final class DatabaseVersion {
-    /** A placeholder that {@link #withCsn} replaces with the new version's CSN. */
-    private static final long UNASSIGNED = -1;
 
-    /** @param rowsCsn the CSN of the table's last row change */
+    /**
+     * @param rowsCsn the CSN of the table's last row change. For one of the {@link #changedTables}, it is the CSN that
+     *     follows the version's, so that a commit rarely has to replace the entry.
+     */
     private record Entry(TableVersion table, long rowsCsn) {}
 
     /** A linked list of the tables whose rows have changed since the last CSN was assigned. */
@@ -140,7 +141,7 @@ public final class DatabaseVersion {
      */
     public long rowsCsn(long tableId) {
         Entry entry = tables.get(tableId);
-        return entry == null || entry.rowsCsn == UNASSIGNED ? csn : entry.rowsCsn;
+        return entry == null ? csn : Math.min(csn, entry.rowsCsn);
     }
 
     /**
@@ -152,14 +153,16 @@ public final class DatabaseVersion {
 
     /** Behaves like {@link #withCsn}, and also sets the commit time. */
     public DatabaseVersion withCommit(long newCsn, long newMicros) {
-        return assignCsns(newCsn, newMicros, tableId -> newCsn);
+        return newCsn == csn + 1
+                ? new DatabaseVersion(newCsn, newMicros, catalog, positions, tables, null)
+                : assignCsns(newCsn, newMicros, tableId -> newCsn);
     }
 
     private DatabaseVersion assignCsns(long newCsn, long newMicros, LongUnaryOperator rowsCsnOf) {
         IdMap<Entry> assigned = tables;
         for (ChangedTable changed = changedTables; changed != null; changed = changed.next) {
             Entry entry = assigned.get(changed.id);
-            if (entry != null && entry.rowsCsn == UNASSIGNED) {
+            if (entry != null && entry.rowsCsn == csn + 1) {
                 assigned = assigned.with(changed.id, new Entry(entry.table, rowsCsnOf.applyAsLong(changed.id)));
             }
         }
@@ -255,7 +258,7 @@ public final class DatabaseVersion {
         if (old != null && old.table == table) {
             return this;
         }
-        long rowsCsn = old != null && old.table.rows() == table.rows() ? old.rowsCsn : UNASSIGNED;
+        long rowsCsn = old != null && old.table.rows() == table.rows() ? old.rowsCsn : csn + 1;
         boolean firstChange = old == null || old.rowsCsn != rowsCsn;
         return new DatabaseVersion(
                 csn,

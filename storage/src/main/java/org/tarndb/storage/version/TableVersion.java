@@ -74,8 +74,10 @@ public final class TableVersion {
         for (IndexVersion index : indexes) {
             found |= index.entries().hasRuns() || index.writtenKeys().hasRuns();
         }
-        for (SortedStore values : largeValues.stores()) {
-            found |= values.hasRuns();
+        if (largeValues != LargeValues.NONE) {
+            for (SortedStore values : largeValues.stores()) {
+                found |= values.hasRuns();
+            }
         }
         return found;
     }

@@ -2,11 +2,10 @@ package org.tarndb.txn.activity;
 
 import java.time.Instant;
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.tree.IdMap;
 
 /** A session's recorder of activity. Other sessions see the counts at once. Not thread-safe. */
 public final class SessionActivity {
@@ -24,8 +23,17 @@ public final class SessionActivity {
     private long timeNanos;
     /** Whether {@link #own} is maintained, which is unnecessary in auto-commit mode. */
     private boolean countsOwn;
-    /** The counts of the current transaction by table ID. The next transaction reuses the arrays. */
-    private Map<Long, long[]> own = new HashMap<>();
+    /** The counts of a table, which later transactions reuse. */
+    private static final class OwnCounts {
+        final long[] values = new long[Counter.PER_RELATION];
+        long transactionNumber;
+    }
+
+    /** By table ID. An entry is outdated unless it has the current {@link #transactionNumber}. */
+    private IdMap<OwnCounts> own = IdMap.empty();
+
+    private int ownSize;
+    private long transactionNumber;
 
     public SessionActivity(@Nullable DatabaseActivity database) {
         this.database = database;
@@ -43,18 +51,18 @@ public final class SessionActivity {
             database.add(committed ? Counter.COMMITS : Counter.ROLLBACKS, 1);
         }
         inTransaction = false;
-        if (own.size() > MAX_REUSED_TABLES) {
-            own = new HashMap<>();
-        } else if (countsOwn) {
-            own.forEach((id, counts) -> Arrays.fill(counts, 0));
+        transactionNumber++;
+        if (ownSize > MAX_REUSED_TABLES) {
+            own = IdMap.empty();
+            ownSize = 0;
         }
         countsOwn = false;
     }
 
     /** Returns the current transaction's count for a table and its indexes. */
     public long inTransaction(TableDef table, Counter counter) {
-        long[] counts = own.get(table.id());
-        return counts == null ? 0 : counts[counter.ordinal()];
+        OwnCounts counts = own.get(table.id());
+        return counts == null || counts.transactionNumber != transactionNumber ? 0 : counts.values[counter.ordinal()];
     }
 
     /** Counts the scans of a whole table that have started, and the rows that such scans have read. */
@@ -104,7 +112,21 @@ public final class SessionActivity {
     private void add(Counters counters, Counter counter, long amount) {
         counters.add(counter, amount);
         if (countsOwn && amount != 0) {
-            own.computeIfAbsent(counters.tableId, id -> new long[Counter.PER_RELATION])[counter.ordinal()] += amount;
+            ownCounts(counters.tableId)[counter.ordinal()] += amount;
         }
+    }
+
+    private long[] ownCounts(long tableId) {
+        OwnCounts counts = own.get(tableId);
+        if (counts == null) {
+            counts = new OwnCounts();
+            own = own.with(tableId, counts);
+            ownSize++;
+        }
+        if (counts.transactionNumber != transactionNumber) {
+            counts.transactionNumber = transactionNumber;
+            Arrays.fill(counts.values, 0);
+        }
+        return counts.values;
     }
 }

@@ -33,6 +33,17 @@ public class ActiveTransaction {
         return id;
     }
 
+    /** Avoids an identity hash code, which the JVM is slow to create for each new transaction. */
+    @Override
+    public final int hashCode() {
+        return Long.hashCode(id.number());
+    }
+
+    @Override
+    public final boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
     /** Returns the read snapshot, or null if there is none. Other threads may see a stale value. */
     public @Nullable DatabaseVersion snapshot() {
         return null;

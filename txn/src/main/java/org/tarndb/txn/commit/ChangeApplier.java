@@ -1,7 +1,6 @@
 package org.tarndb.txn.commit;
 
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -22,6 +21,7 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.view.TableWrites;
 import org.tarndb.txn.view.WriteSet;
 
 /** Applies a transaction's changes to a database version: truncations, then catalog changes, then row changes. */
@@ -54,11 +54,11 @@ public final class ChangeApplier {
      * @throws TarnException UNIQUE_VIOLATION, SCHEMA_CHANGED, DISK_FULL or IO_ERROR
      */
     public static DatabaseVersion apply(DatabaseVersion base, Changes changes, SortSpace sorts) {
-        return new ChangeApplier(changes, false, sorts).applyTo(base, Map.of());
+        return new ChangeApplier(changes, false, sorts).applyTo(base, PrefetchedRows.NONE);
     }
 
-    /** Applies the changes, using the reads that were made in advance for some tables. */
-    static DatabaseVersion apply(DatabaseVersion base, Changes changes, Map<Long, PrefetchedRows> prefetched) {
+    /** Applies the changes, using the reads that were made in advance, by position in the write set. */
+    static DatabaseVersion apply(DatabaseVersion base, Changes changes, @Nullable PrefetchedRows[] prefetched) {
         return new ChangeApplier(changes, false, SortSpace.HEAP).applyTo(base, prefetched);
     }
 
@@ -67,7 +67,7 @@ public final class ChangeApplier {
      * uniqueness, because a local build that is ahead of the leader's can see duplicates that the leader has admitted.
      */
     public static DatabaseVersion replay(DatabaseVersion base, Changes changes, SortSpace sorts) {
-        return new ChangeApplier(changes, true, sorts).applyTo(base, Map.of());
+        return new ChangeApplier(changes, true, sorts).applyTo(base, PrefetchedRows.NONE);
     }
 
     /**
@@ -87,7 +87,7 @@ public final class ChangeApplier {
             IndexVersion kept = builtIndexIds.contains(index.id()) ? null : stored.index(index.id());
             data = data.withIndex(kept != null ? kept : applier.build(base.catalog(), index, data));
         }
-        SortedStore rows = changes.writeSet().changesOf(tableId);
+        TableWrites rows = changes.writeSet().writesOf(tableId);
         return rows.isEmpty()
                 ? data
                 : requireTable(
@@ -108,16 +108,17 @@ public final class ChangeApplier {
         return version;
     }
 
-    private DatabaseVersion applyTo(DatabaseVersion base, Map<Long, PrefetchedRows> prefetched) {
-        DatabaseVersion version = truncate(base);
-        for (CatalogChange change : changes.catalogChanges()) {
+    private DatabaseVersion applyTo(DatabaseVersion base, @Nullable PrefetchedRows[] prefetched) {
+        DatabaseVersion version = changes.writeSet().hasTruncations() ? truncate(base) : base;
+        for (int i = 0; i < changes.catalogChanges().size(); i++) {
+            CatalogChange change = changes.catalogChanges().get(i);
             version = separateRows(version, apply(version, change), change.tableId());
         }
         changes.requireUnreferenced(version.catalog(), 0);
         WriteSet writeSet = changes.writeSet();
         Set<Long> builtIndexIds = changes.builtIndexIds();
         for (int i = 0; i < writeSet.tableCount(); i++) {
-            SortedStore rows = writeSet.changes(i);
+            TableWrites rows = writeSet.writes(i);
             TableDef table = version.catalog().table(writeSet.tableId(i));
             if (rows.isEmpty() || (table == null && isDropped(changes, writeSet.tableId(i)))) {
                 continue;
@@ -125,7 +126,7 @@ public final class ChangeApplier {
             if (table == null) {
                 throw tableDroppedError();
             }
-            version = applyRows(version, table, rows, builtIndexIds, prefetched.get(table.id()));
+            version = applyRows(version, table, rows, builtIndexIds, i < prefetched.length ? prefetched[i] : null);
         }
         return version;
     }
@@ -147,15 +148,21 @@ public final class ChangeApplier {
     private DatabaseVersion applyRows(
             DatabaseVersion version,
             TableDef table,
-            SortedStore rows,
+            TableWrites rows,
             Set<Long> builtIndexIds,
             @Nullable PrefetchedRows prefetched) {
         TableVersion before = version.table(table.id());
         if (before == null) {
             throw TarnException.internal("table " + table + " is in the catalog but not in the version");
         }
-        SpilledRows.spillIfManyEntries(
-                table, rows, SpilledRows.invertedEntries(table, before, rows), sorts, cancellationCheck);
+        if (table.hasInvertedIndex()) {
+            SpilledRows.spillIfManyEntries(
+                    table,
+                    rows.rows(),
+                    SpilledRows.invertedEntries(table, before, rows.rows()),
+                    sorts,
+                    cancellationCheck);
+        }
         return rows.hasRuns()
                 ? new SpilledRows(table.id(), changes.writeSet(), !follower, sorts, cancellationCheck).prepare(version)
                 : version.withTable(

@@ -68,7 +68,7 @@ public record Changes(
 
     /** Returns the estimated heap size. */
     public long bytes() {
-        long bytes = writeSet.bytes() + deferredKeys.heapBytes();
+        long bytes = writeSet.bytes() + (deferredKeys == SortedStore.empty() ? 0 : deferredKeys.heapBytes());
         if (builtIndexes.isEmpty()) {
             return bytes;
         }
@@ -124,8 +124,8 @@ public record Changes(
     /** Returns the catalog with the catalog changes applied. */
     public Catalog applyTo(Catalog catalog) {
         Catalog changed = catalog;
-        for (CatalogChange change : catalogChanges) {
-            changed = change.applyTo(changed);
+        for (int i = 0; i < catalogChanges.size(); i++) {
+            changed = catalogChanges.get(i).applyTo(changed);
         }
         return changed;
     }

@@ -3,7 +3,6 @@ package org.tarndb.txn.commit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
@@ -74,7 +73,7 @@ final class ChangesPreparation implements Preparation {
 
     private @Nullable DatabaseVersion base;
     private @Nullable DatabaseVersion applied;
-    private Map<Long, PrefetchedRows> prefetched = Map.of();
+    private @Nullable PrefetchedRows[] prefetched = PrefetchedRows.NONE;
     private boolean lastRound;
     private boolean mayReadRuns;
 
@@ -92,7 +91,7 @@ final class ChangesPreparation implements Preparation {
         this.spool = allRows.isSpilled() ? sorts.newSpool() : null;
         this.changes = spool == null
                 ? all
-                : all.retainRows(tableId -> !allRows.changesOf(tableId).hasRuns());
+                : all.retainRows(tableId -> !allRows.writesOf(tableId).hasRuns());
         this.spilled = spool == null ? List.of() : new ArrayList<>();
         this.durability = durability;
         this.reads = reads;
@@ -105,8 +104,8 @@ final class ChangesPreparation implements Preparation {
         this.id = transaction == null ? null : transaction.id();
 
         for (int i = 0; spool != null && i < allRows.tableCount(); i++) {
-            if (allRows.changes(i).hasRuns()) {
-                sorts.stores().changeSpace().flatten(allRows.changes(i), cancellationCheck);
+if (allRows.writes(i).hasRuns()) {
+sorts.stores().changeSpace().flatten(allRows.changes(i), cancellationCheck);
                 if (!ChangeApplier.isDropped(all, allRows.tableId(i))) {
                     spilled.add(new SpilledRows(allRows.tableId(i), allRows, true, sorts, cancellationCheck));
                 }
@@ -203,7 +202,8 @@ final class ChangesPreparation implements Preparation {
 
     private void prefetch(DatabaseVersion tip, @Nullable ActiveTransaction transaction) {
         // Without a transaction there are no row locks that keep the old rows valid.
-        prefetched = lastRound || transaction == null ? Map.of() : PrefetchedRows.read(tip, changes.writeSet());
+        prefetched =
+                lastRound || transaction == null ? PrefetchedRows.NONE : PrefetchedRows.read(tip, changes.writeSet());
     }
 
     /** Returns whether a written table has runs and, if another version is specified, differs from that version. */
@@ -297,8 +297,10 @@ final class ChangesPreparation implements Preparation {
         DatabaseVersion from = base;
         DatabaseVersion computed = applied;
         if (small || lastRound || from == null || computed == null) {
-            if (!prefetched.isEmpty() && !prefetched.values().stream().allMatch(rows -> rows.appliesTo(tip))) {
-                throw new TipMovedException();
+            for (PrefetchedRows rows : prefetched) {
+                if (rows != null && !rows.appliesTo(tip)) {
+                    throw new TipMovedException();
+                }
             }
             return ChangeApplier.apply(tip, changes, prefetched);
         }

@@ -22,7 +22,6 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreLoader;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.status.TransactionId;
@@ -108,10 +107,10 @@ public final class CommitRecord {
     private static void write(ByteWriter writer, WriteSet writeSet, @Nullable Consumer<byte[]> sink) {
         writer.putVarint(writeSet.tableCount());
         for (int i = 0; i < writeSet.tableCount(); i++) {
-            boolean hasBlocks = sink != null && writeSet.changes(i).hasRuns();
+            boolean hasBlocks = sink != null && writeSet.writes(i).hasRuns();
             writer.putVarint(writeSet.tableId(i))
                     .putByte((writeSet.isTruncated(writeSet.tableId(i)) ? TRUNCATED : 0) | (hasBlocks ? HAS_BLOCKS : 0))
-                    .putVarint(writeSet.changes(i).size());
+                    .putVarint(writeSet.writes(i).size());
             if (hasBlocks) {
                 SortedStore spilled = writeSet.changes(i);
                 if (spilled.heapBytes() > 0
@@ -124,7 +123,7 @@ public final class CommitRecord {
                 }
                 continue;
             }
-            Cursor<byte[]> rows = writeSet.changes(i).cursor(KeyRange.all());
+            Cursor<byte[]> rows = writeSet.writes(i).cursor();
             while (rows.next()) {
                 boolean deleted = rows.value() == WriteSet.DELETED;
                 writer.putBytes(rows.key()).putBoolean(deleted);

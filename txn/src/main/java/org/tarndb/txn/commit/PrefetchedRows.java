@@ -2,9 +2,7 @@ package org.tarndb.txn.commit;
 
 import java.nio.ByteBuffer;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HashSet;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +14,7 @@ import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.view.TableWrites;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -23,44 +22,50 @@ import org.tarndb.txn.view.WriteSet;
  * stay valid because they are locked. The probes of unique keys stay valid until another commit writes such a key.
  */
 final class PrefetchedRows {
+    static final PrefetchedRows[] NONE = {};
+
     private final TableDef table;
     private final TableVersion version;
     private final byte[] @Nullable [] oldRows;
-    private final Set<Long> indexesWithUnusedKeys = new HashSet<>();
+    private Set<Long> indexesWithUnusedKeys = Set.of();
 
-    private PrefetchedRows(TableDef table, TableVersion version, SortedStore changes) {
+    private PrefetchedRows(TableDef table, TableVersion version, TableWrites changes) {
         this.table = table;
         this.version = version;
         this.oldRows = new byte[(int) changes.size()][];
-        Cursor<byte[]> rows = changes.cursor(KeyRange.all());
+        Cursor<byte[]> rows = changes.cursor();
         for (int i = 0; rows.next(); i++) {
-            oldRows[i] = version.rows().get(rows.key());
+            oldRows[i] = changes.knowsOldRows(table)
+                    ? changes.oldRow(i)
+                    : version.rows().get(rows.key());
         }
-        for (IndexEntries index : table.entries()) {
+        for (int i = 0; i < table.entries().size(); i++) {
+            IndexEntries index = table.entries().get(i);
             if (index.index().unique() && areNewKeysUnused(index, changes)) {
+                indexesWithUnusedKeys = indexesWithUnusedKeys.isEmpty() ? new HashSet<>() : indexesWithUnusedKeys;
                 indexesWithUnusedKeys.add(index.index().id());
             }
         }
     }
 
-    /** Reads from the written tables that have runs, and returns the results by table ID. */
-    static Map<Long, PrefetchedRows> read(DatabaseVersion tip, WriteSet writeSet) {
-        Map<Long, PrefetchedRows> tables = Map.of();
+    /** Reads from the written tables that have runs, and returns the results by position in the write set. */
+    static @Nullable PrefetchedRows[] read(DatabaseVersion tip, WriteSet writeSet) {
+        @Nullable PrefetchedRows[] tables = NONE;
         for (int i = 0; i < writeSet.tableCount(); i++) {
             TableVersion version = writeSet.baseIn(tip, writeSet.tableId(i));
             TableDef table = version.hasRuns() ? tip.catalog().table(writeSet.tableId(i)) : null;
             if (table != null) {
-                tables = tables.isEmpty() ? new HashMap<>(4) : tables;
-                tables.put(table.id(), new PrefetchedRows(table, version, writeSet.changes(i)));
+                tables = tables == NONE ? new PrefetchedRows[writeSet.tableCount()] : tables;
+                tables[i] = new PrefetchedRows(table, version, writeSet.writes(i));
             }
         }
         return tables;
     }
 
     /** Returns whether the added keys differ from each other and from those of all rows outside the write set. */
-    private boolean areNewKeysUnused(IndexEntries index, SortedStore changes) {
+    private boolean areNewKeysUnused(IndexEntries index, TableWrites changes) {
         Set<ByteBuffer> keys = new HashSet<>();
-        Cursor<byte[]> rows = changes.cursor(KeyRange.all());
+        Cursor<byte[]> rows = changes.cursor();
         for (int i = 0; rows.next(); i++) {
             byte[] key = rows.value() == WriteSet.DELETED ? null : keyOf(index, rows.value());
             if (key != null && index.mustBeUnique(key)) {
@@ -78,7 +83,7 @@ final class PrefetchedRows {
         return index.keyIfComputable(version.largeValues().attach(index, row));
     }
 
-    private boolean isUsedByOtherRow(IndexEntries index, byte[] key, SortedStore changes) {
+    private boolean isUsedByOtherRow(IndexEntries index, byte[] key, TableWrites changes) {
         for (Cursor<byte[]> holders = entries(index.index().id()).lookup(key); holders.next(); ) {
             if (changes.get(index.rowKey(holders)) == null) {
                 return true;

@@ -12,12 +12,12 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
-import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.index.EntryChange;
+import org.tarndb.txn.view.TableWrites;
 import org.tarndb.txn.view.WriteSet;
 
 /**
@@ -26,14 +26,16 @@ import org.tarndb.txn.view.WriteSet;
  * key between rows. Changes that have spilled are applied by {@link SpilledRows} instead.
  */
 final class RowChangeApplier {
+    private static final IndexUpdate[] NO_INDEXES = {};
+
     private final TableDef table;
     private final TableVersion before;
-    private final SortedStore changes;
+    private final TableWrites changes;
     private final Set<Long> builtIndexIds;
     private final boolean checksUniqueness;
     private final @Nullable PrefetchedRows prefetched;
-    /** Parallel to the table's indexes. An element is null until a row affects that index. */
-    private final @Nullable IndexUpdate[] indexes;
+    /** Parallel to the table's indexes once a row affects any. An element is null until a row affects that index. */
+    private @Nullable IndexUpdate[] indexes = NO_INDEXES;
 
     /** Created for the first row that has large values. */
     private LargeValueChanges.@Nullable Applied largeValues;
@@ -41,7 +43,7 @@ final class RowChangeApplier {
     private RowChangeApplier(
             TableDef table,
             TableVersion before,
-            SortedStore changes,
+            TableWrites changes,
             Set<Long> builtIndexIds,
             boolean checksUniqueness,
             @Nullable PrefetchedRows prefetched) {
@@ -51,7 +53,6 @@ final class RowChangeApplier {
         this.builtIndexIds = builtIndexIds;
         this.checksUniqueness = checksUniqueness;
         this.prefetched = prefetched;
-        this.indexes = new IndexUpdate[table.entries().size()];
     }
 
     /**
@@ -65,7 +66,7 @@ final class RowChangeApplier {
     static TableVersion apply(
             TableDef table,
             TableVersion before,
-            SortedStore changes,
+            TableWrites changes,
             Set<Long> builtIndexIds,
             boolean checksUniqueness,
             @Nullable PrefetchedRows prefetched) {
@@ -84,8 +85,8 @@ final class RowChangeApplier {
     private SortedStore applyToRows() {
         // The first load of a table can adopt the tree of the write set.
         boolean adopts = changes.size() > 1 && before.rows().isEmpty();
-        StoreEditor rows = (adopts ? changes.detach() : before.rows()).edit();
-        Cursor<byte[]> cursor = changes.cursor(KeyRange.all());
+        StoreEditor rows = (adopts ? changes.rows().detach() : before.rows()).edit();
+        Cursor<byte[]> cursor = changes.cursor();
         for (int i = 0; cursor.next(); i++) {
             byte[] key = cursor.key();
             byte[] newRow = cursor.value() == WriteSet.DELETED ? null : cursor.value();
@@ -97,17 +98,19 @@ final class RowChangeApplier {
             if (LargeValue.isReferencedBy(oldRow) || LargeValue.isReferencedBy(newRow)) {
                 changeLargeValues(oldRow, newRow);
             }
+
             applyToIndexes(key, oldRow, newRow);
         }
         return rows.build();
     }
 
     private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
-        // The fill of an online job precedes the entries that are derived from it.
-        boolean onlyFills = indexes.length > 0 && table.layout().sameVersion(oldRow, newRow);
-        for (int i = 0; i < indexes.length; i++) {
-            IndexEntries index = table.entries().get(i);
-            if (onlyFills ? index.followsFills() : !index.keepsEntries(oldRow, newRow)) {
+// The fill of an online job precedes the entries that are derived from it.
+boolean onlyFills = !table.entries().isEmpty() && table.layout().sameVersion(oldRow, newRow);
+for (int i = 0; i < table.entries().size(); i++) {
+IndexEntries index = table.entries().get(i);
+if (onlyFills ? index.followsFills() : !index.keepsEntries(oldRow, newRow)) {
+indexes = indexes == NO_INDEXES ? new IndexUpdate[table.entries().size()] : indexes;
                 IndexUpdate update = indexes[i];
                 if (update == null) {
                     update = new IndexUpdate(index);
@@ -143,10 +146,10 @@ final class RowChangeApplier {
         private final boolean newlyBuilt;
         private final StoreEditor editor;
         private final @Nullable StoreEditor writtenKeys;
-        private final List<AddedKey> uniqueKeys = new ArrayList<>(0);
+        private final List<AddedKey> uniqueKeys;
 
         /** The entries that a later change of another row may still have to vacate. */
-        private final List<EntryChange> postponed = new ArrayList<>(0);
+        private final List<EntryChange> postponed;
 
         IndexUpdate(IndexEntries index) {
             IndexVersion found = before.index(index.index().id());
@@ -155,6 +158,8 @@ final class RowChangeApplier {
                         "index " + index + " is in the catalog but not in the version of table " + table.name());
             }
             this.index = index;
+            this.uniqueKeys = index.index().unique() ? new ArrayList<>() : List.of();
+            this.postponed = index.endsWithRowKey() ? List.of() : new ArrayList<>();
             this.version = found;
             this.newlyBuilt = builtIndexIds.contains(found.indexId());
             this.editor = found.entries().edit();
@@ -211,7 +216,8 @@ final class RowChangeApplier {
 
         /** Checks the new keys against the index and against the keys written during its build. */
         IndexVersion finish() {
-            for (EntryChange change : postponed) {
+            for (int i = 0; i < postponed.size(); i++) {
+                EntryChange change = postponed.get(i);
                 editor.change(Objects.requireNonNull(change.writtenKey()), change.replaces(), change.value());
             }
             SortedStore entries = editor.build();

@@ -14,6 +14,10 @@ final class LockEntry {
     /** Waiting requests: upgrades first, then the others in arrival order. Allocated lazily. */
     private @Nullable List<LockRequest> queue;
 
+    /** Managed by {@link LockStripe}. */
+    @Nullable
+    LockEntry nextInBucket;
+
     LockEntry(LockKey key) {
         this.key = key;
     }

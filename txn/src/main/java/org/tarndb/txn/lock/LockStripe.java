@@ -3,26 +3,27 @@ package org.tarndb.txn.lock;
 import com.google.errorprone.annotations.ThreadSafe;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
 /** A hash partition of the lock table, guarded by its own monitor. No method waits for a lock. */
 @ThreadSafe
 final class LockStripe {
+    /** A hash table that chains the entries themselves, which saves a node for each lock. */
     @GuardedBy("this")
-    private final Map<LockKey, LockEntry> entries = new HashMap<>();
+    private @Nullable LockEntry[] buckets = new LockEntry[4];
+
+    @GuardedBy("this")
+    private int keyCount;
 
     @GuardedBy("this")
     private int heldCount;
 
     synchronized boolean tryAcquire(LockOwner owner, LockKey key, LockMode mode) {
-        LockEntry entry = entries.get(key);
+        LockEntry entry = find(key);
         if (entry == null) {
-            entry = new LockEntry(key);
-            entries.put(key, entry);
+            entry = add(key);
         } else if (entry.isHeld(owner, mode)) {
             return true;
         } else if (!entry.canGrant(owner, mode)) {
@@ -38,7 +39,7 @@ final class LockStripe {
         if (tryAcquire(owner, key, mode)) {
             return null;
         }
-        LockEntry entry = entries.get(key);
+        LockEntry entry = find(key);
         if (entry == null) {
             throw TarnException.internal("lock on " + key + " is unavailable but has no holder");
         }
@@ -100,7 +101,7 @@ final class LockStripe {
     }
 
     synchronized boolean holds(LockOwner owner, LockKey key, LockMode mode) {
-        LockEntry entry = entries.get(key);
+        LockEntry entry = find(key);
         return entry != null && entry.isHeld(owner, mode);
     }
 
@@ -109,18 +110,74 @@ final class LockStripe {
     }
 
     synchronized int keyCount() {
-        return entries.size();
+        return keyCount;
     }
 
     synchronized void describeTo(List<LockInfo> infos) {
-        entries.values().forEach(entry -> entry.describeTo(infos));
+        for (LockEntry first : buckets) {
+            for (LockEntry entry = first; entry != null; entry = entry.nextInBucket) {
+                entry.describeTo(infos);
+            }
+        }
     }
 
     @GuardedBy("this")
     private void grantWaiters(LockEntry entry) {
         heldCount += entry.grantWaiters();
         if (entry.isUnused()) {
-            entries.remove(entry.key());
+            remove(entry);
         }
+    }
+
+    private static int bucketOf(LockKey key, int bucketCount) {
+        return (key.hashCode() ^ key.hashCode() >>> 16) & (bucketCount - 1);
+    }
+
+    @GuardedBy("this")
+    private @Nullable LockEntry find(LockKey key) {
+        LockEntry entry = buckets[bucketOf(key, buckets.length)];
+        while (entry != null && !entry.key().equals(key)) {
+            entry = entry.nextInBucket;
+        }
+        return entry;
+    }
+
+    @GuardedBy("this")
+    private LockEntry add(LockKey key) {
+        if (keyCount == buckets.length) {
+            @Nullable LockEntry[] grown = new LockEntry[2 * buckets.length];
+            for (LockEntry first : buckets) {
+                for (LockEntry entry = first, next; entry != null; entry = next) {
+                    next = entry.nextInBucket;
+                    link(entry, grown);
+                }
+            }
+            buckets = grown;
+        }
+        LockEntry entry = new LockEntry(key);
+        link(entry, buckets);
+        keyCount++;
+        return entry;
+    }
+
+    private static void link(LockEntry entry, @Nullable LockEntry[] buckets) {
+        int bucket = bucketOf(entry.key(), buckets.length);
+        entry.nextInBucket = buckets[bucket];
+        buckets[bucket] = entry;
+    }
+
+    @GuardedBy("this")
+    private void remove(LockEntry unused) {
+        int bucket = bucketOf(unused.key(), buckets.length);
+        LockEntry previous = null;
+        for (LockEntry entry = buckets[bucket]; entry != null && entry != unused; entry = entry.nextInBucket) {
+            previous = entry;
+        }
+        if (previous == null) {
+            buckets[bucket] = unused.nextInBucket;
+        } else {
+            previous.nextInBucket = unused.nextInBucket;
+        }
+        keyCount--;
     }
 }

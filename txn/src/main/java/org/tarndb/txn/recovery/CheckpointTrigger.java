@@ -1,5 +1,7 @@
 package org.tarndb.txn.recovery;
 
+import org.tarndb.storage.catalog.TableEngine;
+
 /**
  * The policy for starting checkpoints. A checkpoint is due when the journal reaches half the estimated cost of a
  * checkpoint, which keeps disk use below three times the live data for memory tables and twice for LSM tables.
@@ -10,7 +12,12 @@ final class CheckpointTrigger {
     /** The minimum threshold, unless the configured limit is lower. */
     static final long FLOOR_BYTES = 1 << 20;
 
+    /** The minimum threshold of an LSM database while commits keep arriving. Its checkpoints move hot rows to runs. */
+    static final long BUSY_FLOOR_BYTES = 16 << 20;
+
     private final long limitBytes;
+    private final long busyFloorBytes;
+    private volatile long quietBytes;
     private volatile long intervalBytes;
     private volatile long dueAtBytes;
 
@@ -18,7 +25,8 @@ final class CheckpointTrigger {
      * @param limitBytes the journal size at which a checkpoint is always due
      * @param checkpointBytes the estimated cost of the next checkpoint
      */
-    CheckpointTrigger(long limitBytes, long checkpointBytes) {
+    CheckpointTrigger(long limitBytes, long checkpointBytes, TableEngine defaultEngine) {
+        this.busyFloorBytes = defaultEngine == TableEngine.LSM ? Math.min(limitBytes, BUSY_FLOOR_BYTES) : 0;
         this.limitBytes = limitBytes;
         onSuccess(checkpointBytes);
     }
@@ -27,18 +35,25 @@ final class CheckpointTrigger {
         return journalBytes > dueAtBytes;
     }
 
+    /** Returns whether a checkpoint is due once commits pause, or have postponed it for some seconds. */
+    boolean isDueWhenQuiet(long journalBytes) {
+        return journalBytes > quietBytes;
+    }
+
     /** Returns the journal size at which the next checkpoint is due. */
     long dueAtBytes() {
         return dueAtBytes;
     }
 
     void onSuccess(long checkpointBytes) {
-        intervalBytes = Math.min(limitBytes, Math.max(FLOOR_BYTES, checkpointBytes / 2));
+        quietBytes = Math.min(limitBytes, Math.max(FLOOR_BYTES, checkpointBytes / 2));
+        intervalBytes = Math.max(busyFloorBytes, quietBytes);
         dueAtBytes = intervalBytes;
     }
 
     /** Postpones the next attempt until the journal has grown by another interval. */
     void onFailure(long journalBytes) {
         dueAtBytes = journalBytes + intervalBytes;
+        quietBytes = dueAtBytes;
     }
 }

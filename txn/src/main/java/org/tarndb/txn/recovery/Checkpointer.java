@@ -43,7 +43,7 @@ public final class Checkpointer implements MaintenanceScheduler {
     private static final long MAX_BACKOFF_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /** The stores are measured after this many written bytes, plus an allowance for the cost of each table. */
-    private static final long MEASURE_BYTES = 64 << 10;
+    private static final long MEASURE_BYTES = 256 << 10;
 
     private static final long MEASURE_BYTES_PER_TABLE = 1 << 10;
 
@@ -133,7 +133,10 @@ public final class Checkpointer implements MaintenanceScheduler {
         this.pipeline = pipeline;
         this.maintenance = maintenance;
         this.journal = journal;
-        this.trigger = new CheckpointTrigger(journalBytes, maintenance.checkpointCostBytes());
+        this.trigger = new CheckpointTrigger(
+                journalBytes,
+                maintenance.checkpointCostBytes(),
+                maintenance.stores().defaultEngine());
         this.throttle = new WriteThrottle(env, this::retryNow);
         this.timeSlice = new TimeSlice(env, () -> pipeline.tip().csn());
         this.retryNanos = env.clock().nanoTime();
@@ -359,6 +362,9 @@ public final class Checkpointer implements MaintenanceScheduler {
         if (maintenance.findDeadData()) {
             writeCheckpoint();
             maintenance.compactDeadData();
+            wake();
+        } else if (trigger.isDueWhenQuiet(journal.sizeBytes())) {
+            writeCheckpoint();
             wake();
         } else if (lastError != null && maintenance.refreshManifest()) {
             succeeded();

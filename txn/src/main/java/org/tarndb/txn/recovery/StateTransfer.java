@@ -135,14 +135,15 @@ public final class StateTransfer implements AutoCloseable {
             long commitMicros = header.getVarint();
             Catalog catalog = CatalogCodec.decode(header.getBytes(), SOURCE);
             CheckpointProperties properties = CheckpointProperties.decode(header.getBytes(), SOURCE);
-            DatabaseVersion version =
-                    DatabaseVersion.empty().withCatalog(catalog).withSequencePositions(properties.sequencePositions());
+            DatabaseVersion version = DatabaseVersion.empty()
+                    .withCommit(csn, commitMicros)
+                    .withCatalog(catalog)
+                    .withSequencePositions(properties.sequencePositions());
             for (TableDef table : catalog.tables()) {
                 version = version.withTable(table.id(), readTable(table, header))
                         .withRowsCsn(table.id(), properties.rowsCsns().getOrDefault(table.id(), csn));
             }
-            return new ConfirmedState(
-                    version.withCommit(csn, commitMicros), csn, properties.outcomes(), properties.logPosition());
+            return new ConfirmedState(version.withCsn(csn), csn, properties.outcomes(), properties.logPosition());
         }
 
         private TableVersion readTable(TableDef table, ByteReader header) {

@@ -58,6 +58,7 @@ public final class RunningStatement {
     private final DatabaseVersion readVersion;
     private final Changes changesAtStart;
     private final long sideEffectsAtStart;
+    private final long lastingSideEffectsAtStart;
     private final @Nullable SoftReference<KeyMoves.Node> keyMovesStart;
     private final StatementValues values = new StatementValues(this);
     private KeyMoves.@Nullable Reader keyMoves;
@@ -67,7 +68,7 @@ public final class RunningStatement {
     private boolean allowsOuterUse;
     private boolean dropsConcurrently;
     private boolean definesTemporaryObject;
-    /** The definitions that {@link #lockForWriting} has accepted. */
+    /** The definitions that {@link #lockForWriting} has accepted, apart from {@link #unchangedTable}. */
     private TableDef[] lockedTables = NO_TABLES;
     /** A locked table, and a catalog in which its definition is still the plan's. This saves lookups for each row. */
     private @Nullable TableDef unchangedTable;
@@ -82,6 +83,7 @@ public final class RunningStatement {
         this.readVersion = readVersion;
         this.changesAtStart = transaction.changes();
         this.sideEffectsAtStart = transaction.sideEffects();
+        this.lastingSideEffectsAtStart = transaction.lastingSideEffects();
         this.keyMovesStart = transaction.keyMovesStart();
     }
 
@@ -151,18 +153,15 @@ public final class RunningStatement {
         if (isUnchanged(planned)) {
             return planned;
         }
-        for (TableDef locked : lockedTables) {
-            if (locked == planned) {
-                TableDef current = catalog().table(planned.id());
-                // Invariant I9. Only a cursor can outlast its own transaction's DDL, unless that changes triggers.
-                if (current == null || !current.hasSameRowRules(planned)) {
-                    throwIfCancelled();
-                    throw new TarnException(
-                            ErrorCode.OBJECT_IN_USE,
-                            planned.describe() + " was altered while a statement was using it");
-                }
-                return current;
+        if (isLocked(planned)) {
+            TableDef current = catalog().table(planned.id());
+            // Invariant I9. Only a cursor can outlast its own transaction's DDL, unless that changes triggers.
+            if (current == null || !current.hasSameRowRules(planned)) {
+                throwIfCancelled();
+                throw new TarnException(
+                        ErrorCode.OBJECT_IN_USE, planned.describe() + " was altered while a statement was using it");
             }
+            return current;
         }
         boolean isCurrent = lockBeforeReading(planned.id(), LockMode.ROW_EXCLUSIVE);
         Catalog catalog = catalog();
@@ -174,13 +173,23 @@ public final class RunningStatement {
         if (!isCurrent && transaction.isolation() == IsolationLevel.READ_COMMITTED) {
             throw StatementRestart.INSTANCE;
         }
-        lockedTables = Arrays.copyOf(lockedTables, lockedTables.length + 1);
-        lockedTables[lockedTables.length - 1] = planned;
         if (current == planned && unchangedIn == null) {
             unchangedTable = planned;
             unchangedIn = catalog;
+        } else {
+            lockedTables = Arrays.copyOf(lockedTables, lockedTables.length + 1);
+            lockedTables[lockedTables.length - 1] = planned;
         }
         return current;
+    }
+
+    private boolean isLocked(TableDef planned) {
+        for (TableDef locked : lockedTables) {
+            if (locked == planned) {
+                return true;
+            }
+        }
+        return planned == unchangedTable;
     }
 
     private boolean isUnchanged(TableDef planned) {
@@ -189,7 +198,8 @@ public final class RunningStatement {
 
     /** Returns whether {@link #lockForWriting(TableDef)} has accepted a table. */
     public boolean writesTo(long tableId) {
-        return Arrays.stream(lockedTables).anyMatch(table -> table.id() == tableId);
+        return (unchangedTable != null && unchangedTable.id() == tableId)
+                || Arrays.stream(lockedTables).anyMatch(table -> table.id() == tableId);
     }
 
     /** Returns whether every enum label of a table still denotes the same value. */
@@ -288,13 +298,23 @@ public final class RunningStatement {
 
     /** Returns a restart, or else the error if the statement is a cursor or a restart would repeat a side effect. */
     public RuntimeException restartOr(TarnException error) {
-        return transaction.isInStatement() && transaction.sideEffects() == sideEffectsAtStart
+        return transaction.isInStatement() && !hadSideEffects()
                 ? StatementRestart.INSTANCE
                 : error.withHint("Retry the statement.");
     }
 
+    /** Returns whether this attempt has had an effect that a rollback does not undo. */
+    public boolean hadSideEffects() {
+        return transaction.sideEffects() != sideEffectsAtStart;
+    }
+
+    /** Acts like {@link #hadSideEffects}, but ignores gaps in sequences. */
+    public boolean hadLastingSideEffects() {
+        return transaction.lastingSideEffects() != lastingSideEffectsAtStart;
+    }
+
     private boolean canRestartCheaply() {
-        return transaction.canRestartCheaply() && transaction.sideEffects() == sideEffectsAtStart;
+        return transaction.canRestartCheaply() && !hadSideEffects();
     }
 
     /** Returns whether the transaction has escalated to a lock that excludes the table's other writers. */
@@ -330,11 +350,8 @@ public final class RunningStatement {
                 || lock(key, mode, LockWait.SKIP_LOCKED);
     }
 
-    /** Locks a row for an insert. If only locking queries block that, first runs a check for a duplicate. */
-    public void lockToInsert(TableDef table, LockKey row, Runnable duplicateCheck) {
-        if (tryLockKey(table, row, LockMode.WRITE)) {
-            return;
-        }
+    /** Locks a row for an insert after {@link #tryLockKey} has failed. If only locking queries block that, first runs a check for a duplicate. */
+    public void waitToInsert(LockKey row, Runnable duplicateCheck) {
         int lockCount = transaction.owner().heldCount();
         if (lock(row, LockMode.KEY_CHECK, LockWait.SKIP_LOCKED)) {
             transaction.releaseLocksAfter(lockCount);
@@ -775,6 +792,15 @@ public final class RunningStatement {
 
     /** Adds a row or {@link WriteSet#DELETED} to the write set. Fails like {@link #setWriteSet}. */
     public void putRow(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] row) {
+        if (!transaction.hasBatch()) {
+            // Only fills change rows without locking them.
+            TableDef definition = table == unchangedTable && table.jobs().isEmpty() && table.filledIndexes().isEmpty() ? table : null;
+            WriteSet changed = changes().writeSet().put(table.id(), key, oldRow, row, definition);
+            if (changed != null) {
+                transaction.setChanges(changes().withWriteSet(changed));
+                return;
+            }
+        }
         if (!transaction.hasBatch(table.id())) {
             endBatch();
             batchBytes = transaction.sorts().spillBytes() / BATCHES_PER_SPILL;

@@ -98,12 +98,12 @@ public final class StatementValues {
     }
 
     /**
-     * Replaces the large values of a new row with references. A value that the old row also has keeps its reference,
+     * Replaces the large values of a new row with references, or returns null if it has none. A value that the old row also has keeps its reference,
      * so it is not written again.
      *
      * @param oldRow the replaced row with the same key, or null
      */
-    public Separated separate(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
+    public @Nullable Separated separate(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] newRow) {
         int largeBytes = statement.transaction().context().stores.largeValueBytes();
         RowLayout layout = table.layout();
         boolean applies = LargeValue.isReferencedBy(newRow);
@@ -111,7 +111,7 @@ public final class StatementValues {
             applies = layout.inlineBytes(newRow, i) >= largeBytes;
         }
         if (!applies) {
-            return new Separated(newRow, List.of());
+            return null;
         }
         byte[] ownKey = valueKey(key);
         List<LargeValue> added = new ArrayList<>();

@@ -135,7 +135,7 @@ public final class TransactionContext {
             TableDef table = catalog.table(changes.writeSet().tableId(i));
             if (table != null
                     && stores.engineOf(table) == TableEngine.LSM
-                    && !changes.writeSet().changes(i).isEmpty()) {
+                    && !changes.writeSet().writes(i).isEmpty()) {
                 throttle.await(changes.bytes(), true, cancellation);
                 return;
             }
@@ -144,6 +144,9 @@ public final class TransactionContext {
 
     /** Slows a commit that changes the table of a job that cannot catch up otherwise. Throws if it is canceled. */
     public void awaitJobs(WriteSet writeSet, Cancellation cancellation) {
+        if (pipeline.writeDelays().isEmpty()) {
+            return;
+        }
         for (WriteDelay delay : pipeline.writeDelays()) {
             for (long nanos = delay.nanosFor(writeSet);
                     nanos > 0 && !delay.lifted().isSet();

@@ -47,6 +47,7 @@ import org.tarndb.txn.view.WriteSetIndexes;
  * thread-safe, but monitoring may read stale values from other threads.
  */
 public final class TransactionState extends ActiveTransaction {
+    private static final List<Map<LockKey, byte[]>> NO_MOVES = List.of();
     private static final long KEY_MOVE_BYTES = 64;
     /** The estimated heap size of a lock, including its key and its pending constraint check. */
     static final long LOCK_BYTES = 256;
@@ -98,7 +99,7 @@ public final class TransactionState extends ActiveTransaction {
     private Set<Long> exclusiveTables = Set.of();
 
     /** This transaction's primary key changes and deletions, in batches of simultaneous moves. */
-    private final List<Map<LockKey, byte[]>> keyMoves = new ArrayList<>();
+    private List<Map<LockKey, byte[]>> keyMoves = NO_MOVES;
 
     private NotificationQueue.@Nullable Batch notifications;
     private long keyMoveBytes;
@@ -259,12 +260,16 @@ public final class TransactionState extends ActiveTransaction {
     public byte @Nullable [] ownRow(long tableId, byte[] key) {
         return batch != null && batch.tableId() == tableId
                 ? batch.get(key)
-                : changes.writeSet().changesOf(tableId).get(key);
+                : changes.writeSet().writesOf(tableId).get(key);
     }
 
     /** See {@link WriteSet#baseIn}. */
     public TableVersion baseIn(DatabaseVersion version, long tableId) {
         return changes.writeSet().baseIn(version, tableId);
+    }
+
+    boolean hasBatch() {
+        return batch != null;
     }
 
     boolean hasBatch(long tableId) {
@@ -428,14 +433,21 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Records simultaneous primary key changes, as a map from each row to its new key. */
     public void addKeyMoves(Map<LockKey, byte[]> newKeys) {
-        keyMoves.add(newKeys);
+        ownKeyMoves().add(newKeys);
         keyMoveBytes += KEY_MOVE_BYTES * (newKeys.size() + 2);
     }
 
     /** Starts following the rows of a cursor that is about to choose its read version. */
     public RowTracker trackRows() {
         tracksRows = true;
-        return new RowTracker(this, keyMoves);
+        return new RowTracker(this, ownKeyMoves());
+    }
+
+    private List<Map<LockKey, byte[]>> ownKeyMoves() {
+        if (keyMoves == NO_MOVES) {
+            keyMoves = new ArrayList<>();
+        }
+        return keyMoves;
     }
 
     /** Returns how often a rollback to a savepoint or a restart has released locks. */
@@ -705,7 +717,7 @@ public final class TransactionState extends ActiveTransaction {
         deferred = earlier.deferred;
         setPendingDdl(changes.catalogChanges());
         constraintModes = earlier.constraintModes;
-        keyMoves.subList(earlier.keyMoveCount, keyMoves.size()).clear();
+        ownKeyMoves().subList(earlier.keyMoveCount, keyMoves.size()).clear();
         keyMoveBytes = earlier.keyMoveBytes;
         if (notifications != null) {
             notifications.truncate(earlier.notificationCount);

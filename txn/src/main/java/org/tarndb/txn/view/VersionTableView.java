@@ -21,15 +21,13 @@ import org.tarndb.txn.view.WriteSetIndexes.ScanState;
 final class VersionTableView implements TableView {
     private final TableDef table;
     private final TableVersion version;
-    private final SortedStore changes;
-    private final long addedRows;
+    private final TableWrites writes;
     private final WriteSetIndexes writeSetIndexes;
 
     VersionTableView(TableDef table, TableVersion version, WriteSet writeSet, WriteSetIndexes writeSetIndexes) {
         this.table = table;
         this.version = version;
-        this.changes = writeSet.changesOf(table.id());
-        this.addedRows = writeSet.addedRows(table.id());
+        this.writes = writeSet.writesOf(table.id());
         this.writeSetIndexes = writeSetIndexes;
     }
 
@@ -45,37 +43,32 @@ final class VersionTableView implements TableView {
 
     @Override
     public byte @Nullable [] get(byte[] key) {
-        if (!changes.isEmpty()) {
-            byte[] changed = changes.get(key);
-            if (changed != null) {
-                return changed == WriteSet.DELETED ? null : changed;
-            }
-        }
-        return version.rows().get(key);
+        byte[] changed = writes.get(key);
+        return changed == null ? version.rows().get(key) : changed == WriteSet.DELETED ? null : changed;
     }
 
     @Override
     public RowCursor scan(KeyRange range, boolean descending) {
         Cursor<byte[]> rows = version.rows().cursor(range, descending);
-        return changes.isEmpty()
+        return writes.isEmpty()
                 ? new PlainRowCursor(rows)
-                : new MergingRowCursor(rows, changes.cursor(range, descending), descending);
+                : new MergingRowCursor(rows, writes.rows().cursor(range, descending), descending);
     }
 
     /** Returns whether the transaction has written or deleted the row. */
     boolean isChanged(byte[] key) {
-        return !changes.isEmpty() && changes.get(key) != null;
+        return writes.get(key) != null;
     }
 
     @Override
     public IndexRowCursor scan(IndexDef index, KeyRange range, boolean descending) {
         return new IndexRowCursor(
-                table.entries(index), version.rows(), changes, mergedEntries(index, range, descending));
+                table.entries(index), version.rows(), writes.rows(), mergedEntries(index, range, descending));
     }
 
     @Override
     public RowCursor scanEntries(IndexDef index, KeyRange range, boolean descending) {
-        return changes.isEmpty()
+        return writes.isEmpty()
                 ? new PlainRowCursor(entryCursor(index, range, descending))
                 : mergedEntries(index, range, descending);
     }
@@ -83,10 +76,10 @@ final class VersionTableView implements TableView {
     private EntryCursor mergedEntries(IndexDef index, KeyRange range, boolean descending) {
         IndexEntries entries = table.entries(index);
         SortedStore own =
-                changes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, changes, largeValues());
+                writes.isEmpty() ? SortedStore.empty() : writeSetIndexes.entries(entries, writes.rows(), largeValues());
         return new EntryCursor(
                 entries,
-                new ScanState(activeEntries(index), changes),
+                new ScanState(activeEntries(index), writes.rows()),
                 version.rows(entries),
                 writeSetIndexes,
                 entryCursor(index, range, descending),
@@ -102,16 +95,16 @@ final class VersionTableView implements TableView {
         }
         Postings stored = new Postings(this::activeEntries, descending, sorters, cancellationCheck);
         Postings own = new Postings(
-                index -> writeSetIndexes.entries(table.entries(index), changes, largeValues()),
+                index -> writeSetIndexes.entries(table.entries(index), writes.rows(), largeValues()),
                 descending,
                 sorters,
                 cancellationCheck);
-        return new SearchCursor(stored, stored.open(search), own.open(changes.isEmpty() ? IndexSearch.NONE : search));
+        return new SearchCursor(stored, stored.open(search), own.open(writes.isEmpty() ? IndexSearch.NONE : search));
     }
 
     @Override
     public long count() {
-        return version.rows().size() + addedRows;
+        return version.rows().size() + writes.addedRows;
     }
 
     @Override
@@ -191,7 +184,7 @@ final class VersionTableView implements TableView {
         @Override
         public byte[] row() {
             return IndexRowCursor.requireRow(
-                    (current == own ? changes : version.rows()).get(key()),
+                    (current == own ? writes.rows() : version.rows()).get(key()),
                     key(),
                     () -> "an index of table \"" + table.name() + "\"");
         }
@@ -284,13 +277,13 @@ final class VersionTableView implements TableView {
 
         @Override
         public ScanState state() {
-            return new ScanState(version.rows(), changes);
+            return new ScanState(version.rows(), writes.rows());
         }
 
         @Override
         public void verify(ScanState other, DeadRanges.Jump jump) {
             jump.stopAtChange(other.stored(), version.rows(), Objects::nonNull);
-            jump.stopAtChange(other.changes(), changes, row -> row != WriteSet.DELETED);
+            jump.stopAtChange(other.changes(), writes.rows(), row -> row != WriteSet.DELETED);
         }
 
         @Override

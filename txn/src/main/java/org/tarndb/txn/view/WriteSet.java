@@ -4,15 +4,14 @@ import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 
 /**
- * A transaction's row changes: for each table, a store from row key to the new row or {@link #DELETED}, and whether the
- * table was truncated before these changes. Immutable, so a savepoint only needs to keep a reference. The stores of a
+ * A transaction's row changes: the {@link TableWrites} of each table, and whether the table was truncated before these changes. Immutable, so a savepoint only needs to keep a reference. The stores of a
  * large write set have runs.
  */
 public final class WriteSet {
@@ -23,23 +22,6 @@ public final class WriteSet {
 
     /** The overhead per entry: two array headers and a share of tree nodes that are two-thirds full. */
     private static final long ENTRY_BYTES = 64;
-
-    /**
-     * @param base the data that replaces the table's committed data, or null
-     * @param addedRows the number of insertions minus the number of deletions
-     * @param heapBytes the size of the rows when they were last changed or measured
-     */
-    private record TableWrites(
-            long tableId,
-            @Nullable TableVersion base,
-            SortedStore rows,
-            long addedRows,
-            boolean isAdoptable,
-            long heapBytes) {
-        boolean isTruncated() {
-            return base == TableVersion.empty();
-        }
-    }
 
     /** Parallel to {@code tables}, and much faster to search. */
     private final long[] tableIds;
@@ -65,11 +47,21 @@ public final class WriteSet {
 
     /** Returns the table at a zero-based position. Tables are ordered by their first change. */
     public long tableId(int position) {
-        return tables[position].tableId;
+        return tableIds[position];
     }
 
     public SortedStore changes(int position) {
-        return tables[position].rows;
+        return tables[position].rows();
+    }
+
+    public TableWrites writes(int position) {
+        return tables[position];
+    }
+
+    /** Returns the changes to a table, which may be empty. Unlike {@link #changesOf}, this never builds a store. */
+    public TableWrites writesOf(long tableId) {
+        int position = positionOf(tableId);
+        return position < tables.length ? tables[position] : TableWrites.NONE;
     }
 
     /** Returns a table's position, or the number of tables. Searches the newest first, as a load writes to those. */
@@ -82,10 +74,9 @@ public final class WriteSet {
         return tableIds.length;
     }
 
-    /** Returns the number of rows that an {@link Editor} has inserted into a table, minus those that it has deleted. */
+    /** Returns the number of rows inserted into a table, minus the number deleted. */
     public long addedRows(long tableId) {
-        int position = positionOf(tableId);
-        return position < tables.length ? tables[position].addedRows : 0;
+        return writesOf(tableId).addedRows;
     }
 
     /**
@@ -93,14 +84,12 @@ public final class WriteSet {
      * or new row has large values.
      */
     public boolean isAdoptable(long tableId) {
-        int position = positionOf(tableId);
-        return position == tables.length || tables[position].isAdoptable;
+        return writesOf(tableId).isAdoptable;
     }
 
     /** Returns the changes to a table, or an empty store. */
     public SortedStore changesOf(long tableId) {
-        int position = positionOf(tableId);
-        return position < tables.length ? changes(position) : SortedStore.empty();
+        return writesOf(tableId).rows();
     }
 
     /** Returns whether the table was truncated or rewritten, in which case all of its rows are in the write set. */
@@ -114,8 +103,7 @@ public final class WriteSet {
     }
 
     private @Nullable TableVersion ownBase(long tableId) {
-        int position = positionOf(tableId);
-        return position < tables.length ? tables[position].base : null;
+        return writesOf(tableId).base;
     }
 
     public boolean contains(long tableId) {
@@ -130,7 +118,7 @@ public final class WriteSet {
 
     public boolean hasTruncations() {
         for (TableWrites table : tables) {
-            if (table.isTruncated()) {
+            if (table.base == TableVersion.empty()) {
                 return true;
             }
         }
@@ -140,7 +128,7 @@ public final class WriteSet {
     /** Returns whether any changes have moved to runs. */
     public boolean isSpilled() {
         for (TableWrites table : tables) {
-            if (table.rows.hasRuns()) {
+            if (table.hasRuns()) {
                 return true;
             }
         }
@@ -151,7 +139,7 @@ public final class WriteSet {
     public long size() {
         long size = 0;
         for (TableWrites table : tables) {
-            size += table.rows.size();
+            size += table.size();
         }
         return size;
     }
@@ -164,9 +152,11 @@ public final class WriteSet {
     /** Returns an equal write set whose size reflects the changes that have spilled. */
     public WriteSet measured() {
         WriteSet result = this;
-        for (TableWrites table : tables) {
-            if (table.rows.heapBytes() != table.heapBytes) {
-                result = result.with(table.tableId, table.base, table.rows, table.addedRows, table.isAdoptable, 0);
+        for (int i = 0; i < tables.length; i++) {
+            TableWrites table = tables[i];
+            if (table.hasRuns() && table.rows().heapBytes() != table.heapBytes) {
+                result = result.with(
+                        tableIds[i], new TableWrites(table.base, table.rows(), table.addedRows, table.isAdoptable), 0);
             }
         }
         return result;
@@ -183,14 +173,14 @@ public final class WriteSet {
         return bytes;
     }
 
-    /** Returns the cumulative size of all rows that editors have added, including those overwritten or spilled since. */
+    /** Returns the cumulative size of all rows that have been written, including those overwritten or spilled since. */
     public long writtenBytes() {
         return writtenBytes;
     }
 
     /** Returns a copy with a table's changed rows replaced. */
     public WriteSet with(long tableId, SortedStore changed) {
-        return with(tableId, ownBase(tableId), changed, addedRows(tableId), false, 0);
+        return with(tableId, new TableWrites(ownBase(tableId), changed, addedRows(tableId), false), 0);
     }
 
     /** Returns a copy that removes all rows of a table. */
@@ -200,29 +190,36 @@ public final class WriteSet {
 
     /** Returns a copy in which a locked table has other data, such as a job's copy, and no changes. */
     public WriteSet withBase(long tableId, TableVersion base) {
-        return with(tableId, base, SortedStore.empty(), 0, true, 0);
+        return with(tableId, new TableWrites(base, SortedStore.empty(), 0, true), 0);
     }
 
     /** Returns a copy with all truncations, but with the changed rows of only the selected table IDs. */
     public WriteSet retainRows(LongPredicate retained) {
         WriteSet result = EMPTY;
-        for (TableWrites table : tables) {
-            if (retained.test(table.tableId)) {
-                result = result.with(table.tableId, table.base, table.rows, table.addedRows, table.isAdoptable, 0);
-            } else if (table.isTruncated()) {
-                result = result.truncate(table.tableId);
+        for (int i = 0; i < tables.length; i++) {
+            if (retained.test(tableIds[i])) {
+                result = result.with(tableIds[i], tables[i], 0);
+            } else if (tables[i].base == TableVersion.empty()) {
+                result = result.truncate(tableIds[i]);
             }
         }
         return result;
     }
 
-    private WriteSet with(
-            long tableId,
-            @Nullable TableVersion base,
-            SortedStore rows,
-            long addedRows,
-            boolean isAdoptable,
-            long addedBytes) {
+    /**
+     * Returns a copy with a row or {@link #DELETED} written, or null if the table has so many changes that the caller must
+     * {@link #edit} them.
+     *
+     * @param oldRow the row that the transaction saw under the locked key, or null
+     * @param definition the table's definition, or null if the committed row may differ from {@code oldRow}
+     */
+    public @Nullable WriteSet put(
+            long tableId, byte[] rowKey, byte @Nullable [] oldRow, byte[] row, @Nullable TableDef definition) {
+        TableWrites changed = writesOf(tableId).with(rowKey, oldRow, row, definition);
+        return changed == null ? null : with(tableId, changed, ENTRY_BYTES + rowKey.length + row.length);
+    }
+
+    private WriteSet with(long tableId, TableWrites changed, long addedBytes) {
         int position = positionOf(tableId);
         boolean isNew = position == tables.length;
         long[] ids = tableIds;
@@ -230,9 +227,10 @@ public final class WriteSet {
             ids = Arrays.copyOf(ids, position + 1);
             ids[position] = tableId;
         }
-        TableWrites[] copy = Arrays.copyOf(tables, ids.length);
-        copy[position] = new TableWrites(tableId, base, rows, addedRows, isAdoptable, rows.heapBytes());
-        long growthBytes = copy[position].heapBytes - (isNew ? 0 : tables[position].heapBytes);
+        TableWrites[] copy = new TableWrites[ids.length];
+        System.arraycopy(tables, 0, copy, 0, tables.length);
+        copy[position] = changed;
+        long growthBytes = changed.heapBytes - (isNew ? 0 : tables[position].heapBytes);
         return new WriteSet(ids, copy, heapBytes + growthBytes, writtenBytes + addedBytes);
     }
 
@@ -291,8 +289,8 @@ public final class WriteSet {
                 batch.put(rowKey, row);
             }
             addedBytes += ENTRY_BYTES + rowKey.length + row.length;
-            addedRows += (row == DELETED ? 0 : 1) - (oldRow == null ? 0 : 1);
-            isAdoptable &= !LargeValue.isReferencedBy(row) && !LargeValue.isReferencedBy(oldRow);
+addedRows += TableWrites.addedRows(oldRow, row);
+isAdoptable &= TableWrites.isAdoptable(oldRow, row);
             return this;
         }
 
@@ -303,7 +301,7 @@ public final class WriteSet {
         /** Returns the write set with the edited rows. Reads no file. */
         public WriteSet build() {
             SortedStore edited = batch == null ? rows : batch.build();
-            return with(tableId, ownBase(tableId), edited, addedRows, isAdoptable, addedBytes);
+            return with(tableId, new TableWrites(ownBase(tableId), edited, addedRows, isAdoptable), addedBytes);
         }
     }
 }

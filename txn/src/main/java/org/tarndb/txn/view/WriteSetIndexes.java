@@ -1,5 +1,6 @@
 package org.tarndb.txn.view;
 
+import org.tarndb.storage.tree.IdMap;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,10 +47,11 @@ public final class WriteSetIndexes {
     /** The committed rows or index entries that a scan reads, and the changed rows that hide some of them. */
     record ScanState(SortedStore stored, SortedStore changes) {}
 
-    private final Map<Long, DeadRanges<ScanState>> deadRanges = new ConcurrentHashMap<>();
+    @GuardedBy("this")
+private IdMap<DeadRanges<ScanState>> deadRanges = IdMap.empty();
 
     @GuardedBy("lock")
-    private final Map<Long, Cached> cache = new HashMap<>();
+    private IdMap<Cached> cache = IdMap.empty();
 
     private final ReentrantLock lock = new ReentrantLock();
     private final SortSpace sorts;
@@ -90,8 +92,10 @@ public final class WriteSetIndexes {
     }
 
     /** Returns the ranges of a table or an index in which the write set hides all committed rows. */
-    DeadRanges<ScanState> deadRanges(long objectId) {
-        return deadRanges.computeIfAbsent(objectId, id -> new DeadRanges<>());
+    synchronized DeadRanges<ScanState> deadRanges(long objectId) {
+DeadRanges<ScanState> ranges = deadRanges.get(objectId);
+if (ranges == null) { ranges = new DeadRanges<>(); deadRanges = deadRanges.with(objectId, ranges); }
+return ranges;
     }
 
     private Cached cached(IndexEntries index, SortedStore changes, LargeValues values) {
@@ -155,7 +159,7 @@ public final class WriteSetIndexes {
                     entries.build(),
                     uncomputable.build(),
                     late == null ? cached.late : late.build());
-            cache.put(index.index().id(), current);
+            cache = cache.with(index.index().id(), current);
             return current;
         } finally {
             lock.unlock();

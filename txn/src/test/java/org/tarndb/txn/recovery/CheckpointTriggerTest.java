@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
+import org.tarndb.storage.catalog.TableEngine;
 
 class CheckpointTriggerTest {
     private static final long MIB = 1 << 20;
@@ -15,21 +16,31 @@ class CheckpointTriggerTest {
 
     @Test
     void usesHalfOfCheckpointSizeWithinBounds() {
-        assertDueAt(MIB, new CheckpointTrigger(64 * MIB, 0));
-        assertDueAt(MIB, new CheckpointTrigger(64 * MIB, 2 * MIB));
-        assertDueAt(10 * MIB, new CheckpointTrigger(64 * MIB, 20 * MIB));
-        assertDueAt(64 * MIB, new CheckpointTrigger(64 * MIB, 1000 * MIB));
-        assertDueAt(5, new CheckpointTrigger(5, 1000 * MIB));
+        assertDueAt(MIB, new CheckpointTrigger(64 * MIB, 0, TableEngine.MEMORY));
+        assertDueAt(MIB, new CheckpointTrigger(64 * MIB, 2 * MIB, TableEngine.MEMORY));
+        assertDueAt(10 * MIB, new CheckpointTrigger(64 * MIB, 20 * MIB, TableEngine.MEMORY));
+        assertDueAt(64 * MIB, new CheckpointTrigger(64 * MIB, 1000 * MIB, TableEngine.MEMORY));
+        assertDueAt(5, new CheckpointTrigger(5, 1000 * MIB, TableEngine.MEMORY));
     }
 
     @Test
     void postponesAfterFailureAndResetsAfterSuccess() {
-        CheckpointTrigger trigger = new CheckpointTrigger(64 * MIB, 20 * MIB);
+        CheckpointTrigger trigger = new CheckpointTrigger(64 * MIB, 20 * MIB, TableEngine.MEMORY);
         trigger.onFailure(11 * MIB);
         assertDueAt(21 * MIB, trigger);
         trigger.onFailure(22 * MIB);
         assertDueAt(32 * MIB, trigger);
         trigger.onSuccess(30 * MIB);
         assertDueAt(15 * MIB, trigger);
+    }
+
+    @Test
+    void postponesTheCheckpointsOfASmallLsmDatabaseUntilItIsQuiet() {
+        CheckpointTrigger trigger = new CheckpointTrigger(64 * MIB, 0, TableEngine.LSM);
+        assertDueAt(16 * MIB, trigger);
+        assertFalse(trigger.isDueWhenQuiet(MIB));
+        assertTrue(trigger.isDueWhenQuiet(MIB + 1));
+        assertDueAt(5, new CheckpointTrigger(5, 0, TableEngine.LSM));
+        assertDueAt(20 * MIB, new CheckpointTrigger(64 * MIB, 40 * MIB, TableEngine.LSM));
     }
 }

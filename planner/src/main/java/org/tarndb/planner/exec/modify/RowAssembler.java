@@ -30,7 +30,8 @@ public final class RowAssembler {
      */
     private static final long MAX_ROW_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
-    private final TableDef table;
+    final ModifyLayout layout;
+private final TableDef table;
     private final ColumnDef[] columns;
     private final String[] labels;
     private final List<ColumnValue> generated;
@@ -48,6 +49,7 @@ public final class RowAssembler {
         domainChecks.forEach((ordinal, check) -> checks[ordinal] = check);
         this.generated = List.copyOf(generated);
         this.table = table;
+this.layout = new ModifyLayout(table.columns().size());
         // The row checks omit a NOT NULL constraint as soon as a concurrent transaction has validated it.
         List<ColumnDef> defs = table.declaredColumns();
         this.columns = defs.toArray(new ColumnDef[0]);

@@ -144,9 +144,9 @@ public record TableModify(
         if (operators == null) {
             TableWriter writer = new TableWriter(this, scope, context);
             if (context.parameters().isBatch()) {
-                context.parameters().forEachEntry(() -> writer.process(NO_COLUMNS));
+                context.parameters().forEachEntry(() -> writer.process(NO_COLUMNS, actions));
             } else {
-                writer.process(NO_COLUMNS);
+                writer.process(NO_COLUMNS, actions);
             }
             return writer.result();
         }
@@ -180,7 +180,7 @@ public record TableModify(
         try (Operator rows = source.open(execution)) {
             for (Batch batch; (batch = rows.next()) != null; ) {
                 for (int row = 0; row < batch.size(); row++) {
-                    writer.process(batch.row(row));
+                    writer.process(batch.row(row), actions);
                 }
             }
             return writer.result();

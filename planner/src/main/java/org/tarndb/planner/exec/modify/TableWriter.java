@@ -80,7 +80,7 @@ public final class TableWriter {
                 : rows.upsert(table, onConflict.arbiters(), onConflict.updateMode());
         this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), context.memory());
         this.returning = returned == null ? null : returned::add;
-        this.current = new CurrentRow(table, rows);
+        this.current = new CurrentRow(table, plan.target().layout, rows);
         this.triggers = table.triggers().isEmpty() ? null : beginTriggers(plan, view != null ? view : table, rows);
         this.insertsWithEffects = plan.operation() == Operation.INSERT && (triggers != null || plan.isVolatile());
     }
@@ -140,23 +140,13 @@ public final class TableWriter {
         }
     }
 
-    /** Performs the actions for one source row. */
-    void process(@Nullable Object[] source) {
-        Reservation outer = context.swapValueMemory(valueMemory);
-        try {
-            performActions(source, plan.actions());
-        } finally {
-            endRow(outer);
-        }
-    }
-
     /** Performs the actions for the row of a {@link SingleRowSource}, if it has one. */
     void process(Plan source, StatementScope scope, StatementContext statement) {
         Reservation outer = context.swapValueMemory(valueMemory);
         try {
             @Nullable Object[] row = SingleRowSource.read(source, scope, statement);
             if (row != null) {
-                performActions(row, plan.actions());
+                process(row, plan.actions());
             }
         } finally {
             endRow(outer);
@@ -168,15 +158,9 @@ public final class TableWriter {
         return plan.operation() == Operation.INSERT ? plan.actions().size() : 1;
     }
 
-    /** Behaves like {@link #process(Object[])}, but inserts only one row of a VALUES list. */
+    /** Performs the actions for one source row, but inserts only one row of a VALUES list. */
     void process(@Nullable Object[] source, int step) {
-        Reservation outer = context.swapValueMemory(valueMemory);
-        try {
-            performActions(
-                    source, stepsPerRow() == 1 ? plan.actions() : plan.actions().subList(step, step + 1));
-        } finally {
-            endRow(outer);
-        }
+        process(source, stepsPerRow() == 1 ? plan.actions() : plan.actions().subList(step, step + 1));
     }
 
     /** Passes the rows of any RETURNING clause to a consumer instead of the result. */
@@ -189,33 +173,39 @@ public final class TableWriter {
         context.swapValueMemory(outer);
     }
 
-    private void performActions(@Nullable Object[] source, List<Action> actions) {
+    /** Performs actions for one source row. */
+    void process(@Nullable Object[] source, List<Action> actions) {
         current.source = source;
         current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
         if (view != null && current.oldRow != null) {
             current.viewRow =
                     Arrays.copyOfRange(source, source.length - table.columns().size(), source.length);
         }
-        if (insertsWithEffects) {
-            insertConstantsFirst(actions);
-            return;
-        }
-        for (int i = 0; i < actions.size(); i++) {
-            Action action = actions.get(i);
-            context.cancellation().throwIfCancelled();
-            if (action.condition().test(current, context)) {
-                current.kind = action.kind();
-                current.newValues = null;
-                if (action.kind() == Action.Kind.INSERT) {
-                    insertRow(
-                            assign(action, new @Nullable Object[table.columns().size()]));
-                } else if (action.kind() != Action.Kind.NOTHING) {
-                    updateOrDelete(action);
-                }
-                if (plan.operation() == Operation.MERGE) {
-                    return;
+        Reservation outer = context.swapValueMemory(valueMemory);
+        try {
+            if (insertsWithEffects) {
+                insertConstantsFirst(actions);
+                return;
+            }
+            for (int i = 0; i < actions.size(); i++) {
+                Action action = actions.get(i);
+                context.cancellation().throwIfCancelled();
+                if (action.condition().test(current, context)) {
+                    current.kind = action.kind();
+                    current.newValues = null;
+                    if (action.kind() == Action.Kind.INSERT) {
+                        insertRow(assign(
+                                action, new @Nullable Object[table.columns().size()]));
+                    } else if (action.kind() != Action.Kind.NOTHING) {
+                        updateOrDelete(action);
+                    }
+                    if (plan.operation() == Operation.MERGE) {
+                        return;
+                    }
                 }
             }
+        } finally {
+            endRow(outer);
         }
     }
 
@@ -374,19 +364,19 @@ public final class TableWriter {
             Object[] matched =
                     hasSource ? Objects.requireNonNull(plan.recheck()).apply(original, newer, rows, context) : null;
             if (matched != null) {
-                performActions(matched, plan.actions());
+                process(matched, plan.actions());
                 return;
             }
             if (merge) { // NOT MATCHED BY SOURCE
                 newer[HAS_SOURCE] = false;
-                performActions(newer, plan.actions());
+                process(newer, plan.actions());
             }
         }
         if (merge && hasSource) { // NOT MATCHED BY TARGET
             @Nullable Object[] unmatched = original.clone();
             unmatched[KEY] = null;
             unmatched[ROW] = null;
-            performActions(unmatched, plan.actions());
+            process(unmatched, plan.actions());
         }
     }
 
@@ -449,8 +439,9 @@ public final class TableWriter {
     /** The input of the plan's expressions. */
     private static final class CurrentRow implements RowExpr.Input {
         private final TableDef table;
-        private final RowWriter rows;
-        private @Nullable Object[] source = TableModify.NO_COLUMNS;
+private final ModifyLayout layout;
+private final RowWriter rows;
+private @Nullable Object[] source = TableModify.NO_COLUMNS;
         private Action.Kind kind = Action.Kind.INSERT;
         private byte @Nullable [] oldRow;
         private byte @Nullable [] oldKey;
@@ -461,14 +452,14 @@ public final class TableWriter {
 
         private @Nullable Object @Nullable [] newValues;
 
-        CurrentRow(TableDef table, RowWriter rows) {
+        CurrentRow(TableDef table, ModifyLayout layout, RowWriter rows) {
+this.layout = layout;
             this.table = table;
             this.rows = rows;
         }
 
         @Override
         public @Nullable Object get(int column) {
-            ModifyLayout layout = new ModifyLayout(table.columns().size());
             if (column == layout.returnedAddress()) {
                 return address();
             }
