@@ -3,7 +3,7 @@ package org.tarndb.storage.tree;
 /**
  * The node capacities of a tree. They affect only speed and memory use.
  *
- * <p>Nodes are at least a quarter full, except on the left and right edges of the tree, where one entry or two children
+ * <p>A removal keeps nodes at least one-third full, except on the left and right edges of the tree, where one entry or two children
  * suffice. Sequential inserts therefore leave full leaves, and sequential deletes drop whole leaves without
  * rebalancing.
  *
@@ -32,9 +32,12 @@ int max(Node node) {
         return node instanceof LeafNode ? leaf : inner;
     }
 
-    /** Returns the minimum number of entries or children. */
+    /** Returns the size below which a node is invalid. The halves of a {@link #singleInsertLeaf} are below {@link #min}. */
+int minValid(Node node, boolean onEdge) { return Math.min(min(node, onEdge), node instanceof LeafNode ? singleInsertLeaf() / 2 : inner); }
+
+/** Returns the number of entries or children below which a removal rebalances a node. */
     int min(Node node, boolean onEdge) {
         int edgeMinimum = node instanceof LeafNode ? 1 : 2;
-        return onEdge ? edgeMinimum : Math.max(edgeMinimum, max(node) / 4);
+        return onEdge ? edgeMinimum : Math.max(edgeMinimum, max(node) / 3);
     }
 }

@@ -31,7 +31,7 @@ public final class TreeCheck {
             Node node, byte @Nullable [] low, byte @Nullable [] high, boolean onLeftEdge, boolean onRightEdge) {
         verifyKeys(node, low, high);
         boolean isRoot = onLeftEdge && onRightEdge;
-        int minSize = isRoot && node instanceof LeafNode ? 0 : fanout.min(node, onLeftEdge || onRightEdge);
+        int minSize = isRoot && node instanceof LeafNode ? 0 : fanout.minValid(node, onLeftEdge || onRightEdge);
         require(node.size() >= minSize, node, "has " + node.size() + " elements, fewer than " + minSize);
         require(node.size() <= fanout.max(node), node, "has " + node.size() + " elements, more than the fanout");
         if (node instanceof InnerNode inner) {

@@ -91,7 +91,7 @@ class HeapBytesTest {
         } else if (object instanceof Object[] array) {
             return aligned(16 + 4L * array.length);
         }
-        return object instanceof PackedKeys packed ? packed.heapBytes() : 56;
+        return object instanceof PackedKeys packed ? packed.heapBytes() : 48;
     }
 
     private static long aligned(long bytes) {
