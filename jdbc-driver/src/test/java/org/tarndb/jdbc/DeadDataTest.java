@@ -307,6 +307,18 @@ class DeadDataTest {
         assertEquals(0, countBlocks("SELECT count(*) FROM q", finish.startsWith("DELETE") ? "991" : "3000"));
     }
 
+    @Test
+    void intersectionReadsEachBlockOfItsWordsOnce() throws SQLException {
+        open("");
+        run(
+                "CREATE TABLE d (id int PRIMARY KEY, words int[])",
+                "INSERT INTO d SELECT i, ARRAY[i % 2, 2 + (i + i / 10000) % 2] FROM generate_series(1, 10000) i",
+                "CREATE INDEX ON d USING gin (words)",
+                "CHECKPOINT");
+        long blocks = countBlocks("SELECT count(*) FROM d WHERE words @> '{0,3}'", "1");
+        assertTrue(blocks < 50, blocks + " blocks for 10,000 entries");
+    }
+
     /** Scans over long sequences of deleted rows, while savepoints and another transaction bring rows back. */
     @ParameterizedTest
     @ValueSource(strings = {"memtable_size=16KB", "default_engine=memory"})

@@ -93,8 +93,23 @@ class LsmPrepareTest {
     }
 
     @Test
+    void shortCommitDoesNotReadLockedRowsAgain() {
+        Transaction transaction = update(1, -1);
+        db.update(transaction, 1, -2L);
+        db.delete(transaction, 2);
+        failReads();
+        db.run("commit", transaction::commit);
+        files.clearFaults();
+        assertEquals(-2L, db.rows().get(1L));
+        assertEquals(ROWS - 1, db.rows().size());
+    }
+
+    @Test
     void readErrorFailsOnlyItsTransaction() {
         Transaction failing = update(1, -1);
+        for (long a = 2; a < 20; a++) {
+            db.update(failing, a, -10 * a);
+        }
         Transaction other = update(ROWS - 1, -2);
         failReads();
         assertEquals(

@@ -198,6 +198,8 @@ class AccessPathsTest {
                 "UPDATE queue SET state = 'done' WHERE id = (SELECT id FROM queue WHERE state = ? ORDER BY id LIMIT 1)"
                         + " RETURNING id";
         assertEquals(List.of(), planFor(sql, "ready").guards(), () -> client.text("EXPLAIN " + sql, "ready"));
+        client.run("UPDATE queue SET state = 'done' WHERE id > 10");
+        assertEquals(List.of(), planFor(sql + ", state", "ready").guards());
     }
 
     @Test

@@ -45,6 +45,10 @@ public final class TableDef implements SchemaObject {
     private final long lastIndexBeforeKey;
     private final List<IndexDef> indexes;
     private final SortedMap<String, String> options;
+
+    /** The cached result of {@link #engine()}. A race only repeats the work. */
+    private @Nullable TableEngine engine;
+
     private final List<CheckDef> checks;
     private final List<CheckDef> rowChecks;
     private final List<ColumnDef> declaredColumns;
@@ -347,7 +351,12 @@ public final class TableDef implements SchemaObject {
 
     /** Returns the engine that the table uses in a database with a run directory. */
     public TableEngine engine() {
-        return Objects.requireNonNullElse(TableEngine.find(option(TableOption.ENGINE)), TableEngine.LSM);
+        TableEngine known = engine;
+        if (known == null) {
+            known = Objects.requireNonNullElse(TableEngine.find(option(TableOption.ENGINE)), TableEngine.LSM);
+            engine = known;
+        }
+        return known;
     }
 
     public boolean isUnlogged() {

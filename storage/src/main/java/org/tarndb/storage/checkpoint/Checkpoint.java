@@ -23,6 +23,7 @@ import org.tarndb.storage.format.SectionType;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.store.StoreCodec;
+import org.tarndb.storage.tree.IdMap;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -41,6 +42,12 @@ public final class Checkpoint {
     /** The encoded catalog, which the next checkpoint reuses unless there has been DDL. */
     private volatile byte @Nullable [] catalogBytes;
 
+    /** The encoding of a table without runs, which the next checkpoint reuses if it shares that table. */
+    @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
+    private record EncodedTable(TableVersion data, byte[] bytes) {}
+
+    private volatile IdMap<EncodedTable> encodedTables = IdMap.empty();
+
     Checkpoint(long sequence, DatabaseVersion version, byte[] properties) {
         this.sequence = sequence;
         this.version = version;
@@ -58,7 +65,10 @@ public final class Checkpoint {
     /** Creates the checkpoint that follows this one. */
     Checkpoint next(DatabaseVersion newVersion, byte[] newProperties) {
         Checkpoint next = new Checkpoint(sequence + 1, newVersion, newProperties);
-        next.catalogBytes = newVersion.catalog() == version.catalog() ? catalogBytes : null;
+        if (newVersion.catalog() == version.catalog()) {
+            next.catalogBytes = catalogBytes;
+            next.encodedTables = encodedTables;
+        }
         return next;
     }
 
@@ -111,20 +121,32 @@ public final class Checkpoint {
         out.putBytes(properties).putBytes(catalog);
         for (TableDef table : version.catalog().tables()) {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
-            StoreCodec.write(out.putVarint(table.id()), data.rows());
-            out.putVarint(data.largeValues().columnIds().size());
-            for (int columnId : data.largeValues().columnIds()) {
-                StoreCodec.write(out.putVarint(columnId), data.largeValues().store(columnId));
+            EncodedTable encoded = encodedTables.get(table.id());
+            if (encoded == null || encoded.data != data) {
+                ByteWriter own = new ByteWriter();
+                writeTable(own, table, data);
+                encoded = new EncodedTable(data, own.toBytes());
+                // A compaction replaces runs without creating a new table version.
+                encodedTables = encodedTables.with(table.id(), data.hasRuns() ? null : encoded);
             }
-            out.putVarint(table.storedIndexes().size());
-            for (IndexDef definition : table.storedIndexes()) {
-                IndexVersion index = Objects.requireNonNull(data.index(definition.id()));
-                StoreCodec.write(out.putVarint(index.indexId()), index.entries());
-                out.putBoolean(index.isComplete())
-                        .putBytes(Objects.requireNonNullElse(index.cursor().key(), Run.NO_VALUE));
-                if (!index.isComplete()) {
-                    StoreCodec.write(out, index.writtenKeys());
-                }
+            out.putRaw(encoded.bytes);
+        }
+    }
+
+    private static void writeTable(ByteWriter out, TableDef table, TableVersion data) {
+        StoreCodec.write(out.putVarint(table.id()), data.rows());
+        out.putVarint(data.largeValues().columnIds().size());
+        for (int columnId : data.largeValues().columnIds()) {
+            StoreCodec.write(out.putVarint(columnId), data.largeValues().store(columnId));
+        }
+        out.putVarint(table.storedIndexes().size());
+        for (IndexDef definition : table.storedIndexes()) {
+            IndexVersion index = Objects.requireNonNull(data.index(definition.id()));
+            StoreCodec.write(out.putVarint(index.indexId()), index.entries());
+            out.putBoolean(index.isComplete())
+                    .putBytes(Objects.requireNonNullElse(index.cursor().key(), Run.NO_VALUE));
+            if (!index.isComplete()) {
+                StoreCodec.write(out, index.writtenKeys());
             }
         }
     }

@@ -136,7 +136,9 @@ public final class CheckpointStore {
         Path temporary = directory.resolve(nameOf(path) + ".tmp");
         obsolete.add(temporary);
         try {
-            files.syncDirectory(directory);
+            if (previous == null || !new HashSet<>(previous.runs()).containsAll(checkpoint.runs())) {
+                files.syncDirectory(directory); // The new runs must not be lost with their names.
+            }
             writeForced(temporary, checkpoint.encode(databaseId));
             uncertainRuns.addAll(checkpoint.runs());
             files.rename(temporary, path);

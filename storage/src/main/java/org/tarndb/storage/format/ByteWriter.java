@@ -72,7 +72,11 @@ public final class ByteWriter {
 
     /** Writes the length as a varint, followed by the bytes. */
     public ByteWriter putBytes(byte[] bytes) {
-        putVarint(bytes.length);
+        return putVarint(bytes.length).putRaw(bytes);
+    }
+
+    /** Writes bytes without their length. */
+    public ByteWriter putRaw(byte[] bytes) {
         for (int from = 0; from < bytes.length; ) {
             if (length == part.length) {
                 grow(bytes.length - from);

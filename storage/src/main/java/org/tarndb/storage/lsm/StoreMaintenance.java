@@ -189,8 +189,20 @@ public final class StoreMaintenance implements AutoCloseable {
                 MAX_INLINE_BYTES, stores.memtableBytes() / INLINE_SHARE_DIVISOR / Math.max(1, confirmed.size()));
     }
 
-    private void dump(List<NamedStore> confirmed, long inlineBytes, Runnable pacer) {
-        confirmed.forEach(named -> StoreTransitions.advance(named.store()));
+    private void dump(List<NamedStore> all, long inlineBytes, Runnable pacer) {
+        List<NamedStore> confirmed = new ArrayList<>();
+        for (NamedStore named : all) {
+            SortedStore store = named.store();
+            StoreTransitions.advance(store);
+            if (isLsm(named)
+                    ? store.heapBytes() > inlineBytes || isWasteful(named) || store.isFrozen()
+                    : store.hasRuns()) {
+                confirmed.add(named);
+            }
+        }
+        if (confirmed.isEmpty()) {
+            return;
+        }
         long bytesBefore = memtableBytes(confirmed);
         dumpFrozen(confirmed, pacer); // Finish a failed dump first, so that frozen memtables cannot pile up.
         for (NamedStore named : confirmed) {

@@ -103,12 +103,15 @@ public final class DeadRanges<S> {
     @GuardedBy("this")
     private @Nullable SoftReference<TreeMap<byte[], Range<S>>> ranges;
 
+    /** The first key of the latest jump. A scan that starts there again, as at the head of a queue, jumps at once. */
+    private volatile byte @Nullable [] latestStart;
+
     /** Moves a scan from a dead entry to the next live one. Returns false if there is none. */
     public boolean skip(Scan<S> scan, boolean descending) {
         byte[] first = scan.key();
         byte[] last = first;
         boolean jumped = false;
-        long steps = 0;
+        long steps = Arrays.equals(first, latestStart) ? MIN_ENTRIES - 1 : 0;
         boolean found;
         while ((found = scan.advance()) && scan.isDead()) {
             // Searching at growing intervals bounds the cost of ranges that turn out to be outdated.
@@ -124,6 +127,7 @@ public final class DeadRanges<S> {
             }
         }
         if (jumped || steps >= 2 * MIN_ENTRIES) {
+            latestStart = first;
             last = found ? scan.key() : last;
             add(descending ? last : first, new Range<>(descending ? first : last, scan.state()));
         }

@@ -267,6 +267,11 @@ public final class SortedStore {
         return representation.stack().layered;
     }
 
+    /** Returns whether a memtable is waiting for its dump. */
+    public boolean isFrozen() {
+        return heapBytes() > representation.memtable().heapBytes();
+    }
+
     /** Returns the runs that currently hold the content. */
     public List<Run> runs() {
         return runsOf(representation.stack().layers());

@@ -33,9 +33,11 @@ int max(Node node) {
     }
 
     /** Returns the size below which a node is invalid. The halves of a {@link #singleInsertLeaf} are below {@link #min}. */
-int minValid(Node node, boolean onEdge) { return Math.min(min(node, onEdge), node instanceof LeafNode ? singleInsertLeaf() / 2 : inner); }
+    int minValid(Node node, boolean onEdge) {
+        return Math.min(min(node, onEdge), node instanceof LeafNode ? singleInsertLeaf() / 2 : inner);
+    }
 
-/** Returns the number of entries or children below which a removal rebalances a node. */
+    /** Returns the number of entries or children below which a removal rebalances a node. */
     int min(Node node, boolean onEdge) {
         int edgeMinimum = node instanceof LeafNode ? 1 : 2;
         return onEdge ? edgeMinimum : Math.max(edgeMinimum, max(node) / 3);

@@ -1,5 +1,6 @@
 package org.tarndb.txn.recovery;
 
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -30,7 +31,7 @@ record CheckpointProperties(
 
     static CheckpointProperties of(ConfirmedState state) {
         DatabaseVersion version = state.version();
-        Map<Long, Long> rowsCsns = new TreeMap<>();
+        Map<Long, Long> rowsCsns = new LinkedHashMap<>();
         for (TableDef table : version.catalog().tables()) {
             rowsCsns.put(table.id(), version.rowsCsn(table.id()));
         }

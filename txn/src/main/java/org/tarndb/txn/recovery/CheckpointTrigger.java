@@ -1,7 +1,5 @@
 package org.tarndb.txn.recovery;
 
-import org.tarndb.storage.catalog.TableEngine;
-
 /**
  * The policy for starting checkpoints. A checkpoint is due when the journal reaches half the estimated cost of a
  * checkpoint, which keeps disk use below three times the live data for memory tables and twice for LSM tables.
@@ -12,7 +10,7 @@ final class CheckpointTrigger {
     /** The minimum threshold, unless the configured limit is lower. */
     static final long FLOOR_BYTES = 1 << 20;
 
-    /** The minimum threshold of an LSM database while commits keep arriving. Its checkpoints move hot rows to runs. */
+    /** The minimum threshold while commits keep arriving. Each checkpoint costs several syncs, and moves hot rows to runs. */
     static final long BUSY_FLOOR_BYTES = 16 << 20;
 
     private final long limitBytes;
@@ -24,9 +22,10 @@ final class CheckpointTrigger {
     /**
      * @param limitBytes the journal size at which a checkpoint is always due
      * @param checkpointBytes the estimated cost of the next checkpoint
+     * @param postpones whether {@link #BUSY_FLOOR_BYTES} applies
      */
-    CheckpointTrigger(long limitBytes, long checkpointBytes, TableEngine defaultEngine) {
-        this.busyFloorBytes = defaultEngine == TableEngine.LSM ? Math.min(limitBytes, BUSY_FLOOR_BYTES) : 0;
+    CheckpointTrigger(long limitBytes, long checkpointBytes, boolean postpones) {
+        this.busyFloorBytes = postpones ? Math.min(limitBytes, BUSY_FLOOR_BYTES) : 0;
         this.limitBytes = limitBytes;
         onSuccess(checkpointBytes);
     }

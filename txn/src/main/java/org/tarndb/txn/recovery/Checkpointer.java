@@ -12,6 +12,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.HelperThread;
@@ -133,10 +134,9 @@ public final class Checkpointer implements MaintenanceScheduler {
         this.pipeline = pipeline;
         this.maintenance = maintenance;
         this.journal = journal;
-        this.trigger = new CheckpointTrigger(
-                journalBytes,
-                maintenance.checkpointCostBytes(),
-                maintenance.stores().defaultEngine());
+        // The disk use of memory tables, and the length of a replicated log, depend on frequent checkpoints.
+        boolean postpones = maintenance.stores().defaultEngine() == TableEngine.LSM && !pipeline.isReplicated();
+        this.trigger = new CheckpointTrigger(journalBytes, maintenance.checkpointCostBytes(), postpones);
         this.throttle = new WriteThrottle(env, this::retryNow);
         this.timeSlice = new TimeSlice(env, () -> pipeline.tip().csn());
         this.retryNanos = env.clock().nanoTime();

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import org.junit.jupiter.api.Test;
-import org.tarndb.storage.catalog.TableEngine;
 
 class CheckpointTriggerTest {
     private static final long MIB = 1 << 20;
@@ -16,16 +15,16 @@ class CheckpointTriggerTest {
 
     @Test
     void usesHalfOfCheckpointSizeWithinBounds() {
-        assertDueAt(MIB, new CheckpointTrigger(64 * MIB, 0, TableEngine.MEMORY));
-        assertDueAt(MIB, new CheckpointTrigger(64 * MIB, 2 * MIB, TableEngine.MEMORY));
-        assertDueAt(10 * MIB, new CheckpointTrigger(64 * MIB, 20 * MIB, TableEngine.MEMORY));
-        assertDueAt(64 * MIB, new CheckpointTrigger(64 * MIB, 1000 * MIB, TableEngine.MEMORY));
-        assertDueAt(5, new CheckpointTrigger(5, 1000 * MIB, TableEngine.MEMORY));
+        assertDueAt(MIB, new CheckpointTrigger(64 * MIB, 0, false));
+        assertDueAt(MIB, new CheckpointTrigger(64 * MIB, 2 * MIB, false));
+        assertDueAt(10 * MIB, new CheckpointTrigger(64 * MIB, 20 * MIB, false));
+        assertDueAt(64 * MIB, new CheckpointTrigger(64 * MIB, 1000 * MIB, false));
+        assertDueAt(5, new CheckpointTrigger(5, 1000 * MIB, false));
     }
 
     @Test
     void postponesAfterFailureAndResetsAfterSuccess() {
-        CheckpointTrigger trigger = new CheckpointTrigger(64 * MIB, 20 * MIB, TableEngine.MEMORY);
+        CheckpointTrigger trigger = new CheckpointTrigger(64 * MIB, 20 * MIB, false);
         trigger.onFailure(11 * MIB);
         assertDueAt(21 * MIB, trigger);
         trigger.onFailure(22 * MIB);
@@ -35,12 +34,12 @@ class CheckpointTriggerTest {
     }
 
     @Test
-    void postponesTheCheckpointsOfASmallLsmDatabaseUntilItIsQuiet() {
-        CheckpointTrigger trigger = new CheckpointTrigger(64 * MIB, 0, TableEngine.LSM);
+    void postponesTheCheckpointsOfSmallDatabaseUntilItIsQuiet() {
+        CheckpointTrigger trigger = new CheckpointTrigger(64 * MIB, 0, true);
         assertDueAt(16 * MIB, trigger);
         assertFalse(trigger.isDueWhenQuiet(MIB));
         assertTrue(trigger.isDueWhenQuiet(MIB + 1));
-        assertDueAt(5, new CheckpointTrigger(5, 0, TableEngine.LSM));
-        assertDueAt(20 * MIB, new CheckpointTrigger(64 * MIB, 40 * MIB, TableEngine.LSM));
+        assertDueAt(5, new CheckpointTrigger(5, 0, true));
+        assertDueAt(20 * MIB, new CheckpointTrigger(64 * MIB, 40 * MIB, true));
     }
 }

@@ -36,7 +36,10 @@ public final class Accumulators {
      */
     public static Accumulator of(
             AggregateCall call, List<SqlType> inputTypes, Reservation memory, ExecutionContext context) {
-        List<SqlType> types = call.arguments().stream().map(inputTypes::get).toList();
+        List<SqlType> types = new ArrayList<>();
+        for (int argument : call.arguments()) {
+            types.add(inputTypes.get(argument));
+        }
         return switch (call.function()) {
             case COUNT_STAR, COUNT, REGR_COUNT -> new CountAccumulator();
             case SUM, AVG -> SumAccumulator.of(call, types.get(0));

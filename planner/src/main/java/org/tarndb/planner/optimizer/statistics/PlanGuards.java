@@ -27,6 +27,7 @@ import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
@@ -124,8 +125,7 @@ public final class PlanGuards {
     private boolean readsFewRows(Plan plan, Set<Guard> own) {
         if (plan instanceof Limit limit
                 && limit.offset() == null
-                && limit.estimatedRows() <= FEW_ROWS
-                && limit.input().estimatedRows() > FEW_ROWS
+                && fetchesFewRows(limit)
                 && readsOnlyItsResult(limit, false)) {
             return true; // The limit alone bounds the work, as at the head of a queue.
         }
@@ -142,6 +142,13 @@ public final class PlanGuards {
         return !(plan instanceof InvertedScan)
                 && plan.estimatedRows() <= FEW_ROWS
                 && plan.inputs().stream().allMatch(input -> readsFewRows(input, own));
+    }
+
+    private static boolean fetchesFewRows(Limit limit) {
+        CompiledExpr fetch = limit.fetch();
+        return fetch != null && fetch.source() instanceof Literal literal && literal.value() instanceof Long rows
+                ? rows <= FEW_ROWS
+                : limit.estimatedRows() <= FEW_ROWS && limit.input().estimatedRows() > FEW_ROWS;
     }
 
     /** Returns whether no other plan could read fewer rows, or read them much faster, whatever the tables hold. */

@@ -22,8 +22,9 @@ public final class CompareCommand extends BaseCommand {
             names = "--suite",
             split = ",",
             paramLabel = "NAME",
-            description = "Any of ${COMPLETION-CANDIDATES} (default: all but ROUTINES, SEARCH and BULK).")
-    List<Suite> suites = List.copyOf(EnumSet.complementOf(EnumSet.of(Suite.ROUTINES, Suite.SEARCH, Suite.BULK)));
+            description = "Any of ${COMPLETION-CANDIDATES} (default: all but ROUTINES, SEARCH, BULK and SHORT).")
+    List<Suite> suites =
+            List.copyOf(EnumSet.complementOf(EnumSet.of(Suite.ROUTINES, Suite.SEARCH, Suite.BULK, Suite.SHORT)));
 
     @Option(
             names = "--engine",

@@ -32,18 +32,20 @@ enum Suite {
     /** Online builds of inverted indexes, and text and JSON searches, on unsynced files with default caches. */
     SEARCH,
     /** Statements that process a whole table, each run once on synced files with default caches. */
-    BULK;
+    BULK,
+    /** Transfers without a warm-up, a counter beside a large value, and checkpoints of many tables, on unsynced files. */
+    SHORT;
 
     Engine.Storage storage() {
         return switch (this) {
             case MEMORY, PLANNING -> Engine.Storage.MEMORY;
-            case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH -> Engine.Storage.FILE;
+            case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH, SHORT -> Engine.Storage.FILE;
             case SYNC, TPCC_SYNC, BULK -> Engine.Storage.SYNCED_FILE;
         };
     }
 
     int cacheMegabytes(int rows) {
-        if (this == SEARCH || this == BULK) {
+        if (this == SEARCH || this == BULK || this == SHORT) {
             return 0;
         }
         return Math.max(this == PATTERNS ? 250 : 1, Math.min(2000, rows / (this == UNCACHED ? 62_500 : 4_000)));
@@ -56,7 +58,7 @@ enum Suite {
             case TPCC -> engine == Engine.H2 || TPCC_SYNC.includes(engine);
             case TPCC_SYNC, SEARCH, BULK -> engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL;
             case ROUTINES -> engine.isTarn() || engine == Engine.POSTGRESQL;
-            case UNCACHED, PATTERNS -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
+            case UNCACHED, PATTERNS, SHORT -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             default -> engine != Engine.POSTGRESQL;
         };
     }
@@ -74,6 +76,7 @@ enum Suite {
                 case ROUTINES -> workloads.routines();
                 case SEARCH -> new Search(trial, connection).run();
                 case BULK -> new LargeStatements(trial, connection).run();
+                case SHORT -> new ShortWrites(trial, connection).run();
                 case PATTERNS -> Patterns.run(trial);
                 case TPCH -> new Tpch(trial, connection).run();
                 case TPCC -> new Tpcc(trial).run(connection, "file");
