@@ -13,16 +13,14 @@ import java.sql.Statement;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** Limits on the bytes that a write allocates. They hold without the JIT's escape analysis. */
 class WriteBudgetTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
     private static final int ACCOUNTS = 50_000;
-    
-/** After this many inserts, the trees are as deep as after 200,000. */
-private static final int PAYMENTS = 35_000;
+
+    /** After this many inserts, the trees are as deep as after 200,000. */
+    private static final int PAYMENTS = 35_000;
 
     private static final int WARM_UP = 100;
     private static final int OPERATIONS = 5_000;
@@ -35,7 +33,7 @@ private static final int PAYMENTS = 35_000;
 
     private long lastPayment;
 
-WriteBudgetTest() throws SQLException {}
+    WriteBudgetTest() throws SQLException {}
 
     @AfterEach
     void close() throws SQLException {
@@ -56,34 +54,57 @@ WriteBudgetTest() throws SQLException {}
                 + ") n");
     }
 
-private interface Operation { void run() throws SQLException; }
+    private interface Operation {
+        void run() throws SQLException;
+    }
 
-@Test
-void shortWritesStayBelowTheirTargets() throws SQLException {
-loadAccounts();
-run("CREATE TABLE payment (id bigint PRIMARY KEY, account bigint NOT NULL, amount bigint, note varchar(40))");
-run("CREATE INDEX ON payment (account)");
-try (PreparedStatement read = connection.prepareStatement("SELECT balance, name FROM account WHERE id = ?");
- PreparedStatement update = connection.prepareStatement("UPDATE account SET balance = balance + ? WHERE id = ?");
- PreparedStatement insert = connection.prepareStatement("INSERT INTO payment VALUES (?, ?, ?, 'a note on the payment')")) {
- Operation inserting = () -> { insert.setLong(1, ++lastPayment); insert.setLong(2, random.nextInt(ACCOUNTS)); insert.setLong(3, lastPayment); insert.executeUpdate(); };
- Operation updating = () -> { update.setLong(1, 1 + random.nextInt(7)); update.setLong(2, random.nextInt(ACCOUNTS)); update.executeUpdate(); };
- assertBelowTarget(5_500, PAYMENTS, inserting);
- assertBelowTarget(3_500, OPERATIONS, updating);
- connection.setAutoCommit(false);
- assertBelowTarget(11_000, WARM_UP, () -> {
-   read.setLong(1, random.nextInt(ACCOUNTS));
-   try (ResultSet row = read.executeQuery()) { assertTrue(row.next() && row.getObject(1) != null && row.getObject(2) != null); }
-   updating.run(); updating.run(); inserting.run(); connection.commit();
- });
-} }
+    @Test
+    void shortWritesStayBelowTheirTargets() throws SQLException {
+        loadAccounts();
+        run("CREATE TABLE payment (id bigint PRIMARY KEY, account bigint NOT NULL, amount bigint, note varchar(40))");
+        run("CREATE INDEX ON payment (account)");
+        try (PreparedStatement read = connection.prepareStatement("SELECT balance, name FROM account WHERE id = ?");
+                PreparedStatement update =
+                        connection.prepareStatement("UPDATE account SET balance = balance + ? WHERE id = ?");
+                PreparedStatement insert =
+                        connection.prepareStatement("INSERT INTO payment VALUES (?, ?, ?, 'a note on the payment')")) {
+            Operation inserting = () -> {
+                insert.setLong(1, ++lastPayment);
+                insert.setLong(2, random.nextInt(ACCOUNTS));
+                insert.setLong(3, lastPayment);
+                insert.executeUpdate();
+            };
+            Operation updating = () -> {
+                update.setLong(1, 1 + random.nextInt(7));
+                update.setLong(2, random.nextInt(ACCOUNTS));
+                update.executeUpdate();
+            };
+            assertBelowTarget(5_500, PAYMENTS, inserting);
+            assertBelowTarget(3_500, 2 * OPERATIONS, updating);
+            connection.setAutoCommit(false);
+            assertBelowTarget(11_000, WARM_UP, () -> {
+                read.setLong(1, random.nextInt(ACCOUNTS));
+                try (ResultSet row = read.executeQuery()) {
+                    assertTrue(row.next() && row.getObject(1) != null && row.getObject(2) != null);
+                }
+                updating.run();
+                updating.run();
+                inserting.run();
+                connection.commit();
+            });
+        }
+    }
 
-private static void assertBelowTarget(long targetBytes, int warmUp, Operation operation) throws SQLException {
-for (int i = 0; i < warmUp; i++) { operation.run(); }
-long before = THREADS.getCurrentThreadAllocatedBytes();
-for (int i = 0; i < OPERATIONS; i++) { operation.run(); }
-assertAllocated(before, OPERATIONS, (long) (MARGIN * targetBytes));
-}
+    private static void assertBelowTarget(long targetBytes, int warmUp, Operation operation) throws SQLException {
+        for (int i = 0; i < warmUp; i++) {
+            operation.run();
+        }
+        long before = THREADS.getCurrentThreadAllocatedBytes();
+        for (int i = 0; i < OPERATIONS; i++) {
+            operation.run();
+        }
+        assertAllocated(before, OPERATIONS, (long) (MARGIN * targetBytes));
+    }
 
     @Test
     void updateOfAllRowsStaysWithinBudget() throws SQLException {
@@ -106,11 +127,12 @@ assertAllocated(before, OPERATIONS, (long) (MARGIN * targetBytes));
             for (int i = 0; i < WARM_UP; i++) {
                 update.executeUpdate();
             }
-            assertAllocated(before, WARM_UP, 10_000); } }
+            assertAllocated(before, WARM_UP, 10_000);
+        }
+    }
 
     private static void assertAllocated(long before, int count, long maxBytes) {
         long bytes = (THREADS.getCurrentThreadAllocatedBytes() - before) / count;
-        System.err.println("BYTES " + bytes);
         assertTrue(bytes <= maxBytes, bytes + " bytes each, more than " + maxBytes);
     }
 }

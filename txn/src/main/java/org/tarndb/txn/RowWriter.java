@@ -138,7 +138,7 @@ public final class RowWriter {
             foreignKeys().beforeInsert(current, key, row);
         }
         if (current.hasPrimaryKey()) {
-lockNewKey(current, key);
+            lockNewKey(current, key);
         }
         put(current, key, null, filled);
         count(table, Counter.ROWS_INSERTED);
@@ -528,8 +528,10 @@ lockNewKey(current, key);
             nested.beforeWrite(table, key, oldRow);
         }
         StatementValues.Separated separated = statement.values().separate(table, key, oldRow, newRow);
-byte[] stamped = transaction.stamp(table, separated == null ? newRow : separated.row());
-if (!table.filledIndexes().isEmpty()) { stamped = table.layout().withFills(stamped, table.layout().fills(newRow)); }
+        byte[] stamped = transaction.stamp(table, separated == null ? newRow : separated.row());
+        if (!table.filledIndexes().isEmpty()) {
+            stamped = table.layout().withFills(stamped, table.layout().fills(newRow));
+        }
         if (table.fills() != null) {
             stamped = fill(table, stamped, oldRow, statement.cancellation());
         }

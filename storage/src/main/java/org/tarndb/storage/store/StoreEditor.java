@@ -11,15 +11,15 @@ import org.tarndb.storage.tree.TreeEditor;
  */
 public final class StoreEditor {
     /** Copying a path for each of this many changes costs less than a tree editor. */
-private static final int MAX_SINGLE_WRITES = 2;
+    private static final int MAX_SINGLE_WRITES = 2;
 
-private final Representation base;
+    private final Representation base;
     /** The memtable while there is no {@link #editor}, which the first changes do not need. */
     private Tree<byte[]> tree;
 
     private @Nullable TreeEditor<byte[]> editor;
     private int writes;
-private long heapBytes;
+    private long heapBytes;
     private long size;
 
     /** The store with the current contents, or null if there have been changes since it was built. */

@@ -26,9 +26,11 @@ record Fanout(int leaf, int inner) {
     }
 
     /** Returns the size above which a single update splits a leaf. It copies only the values. */
-int singleUpdateLeaf() { return leaf - leaf / 4; }
+    int singleUpdateLeaf() {
+        return leaf - leaf / 4;
+    }
 
-int max(Node node) {
+    int max(Node node) {
         return node instanceof LeafNode ? leaf : inner;
     }
 

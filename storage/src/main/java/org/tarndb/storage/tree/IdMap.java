@@ -12,7 +12,7 @@ public final class IdMap<V> {
     private static final int BITS = 4;
     private static final int MASK = (1 << BITS) - 1;
     private static final Object[] EMPTY_NODE = {};
-private static final IdMap<?> EMPTY = new IdMap<>(EMPTY_NODE, 0);
+    private static final IdMap<?> EMPTY = new IdMap<>(EMPTY_NODE, 0);
 
     /** Nodes have no trailing nulls. */
     private final @Nullable Object[] root;
@@ -25,7 +25,8 @@ private static final IdMap<?> EMPTY = new IdMap<>(EMPTY_NODE, 0);
     }
 
     @SuppressWarnings("unchecked") // The empty map holds no values.
-public static <V> IdMap<V> empty() { return (IdMap<V>) EMPTY;
+    public static <V> IdMap<V> empty() {
+        return (IdMap<V>) EMPTY;
     }
 
     @SuppressWarnings("unchecked") // All stored values have type V.

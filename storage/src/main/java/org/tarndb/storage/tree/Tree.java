@@ -106,9 +106,10 @@ public final class Tree<V> {
                 copy = leaf;
             } else {
                 TreeEditor<V> editor = new TreeEditor<>(this, fanout.singleInsertLeaf());
-if (added == 0) { editor.remove(key); // Inserting it again splits the leaf.
-}
-editor.put(key, value);
+                if (added == 0) {
+                    editor.remove(key); // Inserting it again splits the leaf.
+                }
+                editor.put(key, value);
                 return editor.build();
             }
             if (parent == null) {

@@ -8,6 +8,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.journal.RecordSpool;
@@ -55,7 +56,7 @@ final class ChangesPreparation implements Preparation {
     private final WriteSet allRows;
     private final List<SpilledRows> spilled;
     private final SortSpace sorts;
-    private final Runnable cancellationCheck;
+    private final Cancellation cancellation;
     private final @Nullable RecordSpool spool;
     private final Durability durability;
     private final @Nullable TransactionId id;
@@ -86,7 +87,7 @@ final class ChangesPreparation implements Preparation {
             @Nullable Catalog checkedCatalog) {
         this.allRows = all.writeSet();
         this.sorts = transaction == null ? SortSpace.HEAP : transaction.sorts();
-        this.cancellationCheck = transaction == null ? () -> {} : transaction.abortSignal()::throwIfCancelled;
+        this.cancellation = transaction == null ? Cancellation.never() : transaction.abortSignal();
         this.invertedEntries = weighInvertedIndexes(pipeline.tip(), all);
         this.spool = allRows.isSpilled() ? sorts.newSpool() : null;
         this.changes = spool == null
@@ -104,10 +105,11 @@ final class ChangesPreparation implements Preparation {
         this.id = transaction == null ? null : transaction.id();
 
         for (int i = 0; spool != null && i < allRows.tableCount(); i++) {
-if (allRows.writes(i).hasRuns()) {
-sorts.stores().changeSpace().flatten(allRows.changes(i), cancellationCheck);
+            if (allRows.writes(i).hasRuns()) {
+                sorts.stores().changeSpace().flatten(allRows.changes(i), cancellation::throwIfCancelled);
                 if (!ChangeApplier.isDropped(all, allRows.tableId(i))) {
-                    spilled.add(new SpilledRows(allRows.tableId(i), allRows, true, sorts, cancellationCheck));
+                    spilled.add(
+                            new SpilledRows(allRows.tableId(i), allRows, true, sorts, cancellation::throwIfCancelled));
                 }
             }
         }
@@ -121,7 +123,8 @@ sorts.stores().changeSpace().flatten(allRows.changes(i), cancellationCheck);
             TableDef table = catalog.table(allRows.tableId(i));
             if (table != null && table.hasInvertedIndex()) {
                 long entries = SpilledRows.invertedEntries(table, tip.table(table.id()), allRows.changes(i));
-                SpilledRows.spillIfManyEntries(table, allRows.changes(i), entries, sorts, cancellationCheck);
+                SpilledRows.spillIfManyEntries(
+                        table, allRows.changes(i), entries, sorts, cancellation::throwIfCancelled);
                 total += allRows.changes(i).hasRuns() ? 0 : entries;
             }
         }
@@ -260,7 +263,7 @@ sorts.stores().changeSpace().flatten(allRows.changes(i), cancellationCheck);
 
     private void checkHints(KeyHints hints, IndexEntries index, SortedStore rows, SortedStore written) {
         for (Cursor<byte[]> row = written.cursor(KeyRange.all()); row.next(); ) {
-            cancellationCheck.run();
+            cancellation.throwIfCancelled();
             byte[] key = keyOf(index, row.value());
             if (key == null || !index.mustBeUnique(key) || Arrays.equals(key, keyOf(index, rows.get(row.key())))) {
                 continue;

@@ -105,12 +105,13 @@ final class RowChangeApplier {
     }
 
     private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
-// The fill of an online job precedes the entries that are derived from it.
-boolean onlyFills = !table.entries().isEmpty() && table.layout().sameVersion(oldRow, newRow);
-for (int i = 0; i < table.entries().size(); i++) {
-IndexEntries index = table.entries().get(i);
-if (onlyFills ? index.followsFills() : !index.keepsEntries(oldRow, newRow)) {
-indexes = indexes == NO_INDEXES ? new IndexUpdate[table.entries().size()] : indexes;
+        // The fill of an online job precedes the entries that are derived from it.
+        boolean onlyFills = !table.entries().isEmpty() && table.layout().sameVersion(oldRow, newRow);
+        for (int i = 0; i < table.entries().size(); i++) {
+            IndexEntries index = table.entries().get(i);
+            if (onlyFills ? index.followsFills() : !index.keepsEntries(oldRow, newRow)) {
+                indexes =
+                        indexes == NO_INDEXES ? new IndexUpdate[table.entries().size()] : indexes;
                 IndexUpdate update = indexes[i];
                 if (update == null) {
                     update = new IndexUpdate(index);

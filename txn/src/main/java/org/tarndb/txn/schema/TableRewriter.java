@@ -159,9 +159,12 @@ final class TableRewriter {
             throw DuplicateKeys.primaryKeyViolation(after, key);
         }
         StatementValues.Separated separated = statement.values().separate(after, key, null, row);
-byte[] stored = separated == null ? row : separated.row();
-if (!after.filledIndexes().isEmpty()) { stored = after.withIndexFills(stored, after.layout().fills(row)); }
-statement.putRow(table, key, null, separated == null ? stored : LargeValue.attachAll(stored, separated.added()));
+        byte[] stored = separated == null ? row : separated.row();
+        if (!after.filledIndexes().isEmpty()) {
+            stored = after.withIndexFills(stored, after.layout().fills(row));
+        }
+        statement.putRow(
+                table, key, null, separated == null ? stored : LargeValue.attachAll(stored, separated.added()));
     }
 
     /** Applies the changes on a trial basis, because converted values may collide or make an index expression fail. */

@@ -794,7 +794,11 @@ public final class RunningStatement {
     public void putRow(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] row) {
         if (!transaction.hasBatch()) {
             // Only fills change rows without locking them.
-            TableDef definition = table == unchangedTable && table.jobs().isEmpty() && table.filledIndexes().isEmpty() ? table : null;
+            TableDef definition = table == unchangedTable
+                            && table.jobs().isEmpty()
+                            && table.filledIndexes().isEmpty()
+                    ? table
+                    : null;
             WriteSet changed = changes().writeSet().put(table.id(), key, oldRow, row, definition);
             if (changed != null) {
                 transaction.setChanges(changes().withWriteSet(changed));

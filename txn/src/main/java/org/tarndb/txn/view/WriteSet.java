@@ -289,8 +289,8 @@ public final class WriteSet {
                 batch.put(rowKey, row);
             }
             addedBytes += ENTRY_BYTES + rowKey.length + row.length;
-addedRows += TableWrites.addedRows(oldRow, row);
-isAdoptable &= TableWrites.isAdoptable(oldRow, row);
+            addedRows += TableWrites.addedRows(oldRow, row);
+            isAdoptable &= TableWrites.isAdoptable(oldRow, row);
             return this;
         }
 

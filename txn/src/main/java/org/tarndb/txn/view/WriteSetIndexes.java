@@ -1,11 +1,7 @@
 package org.tarndb.txn.view;
 
-import org.tarndb.storage.tree.IdMap;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
-import java.util.HashMap;
-import java.util.Map;
 import java.util.Objects;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +15,7 @@ import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.IdMap;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.index.SortSpace;
@@ -48,7 +45,7 @@ public final class WriteSetIndexes {
     record ScanState(SortedStore stored, SortedStore changes) {}
 
     @GuardedBy("this")
-private IdMap<DeadRanges<ScanState>> deadRanges = IdMap.empty();
+    private IdMap<DeadRanges<ScanState>> deadRanges = IdMap.empty();
 
     @GuardedBy("lock")
     private IdMap<Cached> cache = IdMap.empty();
@@ -93,9 +90,12 @@ private IdMap<DeadRanges<ScanState>> deadRanges = IdMap.empty();
 
     /** Returns the ranges of a table or an index in which the write set hides all committed rows. */
     synchronized DeadRanges<ScanState> deadRanges(long objectId) {
-DeadRanges<ScanState> ranges = deadRanges.get(objectId);
-if (ranges == null) { ranges = new DeadRanges<>(); deadRanges = deadRanges.with(objectId, ranges); }
-return ranges;
+        DeadRanges<ScanState> ranges = deadRanges.get(objectId);
+        if (ranges == null) {
+            ranges = new DeadRanges<>();
+            deadRanges = deadRanges.with(objectId, ranges);
+        }
+        return ranges;
     }
 
     private Cached cached(IndexEntries index, SortedStore changes, LargeValues values) {

@@ -30,8 +30,14 @@ public final class RowAssembler {
      */
     private static final long MAX_ROW_BYTES = Runtime.getRuntime().maxMemory() / 8;
 
+    /** The columns of the row that is being encoded, including those that an update keeps. */
+    interface NewRow {
+        @Nullable
+        Object newValue(int ordinal);
+    }
+
     final ModifyLayout layout;
-private final TableDef table;
+    private final TableDef table;
     private final ColumnDef[] columns;
     private final String[] labels;
     private final List<ColumnValue> generated;
@@ -49,7 +55,7 @@ private final TableDef table;
         domainChecks.forEach((ordinal, check) -> checks[ordinal] = check);
         this.generated = List.copyOf(generated);
         this.table = table;
-this.layout = new ModifyLayout(table.columns().size());
+        this.layout = new ModifyLayout(table.columns().size());
         // The row checks omit a NOT NULL constraint as soon as a concurrent transaction has validated it.
         List<ColumnDef> defs = table.declaredColumns();
         this.columns = defs.toArray(new ColumnDef[0]);
@@ -139,15 +145,15 @@ this.layout = new ModifyLayout(table.columns().size());
      * Encodes a new row, or the {@link RowLayout#valuesToUpdate} of an old one. Generated columns read the row through
      * {@code input}.
      */
-    byte[] encode(@Nullable Object[] values, byte @Nullable [] oldRow, RowExpr.Input input, EvaluationContext context) {
+    byte[] encode(@Nullable Object[] values, byte @Nullable [] oldRow, NewRow input, EvaluationContext context) {
         for (int i = 0; i < generated.size(); i++) {
-            assign(generated.get(i), input, values, context);
+            assign(generated.get(i), input::newValue, values, context);
         }
         long bytes = 0;
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null && !columns[i].nullable()) {
                 for (int kept = 0; kept < values.length; kept++) {
-                    values[kept] = values[kept] == RowLayout.UNCHANGED ? input.get(kept) : values[kept];
+                    values[kept] = values[kept] == RowLayout.UNCHANGED ? input.newValue(kept) : values[kept];
                 }
                 throw notNullError(table, i, values);
             }

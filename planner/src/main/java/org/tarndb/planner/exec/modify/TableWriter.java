@@ -387,7 +387,7 @@ public final class TableWriter {
     }
 
     private byte[] encode(@Nullable Object[] values) {
-        byte[] row = plan.target().encode(values, current.oldRow, current::newValue, context);
+        byte[] row = plan.target().encode(values, current.oldRow, current, context);
         valueMemory.release(); // The write set accounts for the row.
         return row;
     }
@@ -437,11 +437,11 @@ public final class TableWriter {
     }
 
     /** The input of the plan's expressions. */
-    private static final class CurrentRow implements RowExpr.Input {
+    private static final class CurrentRow implements RowExpr.Input, RowAssembler.NewRow {
         private final TableDef table;
-private final ModifyLayout layout;
-private final RowWriter rows;
-private @Nullable Object[] source = TableModify.NO_COLUMNS;
+        private final ModifyLayout layout;
+        private final RowWriter rows;
+        private @Nullable Object[] source = TableModify.NO_COLUMNS;
         private Action.Kind kind = Action.Kind.INSERT;
         private byte @Nullable [] oldRow;
         private byte @Nullable [] oldKey;
@@ -453,7 +453,7 @@ private @Nullable Object[] source = TableModify.NO_COLUMNS;
         private @Nullable Object @Nullable [] newValues;
 
         CurrentRow(TableDef table, ModifyLayout layout, RowWriter rows) {
-this.layout = layout;
+            this.layout = layout;
             this.table = table;
             this.rows = rows;
         }
@@ -490,8 +490,8 @@ this.layout = layout;
         }
 
         /** Returns a column of the new row. A value that has not been assigned is read from the old row. */
-        @Nullable
-        Object newValue(int ordinal) {
+        @Override
+        public @Nullable Object newValue(int ordinal) {
             Object value = Objects.requireNonNull(newValues)[ordinal];
             return isKept(value) ? rows.read(table, Objects.requireNonNull(oldRow), ordinal) : value;
         }
