@@ -59,7 +59,10 @@ final class FunctionServices implements SessionServices {
     @Override
     public void onTableRead(long tableId) {
         if (session.settings().onlineDdl() != OnlineDdl.OFF) {
-            ReadView view = session.transaction().view();
+            SessionTransaction transaction = session.transaction();
+            ReadView view = transaction.commitsEachStatement()
+                    ? transaction.view()
+                    : transaction.current().view();
             TableDef table = view.catalog().table(tableId);
             if (table != null) {
                 view.table(table); // The view reports it to the migration guard.
