@@ -93,6 +93,15 @@ CREATE FUNCTION fresh(n bigint) RETURNS bigint IMMUTABLE RETURN n;
 CREATE INDEX ON t (fresh(m));
 --> ERROR 0A000
 ROLLBACK;
+SET online_ddl = prefer;
+CREATE FUNCTION fresh(n bigint) RETURNS bigint IMMUTABLE RETURN n;
+BEGIN;
+CREATE UNIQUE INDEX replaced ON t (fresh(m));
+CREATE OR REPLACE FUNCTION fresh(n bigint) RETURNS bigint IMMUTABLE RETURN abs(n);
+COMMIT;
+INSERT INTO t (id, m) VALUES (1, -50);
+--> ERROR 23505
+DROP FUNCTION fresh CASCADE;
 RESET online_ddl;
 CHECK TABLE t;
 --> OK|by_chance|47|unique index

@@ -145,6 +145,24 @@ class DumpAndBackupTest {
     }
 
     @Test
+    void dumpRebuildsIndexOnFunctions() {
+        csv("""
+                CREATE SCHEMA s;
+                SET search_path = s;
+                CREATE TABLE zone AS SELECT 10 AS size;
+                CREATE FUNCTION zone_of(n int) RETURNS int LANGUAGE sql STABLE AS 'SELECT n / size FROM zone';
+                CREATE FUNCTION key_of(n int) RETURNS int LANGUAGE plpgsql IMMUTABLE AS 'BEGIN RETURN zone_of(n); END';
+                CREATE TABLE a AS SELECT 11 AS n;
+                CREATE UNIQUE INDEX ON a (key_of(n))""", path("a"));
+        assertEquals(
+                "n\n21\n",
+                csv(
+                        dump(new StringWriter(), path("a"))
+                                + "SET search_path = s; INSERT INTO a VALUES (12), (21) ON CONFLICT DO NOTHING RETURNING n",
+                        path("b")));
+    }
+
+    @Test
     void dumpReadsOneSnapshot() {
         csv(
                 "CREATE TABLE a (n int); CREATE TABLE b (n int); INSERT INTO a VALUES (1); INSERT INTO b VALUES (1)",

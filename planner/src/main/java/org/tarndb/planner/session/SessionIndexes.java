@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
 import org.tarndb.planner.constraint.IndexFunctions;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEvaluator;
+import org.tarndb.storage.catalog.IndexFill;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
@@ -21,6 +23,11 @@ import org.tarndb.txn.view.ReadView;
 final class SessionIndexes {
     private final DefaultSession session;
     private final IndexFunctions functions = new IndexFunctions();
+
+    // The settings of the last fill that differ from the session's. Formatting them for each row would be slow.
+    private @Nullable IndexFill comparedFill;
+    private @Nullable SessionInfo comparedSession;
+    private Map<String, String> overrides = Map.of();
 
     SessionIndexes(DefaultSession session) {
         this.session = session;
@@ -43,10 +50,7 @@ final class SessionIndexes {
     /** Keeps the owner's functions from acting with the privileges or in the session of another user. */
     private @Nullable Object @Nullable [] evaluateAsOwner(TableDef table, IndexDef index, byte[] row) {
         Map<String, String> settings =
-                new HashMap<>(Objects.requireNonNull(index.shape().fill()).settings());
-        settings.entrySet()
-                .removeIf(
-                        setting -> setting.getValue().equals(session.settings().get(setting.getKey())));
+                overridesOf(Objects.requireNonNull(index.shape().fill()));
         Catalog catalog = session.transaction().latestCatalog();
         StatementContext context = session.executor().currentContext();
         ReadView view = context.view();
@@ -60,6 +64,18 @@ final class SessionIndexes {
                         owner,
                         () -> session.routines().runAs(null, settings, () -> result.add(evaluate(table, index, row))));
         return result.get(0);
+    }
+
+    @SuppressWarnings("ReferenceEquality") // A miss only repeats the comparison.
+    private Map<String, String> overridesOf(IndexFill fill) {
+        SessionSettings settings = session.settings();
+        if (fill != comparedFill || settings.info() != comparedSession) {
+            overrides = new HashMap<>(fill.settings());
+            overrides.entrySet().removeIf(setting -> setting.getValue().equals(settings.get(setting.getKey())));
+            comparedFill = fill;
+            comparedSession = settings.info();
+        }
+        return overrides;
     }
 
     /** An evaluator for jobs and commits, which opens a read-only session for its first row. */
@@ -81,13 +97,13 @@ final class SessionIndexes {
                 session.transaction().current();
                 session.transaction().setModes(null, true); // This rejects only the writes of nested statements.
             }
-            SessionIndexes indexes = session.indexes();
+            DefaultSession own = session;
             List<@Nullable Object @Nullable []> result = new ArrayList<>(1);
-            session.executor()
-                    .runInternal(
-                            "evaluate index " + index.name(),
-                            cancellation,
-                            scope -> result.add(0, indexes.evaluateAsOwner(table, index, row)));
+            session.executor().runInternal("evaluate index " + index.name(), cancellation, scope -> {
+                result.add(0, own.indexes().evaluateAsOwner(table, index, row));
+                // An exception handler must not turn a shutdown into a result.
+                own.executor().currentContext().cancellation().throwIfCancelled();
+            });
             return result.get(0);
         }
 

@@ -4,7 +4,6 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.KeyRange;
@@ -18,6 +17,7 @@ import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.VersionReadView;
 
 /** A blocking index build within a transaction. The table must have no other writers or pending commits. */
 final class BlockingIndexBuild {
@@ -79,8 +79,7 @@ final class BlockingIndexBuild {
     /** Writes every row with its fills and its old stamp. The commit derives the entries from these changes. */
     private void fillRows(TableDef filled) {
         if (statement.isStale(filled, tip)) { // The write set would add newer rows to the read snapshot.
-            throw new TarnException(
-                    ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update");
+            throw VersionReadView.staleTableError(filled);
         }
         transaction.advanceReadVersion(tip);
         transaction.beforeRowChange();

@@ -110,7 +110,7 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
                     ddl.latestAuthorizer().requireOwner(table); // An error of the build can reveal a row.
                     ddl.schema().lock(table);
                     IndexDef current = ddl.current(table).index(index.index().id());
-                    if (current != null && !current.isActive()) {
+                    if (current != null && (index.isTask() || !current.isActive())) {
                         throw new TarnException(
                                 ErrorCode.OBJECT_IN_USE, "index \"" + current.name() + "\" is being built");
                     } else if (current != null) {
