@@ -363,6 +363,16 @@ public sealed class IndexEntries permits TaskEntries {
         }
     }
 
+    /**
+     * Returns the key of the entry that a replaced row has, or null. The result is unspecified if a build has not reached
+     * the row, unless the index is unique.
+     *
+     * @param indexed whether the index has accepted the row, so that its expressions must not fail
+     */
+    public byte @Nullable [] oldKey(byte[] row, boolean indexed) {
+        return indexed ? key(row) : keyIfComputable(row);
+    }
+
     /** Returns whether keys depend on the {@linkplain RowConversion#fill fills} of a job, or on an {@link IndexFill}. */
     public boolean usesFills() {
         return fillId != 0;
@@ -422,7 +432,7 @@ public sealed class IndexEntries permits TaskEntries {
         return layout.encode(values);
     }
 
-    /** Returns whether two versions of a row have equal included columns. */
+    /** Returns true if two versions of a row certainly have equal included columns. */
     public boolean haveSameValue(byte[] before, byte[] after, byte[] rowKey) {
         return !hasValues() || Arrays.equals(value(before, rowKey), value(after, rowKey));
     }

@@ -123,6 +123,18 @@ final class TaskEntries extends IndexEntries {
         return key != null && rekeyed ? join(key, target.keyCodec().keyOf(target.layout(), converted)) : key;
     }
 
+    /** Saves converting the old row, whose content does not affect the key of a copy or a check. */
+    @Override
+    public byte @Nullable [] oldKey(byte[] row, boolean indexed) {
+        return kind == Kind.CHECK ? null : kind == Kind.COPY && !rekeyed ? NO_KEY : super.oldKey(row, indexed);
+    }
+
+    /** Returns false for a copy, because writing a row again is cheaper than converting its old version. */
+    @Override
+    public boolean haveSameValue(byte[] before, byte[] after, byte[] rowKey) {
+        return kind != Kind.COPY && super.haveSameValue(before, after, rowKey);
+    }
+
     @Override
     public void forEachKey(byte[] row, Consumer<KeyWriter> action) {
         byte[] converted = conversion.convert(row);

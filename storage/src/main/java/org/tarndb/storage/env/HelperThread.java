@@ -1,8 +1,5 @@
 package org.tarndb.storage.env;
 
-import java.lang.invoke.MethodHandle;
-import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -16,13 +13,9 @@ public final class HelperThread {
     private static final long ACTIVITY_WINDOW_MICROS = TimeUnit.NANOSECONDS.toMicros(TimeSlice.ACTIVITY_WINDOW_NANOS);
 
     private static final double SATURATED_LOAD = 0.95;
-    private static final MethodHandle RUN = findRun();
 
     private final @Nullable Env env;
     private final LongSupplier lastCommitMicros;
-
-    /** Not a constant, so the JIT compiler cannot inline through it. */
-    private final MethodHandle run = RUN;
 
     private Threads.@Nullable Handle thread;
     private @Nullable Throwable failure;
@@ -36,14 +29,6 @@ public final class HelperThread {
     public HelperThread(@Nullable Env env, LongSupplier lastCommitMicros) {
         this.env = env;
         this.lastCommitMicros = lastCommitMicros;
-    }
-
-    private static MethodHandle findRun() {
-        try {
-            return MethodHandles.publicLookup().findVirtual(Runnable.class, "run", MethodType.methodType(void.class));
-        } catch (ReflectiveOperationException e) {
-            throw new LinkageError(e.getMessage(), e);
-        }
     }
 
     /** Returns whether a processor has time to spare, and the writers either are idle or have enough others. */
@@ -72,23 +57,20 @@ public final class HelperThread {
         run(task);
     }
 
-    /**
-     * Calls {@link #join}, and runs a task in the calling thread. The JIT compiler treats the task as a separate unit.
-     * JDK 17 would otherwise inline it into the caller's innermost loop, and take as long to compile that as a million
-     * rows take to write.
-     */
+    /** Calls {@link #join}, and runs a task in the calling thread. */
     public void run(Runnable task) {
         join();
-        runAndRecord(task);
+        NotInlined.get(() -> runAndRecord(task));
         join();
     }
 
-    private void runAndRecord(Runnable task) {
+    private HelperThread runAndRecord(Runnable task) {
         try {
-            run.invokeExact(task);
-        } catch (Throwable e) {
+            task.run();
+        } catch (RuntimeException | Error e) {
             failure = e;
         }
+        return this;
     }
 
     /** Waits for the task, and throws its exception. After a failure, every later call throws it again. */

@@ -32,7 +32,7 @@ final class EntryBatch {
     }
 
     void clear() {
-        Arrays.fill(values, 0, size, Run.NO_VALUE);
+        values = new byte[Math.min(values.length, 2 * size + 1)][];
         size = 0;
         heapBytes = 0;
     }

@@ -2,6 +2,7 @@ package org.tarndb.storage.run;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.error.TarnException;
 
 /** A buffer that saves a scan most of its system calls once it has read several adjacent pages. Not thread-safe. */
@@ -24,8 +25,8 @@ final class ReadAhead {
                 return null;
             }
             try {
-                buffer = run.directory.read(
-                        run.file, page.offset(), (int) Math.min(BUFFER_BYTES, run.sizeBytes() - page.offset()));
+                int length = (int) Math.min(BUFFER_BYTES, run.sizeBytes() - page.offset());
+                buffer = NotInlined.get(() -> run.directory.read(run.file, page.offset(), length));
             } catch (TarnException e) {
                 streak = 0;
                 return null; // Damage to a later page must not fail this one.

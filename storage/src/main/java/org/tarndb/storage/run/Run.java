@@ -10,6 +10,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteReader;
@@ -264,7 +265,7 @@ public final class Run {
     }
 
     private Block readBlock(PageHandle handle, int handlesPerEntry, @Nullable ReadAhead ahead) {
-        return new Block(readPage(handle, ahead), handlesPerEntry);
+        return NotInlined.get(() -> new Block(readPage(handle, ahead), handlesPerEntry));
     }
 
     private byte[] readPage(PageHandle handle, @Nullable ReadAhead ahead) {

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
@@ -41,6 +42,7 @@ public final class RunDirectory {
     final LongAdder cacheMisses = new LongAdder();
     final LongAdder blockReads = new LongAdder();
     final LongAdder writtenBytes = new LongAdder();
+    final AtomicBoolean helperTaken = new AtomicBoolean();
     volatile boolean hasReadErrors;
 
     private final FileSystem files;

@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.env.HelperThread;
+import org.tarndb.storage.env.NotInlined;
 
 /**
  * A writer that splits sorted entries into runs of bounded size. It collects them in batches, which a second thread
@@ -25,7 +26,7 @@ public final class RunWriter implements AutoCloseable {
     private final LongSupplier targetBytes;
     private final HelperThread helper;
     private EntryBatch batch = new EntryBatch();
-    private int batchLimitBytes = BATCH_BYTES;
+    private boolean usesHelper;
 
     // These belong to the helper while it has a task.
     private EntryBatch submitted = new EntryBatch();
@@ -54,9 +55,20 @@ public final class RunWriter implements AutoCloseable {
      */
     public void add(byte[] key, int start, int end, byte[] value) {
         batch.add(key, start, end, value == tombstone ? Run.TOMBSTONE : value);
-        if (batch.heapBytes >= batchLimitBytes) {
-            submit(batchLimitBytes == HELPER_BATCH_BYTES);
-            batchLimitBytes = helper.isAvailable() ? HELPER_BATCH_BYTES : BATCH_BYTES;
+        if (batch.heapBytes >= (usesHelper ? HELPER_BATCH_BYTES : BATCH_BYTES)) {
+            boolean isAvailable = NotInlined.get(helper::isAvailable);
+            submit(usesHelper && isAvailable);
+            setUsesHelper(isAvailable);
+        }
+    }
+
+    /** Only one writer of a database at a time gets a helper, which bounds the threads and the large batches. */
+    private void setUsesHelper(boolean wanted) {
+        if (wanted && !usesHelper) {
+            usesHelper = directory.helperTaken.compareAndSet(false, true);
+        } else if (!wanted && usesHelper) {
+            usesHelper = false;
+            directory.helperTaken.set(false);
         }
     }
 
@@ -104,6 +116,7 @@ public final class RunWriter implements AutoCloseable {
     /** Ends the current run, so that the next entry starts a new one. */
     public void endRun() {
         submit(false);
+        setUsesHelper(false);
         finishCurrent();
     }
 
@@ -124,6 +137,7 @@ public final class RunWriter implements AutoCloseable {
     @Override
     public void close() {
         helper.awaitEnd();
+        setUsesHelper(false);
         finished.forEach(run -> directory.delete(run.file));
         finished.clear();
         RunFileWriter unfinished = current;

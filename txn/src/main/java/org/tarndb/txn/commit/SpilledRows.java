@@ -256,20 +256,23 @@ final class SpilledRows {
             BiFunction<byte[], EntryChange, EntryChange> adjustment) {
         AscendingLookup oldRows = oldRows(before.rows());
         boolean checksKeys = checksUniqueness && index.index().unique();
+        // The layer of written keys compares the rows beyond the cursor with each other.
+        boolean checksAllRows = checksKeys && index.endsWithRowKey() && !existing.isEmpty();
         try (EntryChangeSorter sorter = new EntryChangeSorter(index, changes.size(), sorts, cancellationCheck)) {
             for (Cursor<byte[]> rows = changes.uncachedCursor(KeyRange.all()); rows.next(); ) {
                 cancellationCheck.run();
                 byte[] row = rows.value();
+                boolean isNeeded = checksAllRows || cursor.covers(rows.key());
                 EntryChange.forEach(
                         index,
                         before.largeValues(),
                         rows.key(),
-                        oldRows.find(rows),
+                        isNeeded ? oldRows.find(rows) : null,
                         row == WriteSet.DELETED ? null : row,
                         false,
                         !checksUniqueness,
                         change -> {
-                            if ((checksKeys && index.endsWithRowKey()) || cursor.covers(rows.key())) {
+                            if (isNeeded) {
                                 sorter.add(rows.key(), adjustment.apply(rows.key(), change));
                             }
                         });

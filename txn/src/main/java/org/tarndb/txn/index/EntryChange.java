@@ -66,7 +66,7 @@ public record EntryChange(byte @Nullable [] removedKey, byte @Nullable [] writte
             boolean skipsLost) {
         byte[] oldRow = attach(index, values, before, skipsLost);
         byte[] newRow = attach(index, values, after, skipsLost);
-        byte[] oldKey = oldRow == null ? null : indexed ? index.key(oldRow) : index.keyIfComputable(oldRow);
+        byte[] oldKey = oldRow == null ? null : index.oldKey(oldRow, indexed);
         byte[] newKey = newRow == null ? null : index.keyForWrite(rowKey, newRow);
         if (newRow == null || newKey == null) {
             return oldKey == null ? null : new EntryChange(oldKey, null, IndexEntries.NO_VALUE, false);

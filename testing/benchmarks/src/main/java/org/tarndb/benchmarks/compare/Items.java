@@ -24,9 +24,13 @@ final class Items {
 
     /** Creates the table with the keys from 0 to {@code rows - 1}. */
     static void load(Target target, long rows) throws SQLException {
+        load(target, rows, BATCH_SIZE);
+    }
+
+    static void load(Target target, long rows, int batchSize) throws SQLException {
         target.execute("CREATE TABLE item (id " + target.keyType() + " PRIMARY KEY, code VARCHAR(16) NOT NULL,"
                 + " category INTEGER NOT NULL, amount BIGINT NOT NULL, note VARCHAR(80) NOT NULL)");
-        try (Loader loader = new Loader(target, "item", 5)) {
+        try (Loader loader = new Loader(target, "item", 5, batchSize)) {
             for (long id = 0; id < rows; id++) {
                 loader.add(row(id));
             }

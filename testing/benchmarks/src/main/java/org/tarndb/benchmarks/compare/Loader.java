@@ -20,9 +20,15 @@ final class Loader implements AutoCloseable {
     private final PreparedStatement insert;
     private final StringBuilder lines = new StringBuilder();
     private final boolean useCopy;
+    private final int batchSize;
     private int pending;
 
     Loader(Target target, String table, int columns) throws SQLException {
+        this(target, table, columns, Items.BATCH_SIZE);
+    }
+
+    Loader(Target target, String table, int columns, int batchSize) throws SQLException {
+        this.batchSize = batchSize;
         this.target = target;
         this.table = table;
         useCopy = target.url().startsWith("jdbc:duckdb:");
@@ -44,7 +50,7 @@ final class Loader implements AutoCloseable {
             bind(insert, row);
             insert.addBatch();
         }
-        if (++pending == (useCopy ? 500_000 : Items.BATCH_SIZE)) {
+        if (++pending == (useCopy ? 500_000 : batchSize)) {
             flush();
         }
     }
