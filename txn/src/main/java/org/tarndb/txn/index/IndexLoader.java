@@ -313,16 +313,7 @@ public final class IndexLoader implements AutoCloseable {
     }
 
     /**
-     * Builds a tree of the entries without checking uniqueness. Call either this method or {@link #mergeInto}, once.
-     *
-     * @throws TarnException DISK_FULL, IO_ERROR, or the cancellation error
-     */
-    public SortedStore build() {
-        return Objects.requireNonNull(mergeInto(SortedStore.empty(), false));
-    }
-
-    /**
-     * Adds the entries to an existing store. A tree is rebuilt, whereas runs are kept and new ones are added.
+     * Adds the entries to an existing store. A tree is rebuilt, whereas runs are kept and new ones are added. Call once.
      *
      * @param existing a tree that contains none of the new entries
      * @return the merged tree, or null if uniqueness is violated; see {@link #duplicate}

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -109,7 +110,7 @@ class StepCommitTest {
                 1 << 20,
                 RowGate.reporting(read -> {}),
                 () -> {})) {
-            return scan.loaders().get(0).build();
+            return Objects.requireNonNull(scan.loaders().get(0).mergeInto(SortedStore.empty(), false));
         }
     }
 
