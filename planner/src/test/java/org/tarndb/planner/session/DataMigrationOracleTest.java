@@ -66,8 +66,9 @@ class DataMigrationOracleTest {
         long first = Long.getLong("seed", 0);
         LongStream seeds = LongStream.range(first, first + Integer.getInteger("schedules", count));
         // In seed 13476, a writer violates a foreign key whose prepared commit then rolls back. In 18584, one restarts
-        // and needs a sequence that is not confirmed yet.
-        for (long seed : LongStream.concat(seeds, LongStream.of(13476, 18584)).toArray()) {
+        // and needs a sequence that is not confirmed yet. In 100432, a trigger needs such a table.
+        for (long seed :
+                LongStream.concat(seeds, LongStream.of(13476, 18584, 100432)).toArray()) {
             Random random = new Random(new Random(seed).nextLong());
             String setting = SETTINGS.get(Math.floorMod(seed, SETTINGS.size()));
             DataMigrationWorkload workload =

@@ -12,6 +12,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -22,7 +23,9 @@ import org.tarndb.storage.catalog.TriggerDef.Event;
 import org.tarndb.storage.catalog.TriggerDef.Timing;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.sort.SpillQueue;
+import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.statement.TriggerEvaluator;
 import org.tarndb.txn.statement.TriggerEvaluator.Call;
 
@@ -260,13 +263,13 @@ public final class StatementTriggers {
         }
 
         private boolean test(TriggerDef trigger, IntFunction<@Nullable Object> values) {
-            return trigger.condition() == null || evaluator.test(statement.catalog(), relation, trigger, values);
+            return trigger.condition() == null || evaluator.test(catalogForCall(), relation, trigger, values);
         }
 
         private @Nullable Object @Nullable [] callNow(
                 TriggerDef trigger, @Nullable Object @Nullable [] oldRow, @Nullable Object @Nullable [] newRow) {
             return evaluator.call(
-                    statement.catalog(),
+                    catalogForCall(),
                     new Call(relation, trigger, event, oldRow, newRow, List.of(), List.of(), userId != null, assigned));
         }
 
@@ -320,9 +323,9 @@ public final class StatementTriggers {
                             false,
                             Set.of());
                     if (userId == null) {
-                        evaluator.call(statement.catalog(), call);
+                        evaluator.call(catalogForCall(), call);
                     } else {
-                        evaluator.runAs(userId, () -> evaluator.call(statement.catalog(), call));
+                        evaluator.runAs(userId, () -> evaluator.call(catalogForCall(), call));
                     }
                 }
             });
@@ -345,5 +348,15 @@ public final class StatementTriggers {
                 };
             };
         }
+    }
+
+    /** Returns the catalog that defines the functions, and makes their statements see the objects in it. */
+    private Catalog catalogForCall() {
+        TransactionState transaction = statement.transaction();
+        DatabaseVersion tip = statement.tip();
+        if (tip.catalog() != transaction.newestToRead().catalog()) {
+            transaction.advanceReadVersion(tip);
+        }
+        return transaction.withOwnChanges(tip.catalog());
     }
 }
