@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyWriter;
@@ -42,6 +43,10 @@ public sealed class IndexEntries permits TaskEntries {
     private final boolean isComputed;
     private final boolean isInverted;
     private final long fillId;
+
+    /** The columns that the index {@link #reads}, once an update has needed them. */
+    private volatile int @Nullable [] readOrdinals;
+
     private final @Nullable RowLayout fillLayout;
     /** Compiled lazily, so that a catalog can be loaded without an expression compiler. */
     private volatile @Nullable ComputedKey computed;
@@ -287,8 +292,15 @@ public sealed class IndexEntries permits TaskEntries {
         if (before == null || after == null || isTask()) {
             return false;
         }
-        for (int i = 0; i < table.columns().size(); i++) {
-            if (reads(i) && !table.layout().sameValue(before, after, i)) {
+        int[] ordinals = readOrdinals;
+        if (ordinals == null) {
+            ordinals = IntStream.range(0, table.columns().size())
+                    .filter(this::reads)
+                    .toArray();
+            readOrdinals = ordinals;
+        }
+        for (int ordinal : ordinals) {
+            if (!table.layout().sameValue(before, after, ordinal)) {
                 return false;
             }
         }

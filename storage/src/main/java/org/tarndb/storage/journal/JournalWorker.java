@@ -287,7 +287,7 @@ final class JournalWorker {
             return;
         }
         SegmentWriter segment = segments.current();
-        if (segment != null && segments.holdsOnlyUpTo(csn)) {
+        if (segment != null && segments.isWorthReplacing(csn)) {
             force(segment); // Unlike a failed deletion, a failed force is fatal.
             segments.completeCurrent(segment);
         }

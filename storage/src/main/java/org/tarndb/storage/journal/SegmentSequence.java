@@ -17,6 +17,12 @@ final class SegmentSequence implements AutoCloseable {
     private static final int REWRITE_BYTES = 1 << 20;
     private static final long MAX_RELEASED_BYTES = 256 << 10;
 
+    /** A released segment of up to this size stays open. */
+    private static final long MAX_KEPT_BYTES = 64 << 10;
+
+    /** With smaller segments, those bytes would bring the next checkpoint noticeably closer. */
+    private static final long MIN_KEEPING_BYTES = 16 * MAX_KEPT_BYTES;
+
     private final Env env;
     private final FileSystem files;
     private final Path directory;
@@ -213,9 +219,11 @@ final class SegmentSequence implements AutoCloseable {
         }
     }
 
-    /** Returns whether a segment is open and contains no record after {@code csn}. */
-    boolean holdsOnlyUpTo(long csn) {
-        return current != null && current.lastCsn() <= csn;
+    /** Returns whether the open segment has no record after {@code csn}, and is worth the syncs that replace it. */
+    boolean isWorthReplacing(long csn) {
+        return current != null
+                && current.lastCsn() <= csn
+                && (segmentBytes < MIN_KEEPING_BYTES || current.size() > MAX_KEPT_BYTES);
     }
 
     /**
