@@ -116,10 +116,10 @@ class DiffTest {
     void updateVisitsOnlyItsPath() {
         for (int i = 0; i < ENTRIES; i += 397) {
             // The first update splits a full leaf, and possibly its ancestors.
-Tree<Object> split = LARGE.put(id(2L * i), "new");
-assertTrue(nodesOpened(LARGE, split, KeyRange.all(), 1) <= 4L * HEIGHT);
-Tree<Object> changed = split.put(id(2L * i), "newer");
-assertEquals(2L * (split.root().level() + 1), nodesOpened(split, changed, KeyRange.all(), 1));
+            Tree<Object> split = LARGE.put(id(2L * i), "new");
+            assertTrue(nodesOpened(LARGE, split, KeyRange.all(), 1) <= 4L * HEIGHT);
+            Tree<Object> changed = split.put(id(2L * i), "newer");
+            assertEquals(2L * (split.root().level() + 1), nodesOpened(split, changed, KeyRange.all(), 1));
         }
     }
 
