@@ -55,3 +55,33 @@ INSERT INTO own2 DEFAULT VALUES;
 --> COUNT 1
 TABLE own2;
 --> own2
+
+-- A view or routine can name an index, and ON CONFLICT follows the name of its constraint.
+CREATE SCHEMA ix;
+CREATE TABLE keyed (a int PRIMARY KEY, b int CONSTRAINT once UNIQUE);
+CREATE INDEX by_sum ON keyed ((a + b));
+CREATE VIEW indexes AS SELECT 'keyed_pkey'::regclass::text AS k, 'by_sum'::regclass::text AS i, pg_relation_size('by_sum') >= 0 AS s;
+CREATE PROCEDURE put(n int) BEGIN ATOMIC INSERT INTO keyed VALUES (n, 1) ON CONFLICT ON CONSTRAINT once DO NOTHING; END;
+ALTER INDEX by_sum RENAME TO "By sum";
+ALTER TABLE keyed RENAME CONSTRAINT keyed_pkey TO first;
+ALTER TABLE keyed RENAME CONSTRAINT once TO twice;
+ALTER TABLE keyed SET SCHEMA ix;
+REINDEX TABLE ix.keyed;
+-- @reopen
+CALL put(1);
+CALL put(2);
+TABLE ix.keyed;
+--> 1|1
+TABLE indexes;
+--> ix.first|ix."By sum"|true
+SELECT pg_get_viewdef('indexes'), pg_get_functiondef('put'::regproc);
+-->  SELECT ('ix.first'::regclass)::text AS k,\n    ('ix."By sum"'::regclass)::text AS i,\n    (pg_relation_size('ix."By sum"'::regclass) >= 0) AS s;|CREATE OR REPLACE PROCEDURE public.put(IN n integer)\n LANGUAGE sql\nBEGIN ATOMIC\n INSERT INTO ix.keyed (a, b)\n   VALUES (put.n, 1) ON CONFLICT ON CONSTRAINT twice DO NOTHING;\nEND\n
+DROP INDEX ix."By sum";
+--> ERROR 2BP01
+ALTER TABLE ix.keyed DROP CONSTRAINT twice;
+--> ERROR 2BP01
+ALTER TABLE ix.keyed DROP CONSTRAINT first;
+--> ERROR 2BP01
+DROP INDEX ix."By sum" CASCADE;
+TABLE indexes;
+--> ERROR 42P01

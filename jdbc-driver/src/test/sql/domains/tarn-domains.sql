@@ -22,11 +22,11 @@ CREATE TABLE lasting (a int PRIMARY KEY);
 ALTER TABLE lasting ALTER a TYPE brief;
 --> ERROR 0A000
 
--- Stored SQL cannot follow the rename of an index or schema.
+-- The expressions of a table cannot name an index.
 CREATE SCHEMA movable;
-CREATE VIEW names AS SELECT 'lasting_pkey'::regclass::text;
+CREATE TABLE names (i text DEFAULT 'lasting_pkey'::regclass::text);
 --> ERROR 0A000
-CREATE VIEW names AS SELECT pg_relation_size('lasting_pkey');
+CREATE TABLE names (n bigint DEFAULT pg_relation_size('lasting_pkey'));
 --> ERROR 0A000
 CREATE VIEW names AS SELECT 'lasting_pkey'::text::regclass::text AS i, 'movable'::text::regnamespace::text AS s, 'pg_class'::regclass::text AS c;
 TABLE names;

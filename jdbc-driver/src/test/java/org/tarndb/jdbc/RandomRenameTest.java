@@ -45,7 +45,8 @@ class RandomRenameTest {
             CREATE TYPE c AS (x int, y e)
             CREATE SEQUENCE q
             CREATE TABLE t (spare int, a int, b int, m e, r c)
-            CREATE TABLE u (a int, spare int, d int)
+            CREATE TABLE u (a int, spare int, d int CONSTRAINT k UNIQUE)
+            CREATE DOMAIN o AS int CHECK (VALUE > 0)
             CREATE FUNCTION f(p int) RETURNS int IMMUTABLE RETURN f.p + 1
             CREATE FUNCTION g(p text) RETURNS int IMMUTABLE RETURN length(p)
             CREATE FUNCTION h() RETURNS SETOF c BEGIN ATOMIC SELECT r FROM t ORDER BY a; END
@@ -71,6 +72,7 @@ class RandomRenameTest {
             CREATE VIEW v# AS SELECT * FROM ROWS FROM ({f}(1), {h}(), {g}('a'::text)) WITH ORDINALITY
             CREATE VIEW v# AS SELECT {t.a} FROM {t} WHERE {t.m} = ANY ('{{'lo}}') OR {t.r} = '(6,{'lo})'::{c}
             CREATE VIEW v# AS SELECT '{'t}'::regclass AS k, '{'e}[]'::regtype AS l, '{'s}'::regnamespace AS m
+            CREATE VIEW v# AS SELECT '{'f}(int)'::regprocedure AS k, {u.d}::{o} AS l, '{'k}'::regclass AS m FROM {u}
             CREATE MATERIALIZED VIEW v# AS SELECT {t.m}, sum({f}({t.b})) FROM {t} GROUP BY {t.m}
             CREATE FUNCTION r#(p int) RETURNS bigint BEGIN ATOMIC SELECT sum({u.d} + p) FROM {u}; END
             CREATE FUNCTION r#(k int, l {c} = '(1,{'hi})') RETURNS text RETURN {f}(l.{c.x}) || (l).{c.y}::text
@@ -87,6 +89,7 @@ class RandomRenameTest {
     private static final List<String> CHANGES = """
             ALTER TABLE {t} ADD ? int
             ALTER TABLE {u} ADD ? int DEFAULT 9
+            ALTER TYPE {e} ADD VALUE IF NOT EXISTS 'mid' BEFORE '{'hi}'
             ALTER TABLE {t} DROP spare
             ALTER TABLE {u} DROP spare
             ALTER TABLE {t} ALTER {t.b} TYPE bigint
@@ -158,12 +161,15 @@ class RandomRenameTest {
                         "TYPE {e}",
                         "TYPE {c}",
                         "SEQUENCE {q}",
+                        "DOMAIN {o}",
+                        "INDEX {k}",
                         "FUNCTION {f}(int)",
                         "FUNCTION {g}(text)",
                         "FUNCTION {h}()"),
                 random);
         String key = object.replaceAll(".*\\{|}.*", "");
-        name = key.equals("q") ? "q" + random.nextInt(3) : name; // In Tarn, a type cannot have the name of a sequence.
+        // In Tarn, a type cannot have the name of a sequence or an index.
+        name = key.matches("[qk]") ? key + random.nextInt(3) : name;
         String sql = "ALTER " + object + " RENAME TO " + name;
         switch (random.nextInt(10)) {
             case 0, 1, 2 -> {
@@ -184,7 +190,7 @@ class RandomRenameTest {
             }
             case 5 -> {
                 if (run("ALTER " + object + " SET SCHEMA {s}", tarn, postgres)) {
-                    moved.add(key);
+                    moved.addAll(key.equals("u") ? List.of(key, "k") : List.of(key));
                 }
                 return;
             }

@@ -5,7 +5,6 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
@@ -68,6 +67,7 @@ import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.builtin.PgSignatures;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -91,19 +91,6 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     /** The functions through which PostgreSQL applies the length or precision of a type. */
     private static final Set<String> TYPE_MODIFIER_FUNCTIONS = Set.of(
             "bit", "bpchar", "interval", "numeric", "time", "timestamp", "timestamptz", "timetz", "varbit", "varchar");
-
-    /** The parameter types of the cast functions whose calls accept more types than the casts do. */
-    private static final Map<String, TypeKind> CAST_PARAMETERS = Map.of(
-            "bool",
-            TypeKind.INTEGER,
-            "int4",
-            TypeKind.BIT,
-            "int8",
-            TypeKind.BIT,
-            "time",
-            TypeKind.TIMESTAMP_WITH_TIME_ZONE,
-            "timetz",
-            TypeKind.TIMESTAMP_WITH_TIME_ZONE);
 
     /** Functions whose first argument is a unit that may be written without quotes. */
     private static final Set<String> UNIT_FIRST = Set.of("timestampadd", "timestampdiff");
@@ -440,12 +427,11 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             }
             return cast(bound.get(0), target);
         }
-        TypeKind source = CAST_PARAMETERS.get(function);
-        if (target != null
-                && source != null
-                && Coercions.isAllowed(bound.get(0).type(), SqlType.of(source), Coercions.Context.IMPLICIT)) {
-            tree.record(arguments.get(0)).storedCast = SqlType.of(source);
-            return cast(coercer.coerce(bound.get(0), SqlType.of(source)), target);
+        if (target != null && !exists(node.name(), bound)) {
+            // A cast function also accepts the types that convert to its parameter implicitly.
+            SqlType source = PgSignatures.castParameter(function, bound.get(0).type());
+            tree.record(arguments.get(0)).storedCast = source;
+            return cast(coercer.coerce(bound.get(0), source), target);
         }
         if (function.equals("nullif") && mixesSystemStrings(Exprs.types(bound))) {
             List<Expr> texts = coercer.coerce(bound, List.of(SqlType.TEXT, SqlType.TEXT));
@@ -538,20 +524,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (target instanceof RangeType range && range.equals(range.multirangeType())) {
             return range.rangeType();
         }
-        String call = "function " + target.shortName() + "(unknown)";
-        return switch (target.shortName()) {
-            case "text", "varchar", "bpchar", "name" -> target;
-            case "regclass" -> SqlType.TEXT;
-            case "date", "timestamp", "timetz" -> SqlType.of(TypeKind.TIMESTAMP_WITH_TIME_ZONE);
-            case "interval" -> SqlType.of(TypeKind.TIME);
-            case "oid" -> SqlType.BIGINT;
-            case "cidr" -> SqlType.of(TypeKind.INET);
-            case "macaddr" -> SqlType.of(TypeKind.MACADDR8);
-            case "macaddr8" -> SqlType.of(TypeKind.MACADDR);
-            case "bool", "bytea", "int2", "int4", "int8", "float4", "float8", "numeric", "time", "timestamptz" ->
-                throw new TarnException(ErrorCode.AMBIGUOUS_FUNCTION, call + " is not unique");
-            default -> throw new TarnException(ErrorCode.UNDEFINED_FUNCTION, call + " does not exist");
-        };
+        return target.kind().isCharacter() ? target : PgSignatures.castParameter(target.shortName(), SqlType.UNKNOWN);
     }
 
     private Expr coalesce(FunctionCall node) {

@@ -50,7 +50,7 @@ public final class ResolvedNode {
     /** The table or view that a name denotes. */
     public @Nullable ObjectName relation;
 
-    /** The field or the assigned column that an identifier denotes. */
+    /** The field, assigned column or key that an identifier denotes. */
     public @Nullable ObjectAddress address;
 
     /** The WITH query that a FROM item reads. */

@@ -168,6 +168,12 @@ public final class ResolvedTree {
         }
     }
 
+    /** Records the column or key that an identifier denotes. */
+    public void use(Identifier name, ObjectAddress address) {
+        record(name).address = address;
+        use(address);
+    }
+
     /** Returns whether the statement reads any column of a table or view, even as part of a whole row. */
     public boolean readsColumnsOf(ObjectName relation) {
         return read.contains(relation)

@@ -205,7 +205,10 @@ final class OverloadResolver {
     }
 
     private static TypeKind category(DeclaredType declared) {
-        return declared instanceof Concrete concrete ? Coercions.category(concrete.type()) : TypeKind.UNKNOWN;
+        // "char" is not in the string category of PostgreSQL.
+        return declared instanceof Concrete concrete && !concrete.type().equals(SqlType.BYTE_CHAR)
+                ? Coercions.category(concrete.type())
+                : TypeKind.UNKNOWN;
     }
 
     private static boolean isPreferred(DeclaredType declared) {

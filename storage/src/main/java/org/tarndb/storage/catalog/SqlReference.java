@@ -30,7 +30,7 @@ public sealed interface SqlReference {
     }
 
     /**
-     * The unqualified name of an object, a column or a schema.
+     * The unqualified name of an object, a column, an index, a key or a schema.
      *
      * @param ofSchema whether the name is that of the object's schema
      * @param inLiteral whether the name is inside a string, as in {@code nextval('public.ids')}
@@ -59,6 +59,13 @@ public sealed interface SqlReference {
             if (address.kind() == ObjectKind.COLUMN) {
                 int ordinal = object.ordinalOfNumber(address.part());
                 return ordinal < 0 ? current : object.columns().get(ordinal).name();
+            }
+            if (!ofSchema && (address.kind() == ObjectKind.INDEX || address.kind() == ObjectKind.CONSTRAINT)) {
+                TableDef table = (TableDef) object;
+                IndexDef index = address.part() == ForeignKeyDef.PRIMARY_KEY
+                        ? table.primaryKeyIndex()
+                        : table.index(address.part());
+                return index == null ? current : index.name();
             }
             return ofSchema ? object.name().schema() : object.name().name();
         }

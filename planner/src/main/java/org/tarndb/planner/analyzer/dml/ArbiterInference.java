@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer.dml;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -24,6 +25,8 @@ import org.tarndb.planner.optimizer.predicate.ImplicationProver;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.Upsert;
@@ -94,6 +97,8 @@ final class ArbiterInference {
             throw errorAt(
                     name, ErrorCode.WRONG_OBJECT_TYPE, "constraint in ON CONFLICT clause has no associated index");
         }
+        long key = arbiters.primaryKey() ? table.primaryKeyIndex().id() : Collections.min(arbiters.indexIds());
+        context.tree().use(name, ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), key));
         return arbiters;
     }
 

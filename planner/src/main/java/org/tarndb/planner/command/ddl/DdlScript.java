@@ -233,10 +233,21 @@ public final class DdlScript {
         return inline;
     }
 
-    /** Adds an index or foreign key after the rows. The order of creation lets each key find the same indexes again. */
+    /**
+     * Adds an index or foreign key after the rows. The order of creation lets each key find the same indexes again. An
+     * index that a view or routine names is created with its table instead.
+     */
     void addKey(ObjectAddress part, boolean active, String statement) {
-        separate.add(part);
-        (active ? activeKeys : buildingKeys).put(part.part(), statement);
+        if (part.kind() == ObjectKind.INDEX
+                && Stream.of(part, part.as(ObjectKind.CONSTRAINT))
+                        .flatMap(address -> catalog.dependentsOf(address).stream())
+                        .anyMatch(edge -> edge.dependent().kind().hasRows()
+                                || edge.dependent().kind().isRoutine())) {
+            create(catalog.containerOf(part), statement);
+        } else {
+            separate.add(part);
+            (active ? activeKeys : buildingKeys).put(part.part(), statement);
+        }
     }
 
     /** Adds a statement that alters an index. */

@@ -9,10 +9,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,10 +38,10 @@ import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.ResolvedCall;
-import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.function.builtin.OidCasts;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
@@ -74,9 +72,6 @@ import org.tarndb.storage.type.TypeOids;
 class ObjectReferences implements SqlRewriter {
     private static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
     private static final String OID_ALIASES = "reg(class|type|namespace|role|proc|procedure|oper|operator|collation)";
-    /** Captures a name, and the parameter list or array bounds that follow it. */
-    private static final Pattern NAME_AND_SUFFIX = Pattern.compile("(?s)((?:[^(\\[\"]++|\"[^\"]*+\")*+)(.*)");
-
     /** Captures a marker and any keyword before it, which an alias prints itself. */
     private static final Pattern MARKER = Pattern.compile("( AS |)(\\x00\\d+\\x00)");
 
@@ -334,12 +329,12 @@ class ObjectReferences implements SqlRewriter {
     /** Qualifies the names of users' objects in a literal of an OID alias type, or of an array of one. */
     private String objectNames(String text, TypeName type) {
         OidAlias alias = OidAlias.valueOf(type.builtinName().toUpperCase(Locale.ROOT));
-        UnaryOperator<String> store = name -> objectName(lookUp(name, alias, type.array()), type.builtinName());
+        UnaryOperator<String> store = name -> objectName(name, alias, type.array());
         return type.array() ? OidCasts.mapElements(text, store) : store.apply(text);
     }
 
-    /** Requires the object that a literal names to exist, and returns its qualified name. */
-    private String lookUp(String literal, OidAlias alias, boolean inArray) {
+    /** Requires the object that a literal names to exist, and returns the text to print for it. */
+    private String objectName(String literal, OidAlias alias, boolean inArray) {
         PgObjects objects = InformationSchema.describeUncached(names.catalog());
         OidCasts casts = new OidCasts(alias, new PgNames(objects, names.path()).unchecked());
         boolean namesContainer =
@@ -354,12 +349,29 @@ class ObjectReferences implements SqlRewriter {
                     .withHint("Use an ARRAY constructor.");
         }
         if (namesContainer) {
-            requireTrackable(literal, literal.endsWith("[]"), "regtype");
-            return NameResolver.print(Objects.requireNonNull(container));
+            ObjectName table = Objects.requireNonNull(container);
+            SchemaObject existing = names.catalog().object(table);
+            requireTrackable(!literal.endsWith("[]"), literal, alias);
+            return (existing == null
+                            ? qualified(ObjectAddress.table(0), table, true)
+                            : use(existing, table.name(), true))
+                    .toString();
         }
+        long oid = casts.require(literal).oid();
         // A name alone does not identify one of several overloads.
-        boolean keepsOid = (alias == OidAlias.REGPROC || alias == OidAlias.REGOPER) && literal.matches("\\d+");
-        return keepsOid ? literal : casts.translate(literal, new PgNames(objects, SearchPath.of()));
+        if ((alias == OidAlias.REGPROC || alias == OidAlias.REGOPER) && literal.matches("\\d+")) {
+            return literal;
+        }
+        requireTrackable(alias != OidAlias.REGROLE || objects.user(oid) == null, literal, alias);
+        PgNames qualifier = new PgNames(objects, SearchPath.of());
+        String tracked = switch (alias) {
+            case REGCLASS -> relationName(objects.relation(oid));
+            case REGTYPE -> typeName(objects.type(oid));
+            case REGPROC, REGPROCEDURE -> routineName(objects.routine(oid), alias == OidAlias.REGPROCEDURE, qualifier);
+            case REGNAMESPACE -> schemaName(objects.schema(oid));
+            default -> null;
+        };
+        return tracked != null ? tracked : casts.translate(literal, qualifier);
     }
 
     private boolean namesContainer(String literal) {
@@ -373,86 +385,63 @@ class ObjectReferences implements SqlRewriter {
                         .equals(container);
     }
 
-    private String objectName(String literal, String type) {
-        Matcher parts = NAME_AND_SUFFIX.matcher(literal.strip());
-        List<String> words = parts.matches() ? Identifiers.split(parts.group(1), '.') : null;
-        if (words == null || words.isEmpty() || literal.matches("\\d+|-")) {
-            return literal; // An OID, or a type name such as "double precision".
+    // These methods record the use of an object, and return its marker. They return null if its name cannot change.
+
+    private @Nullable String relationName(@Nullable PgRelation relation) {
+        if (relation == null || relation.object() == null) {
+            return null;
+        } else if (relation.index() == null) {
+            return use(relation.object(), relation.name().name(), true).toString();
         }
-        QualifiedName name = Identifiers.qualified(words);
-        return switch (type) {
-            case "regclass", "regtype" -> {
-                boolean isType = type.equals("regtype");
-                if (container != null
-                        && words.equals(List.of(container.schema(), container.name()))
-                        && find(name) == null) {
-                    yield qualified(ObjectAddress.table(0), container, true).toString();
-                }
-                SchemaObject object = isType && BuiltinTypes.parse(parts.group(1)) != null ? null : find(name);
-                if (object == null || (isType != TypeNames.definesType(object) && !object.hasRowType())) {
-                    yield requireTrackable(
-                            literal, !isType && names.catalog().isNameInUse(names.resolveIndex(name)), type);
-                }
-                yield use(object, name.last().text(), true) + parts.group(2);
-            }
-            case "regproc", "regprocedure" -> routineName(literal, name, parts.group(2), type);
-            case "regnamespace" -> name.isSimple() ? schemaName(name.last().text()) : literal;
-            default -> requireTrackable(literal, type.equals("regrole"), type);
-        };
+        // A dump creates the expressions of a table or domain before any index, and a failed build removes its index.
+        requireTrackable(
+                container == null && relation.index().isActive(),
+                relation.name().name(),
+                OidAlias.REGCLASS);
+        uses.add(ObjectAddress.index(relation.index()));
+        return qualified(ObjectAddress.index(relation.index()), relation.name(), true)
+                .toString();
     }
 
-    /** Records the use of a schema in a literal, and returns the text to print for it. */
-    private String schemaName(String schema) {
-        requireTrackable(schema, SearchPath.isTemporary(schema), "regnamespace");
-        if (Catalog.isSystemSchema(schema)) {
-            return schema;
+    private @Nullable String typeName(@Nullable PgType type) {
+        if (type == null || type.definition() == null || SystemDomains.contains(type.definition())) {
+            return null;
         }
-        names.requireSchema(schema);
+        PgType element = Objects.requireNonNullElse(type.element(), type);
+        return use(type.definition(), element.name().name(), true) + (type.element() == null ? "" : "[]");
+    }
+
+    private @Nullable String routineName(@Nullable RoutineDef routine, boolean withInputs, PgNames qualifier) {
+        if (routine == null) {
+            return null;
+        }
+        String name = use(routine, routine.name().name(), true).toString();
+        return !withInputs
+                ? name
+                : routine.inputOids().stream()
+                        .map(oid -> Objects.requireNonNull(qualifier.objects().type(oid)))
+                        .map(type -> Objects.requireNonNullElse(typeName(type), qualifier.printType(type, null)))
+                        .collect(Collectors.joining(",", name + "(", ")"));
+    }
+
+    private @Nullable String schemaName(@Nullable String schema) {
+        if (schema == null || Catalog.isSystemSchema(schema)) {
+            return null;
+        }
+        requireTrackable(!SearchPath.isTemporary(schema), schema, OidAlias.REGNAMESPACE);
         ObjectAddress address = names.catalog().schemaLiteral(schema);
         uses.add(address);
         return marker(new SqlReference.Name(address, false, true, schema)).text();
     }
 
-    /** Qualifies a routine and its signature, which is empty or a list of types in parentheses. */
-    private String routineName(String literal, QualifiedName name, String signature, String type) {
-        Catalog catalog = names.catalog();
-        List<RoutineDef> found = catalog.routines(
-                names.resolve(name, candidate -> !catalog.routines(candidate).isEmpty()));
-        if (found.isEmpty()) {
-            return literal;
-        }
-        List<String> types = Stream.of(signature.replaceAll("^\\(|\\)$", "").split(",(?![^(]*\\))"))
-                .filter(text -> !text.isBlank())
-                .toList();
-        PgNames lookup = new PgNames(InformationSchema.describeUncached(catalog), names.path());
-        List<Long> oids = types.stream()
-                .map(text -> Optional.ofNullable(lookup.findType(text.strip()))
-                        .map(PgType::oid)
-                        .orElse(0L))
-                .toList();
-        found = found.stream()
-                .filter(routine -> signature.isEmpty() || routine.inputOids().equals(oids))
-                .toList();
-        if (found.size() != 1
-                || (name.isSimple()
-                        && BuiltinFunctions.REGISTRY.contains(name.last().text()))) {
-            return requireTrackable(literal, true, type);
-        }
-
-        String inputs =
-                types.stream().map(text -> objectName(text, "regtype")).collect(Collectors.joining(",", "(", ")"));
-        return use(found.get(0), name.last().text(), true) + (signature.isEmpty() ? "" : inputs);
-    }
-
-    /** Rejects a name, such as that of an index, whose stored text would not follow a rename. */
-    private String requireTrackable(String literal, boolean canBeRenamed, String type) {
-        if (canBeRenamed) {
+    /** Rejects a literal whose stored text would not follow its object. */
+    private static void requireTrackable(boolean trackable, String literal, OidAlias alias) {
+        if (!trackable) {
             throw new TarnException(
                             ErrorCode.FEATURE_NOT_SUPPORTED,
-                            "storing the " + type + " literal \"" + literal + "\" is not supported")
+                            "storing the " + alias.type() + " literal \"" + literal + "\" is not supported")
                     .withHint("Cast it to text first, so that the name is looked up each time.");
         }
-        return literal;
     }
 
     private FunctionCall call(FunctionCall call) {

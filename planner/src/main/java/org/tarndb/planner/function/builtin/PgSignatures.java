@@ -113,6 +113,15 @@ public final class PgSignatures {
                 .toList();
     }
 
+    /**
+     * Returns the parameter type of the function that converts a value in a call such as {@code date(x)}.
+     *
+     * @throws TarnException UNDEFINED_FUNCTION or AMBIGUOUS_FUNCTION
+     */
+    public static SqlType castParameter(String function, SqlType given) {
+        return OVERLOADS.resolve(function, List.of(given)).parameterType(0, given);
+    }
+
     private static ResolvedCall listedOverload(ResolvedCall call, List<SqlType> given) {
         String name = call.definition().sqlName();
         if (!BY_NAME.containsKey(name)
