@@ -6,8 +6,9 @@ dataStatement
     : with? (orderedQuery | insert | update | delete | merge)
     ;
 
+// In these four statements, only stored SQL has a list of former column names after the alias.
 insert
-    : INSERT INTO qualifiedName (AS identifier)? targetList? overriding?
+    : INSERT INTO qualifiedName (AS identifier targetList?)? targetList? overriding?
         (query | DEFAULT VALUES) conflictClause? returning?
     ;
 
@@ -51,21 +52,22 @@ multipleSource
     ;
 
 update
-    : UPDATE ONLY? qualifiedName (AS? alias=identifier)? SET assignmentList
+    : UPDATE ONLY? qualifiedName (AS alias=identifier targetList? | alias=identifier)? SET assignmentList
         (FROM tableReference (COMMA tableReference)*)?
         (WHERE (CURRENT OF cursor=identifier | where=expression))?
         returning?
     ;
 
 delete
-    : DELETE FROM ONLY? qualifiedName (AS? alias=identifier)?
+    : DELETE FROM ONLY? qualifiedName (AS alias=identifier targetList? | alias=identifier)?
         (USING tableReference (COMMA tableReference)*)?
         (WHERE (CURRENT OF cursor=identifier | where=expression))?
         returning?
     ;
 
 merge
-    : MERGE INTO ONLY? qualifiedName (AS? identifier)? USING tableReference ON expression mergeBranch+ returning?
+    : MERGE INTO ONLY? qualifiedName (AS identifier targetList? | identifier)? USING tableReference ON expression
+        mergeBranch+ returning?
     ;
 
 mergeBranch

@@ -75,6 +75,9 @@ class RandomRenameTest {
             CREATE VIEW v# AS SELECT '{'f}(int)'::regprocedure AS k, {u.d}::{o} AS l, '{'k}'::regclass AS m FROM {u}
             CREATE MATERIALIZED VIEW v# AS SELECT {t.m}, sum({f}({t.b})) FROM {t} GROUP BY {t.m}
             CREATE FUNCTION r#(p int) RETURNS bigint BEGIN ATOMIC SELECT sum({u.d} + p) FROM {u}; END
+            CREATE FUNCTION r#(p int) RETURNS text BEGIN ATOMIC UPDATE {t} SET {t.b} = {t.b} * p WHERE {t.a} = 4 RETURNING {t.m}::text; END
+            CREATE FUNCTION r#(p int) RETURNS int BEGIN ATOMIC DELETE FROM {u} WHERE {u.d} = -p RETURNING old.{u.a}; END
+            CREATE FUNCTION r#(p int) RETURNS int BEGIN ATOMIC INSERT INTO {u} AS w ({u.a}, {u.d}) VALUES (p, 7) ON CONFLICT ({u.d}) DO UPDATE SET {u.a} = excluded.{u.a} RETURNING w.{u.d}; END
             CREATE FUNCTION r#(k int, l {c} = '(1,{'hi})') RETURNS text RETURN {f}(l.{c.x}) || (l).{c.y}::text
             CREATE DOMAIN d# AS {e} DEFAULT '{'lo}' CHECK (VALUE <> '{'hi}' OR {f}(1) = 2); ALTER TABLE {u} ADD c# d#
             CREATE INDEX i# ON {t} ((({t.r}).{c.x} + {t.b})) WHERE {t.m} = '{'lo}'

@@ -1,6 +1,7 @@
 package org.tarndb.parser.build;
 
 import java.util.List;
+import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
@@ -10,6 +11,7 @@ import org.tarndb.parser.ast.expression.CurrentOf;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.statement.Assignment;
 import org.tarndb.parser.ast.statement.ColumnTarget;
 import org.tarndb.parser.ast.statement.Delete;
@@ -50,15 +52,41 @@ final class DmlBuilder {
     }
 
     Insert insert(InsertContext context) {
+        List<TargetListContext> lists = context.getRuleContexts(TargetListContext.class);
+        TargetListContext last = lists.isEmpty() ? null : lists.get(lists.size() - 1);
         return new Insert(
                 builders.names.qualified(context.qualifiedName()),
-                builders.names.optional(context.identifier()),
-                targets(context.targetList()),
+                alias(context, context.identifier()),
+                last == null || isFormer(last) ? List.of() : targets(last),
                 overriding(context.overriding()),
                 context.query() == null ? null : builders.queries.insertSource(context.query()),
                 context.conflictClause() == null ? null : conflict(context.conflictClause()),
                 returning(context.returning()),
                 builders.source.position(context));
+    }
+
+    /** Returns the alias of a statement's target, with the former names of its columns if it has any. */
+    private @Nullable TableAlias alias(ParserRuleContext statement, TarnParser.@Nullable IdentifierContext name) {
+        if (name == null) {
+            return null;
+        }
+        List<TargetListContext> lists = statement.getRuleContexts(TargetListContext.class);
+        boolean former = !lists.isEmpty() && isFormer(lists.get(0));
+        if (!former && lists.size() > (statement instanceof InsertContext ? 1 : 0)) {
+            throw builders.source.error(lists.get(lists.size() - 1), "syntax error at or near \"(\"", null);
+        }
+        return builders.tables.alias(
+                builders.names.identifier(name),
+                former
+                        ? targets(lists.get(0)).stream()
+                                .map(ColumnTarget::column)
+                                .toList()
+                        : List.of(),
+                builders.source.position(name));
+    }
+
+    private boolean isFormer(TargetListContext list) {
+        return builders.source.follows(builders.source.position(list.columnTarget(0)), TableAlias.MARK);
     }
 
     static Overriding overriding(@Nullable OverridingContext context) {
@@ -143,7 +171,7 @@ final class DmlBuilder {
         return new Update(
                 builders.names.qualified(context.qualifiedName()),
                 context.ONLY() != null,
-                builders.names.optional(context.alias),
+                alias(context, context.alias),
                 assignments(context.assignmentList()),
                 builders.tables.tables(context.tableReference()),
                 condition(context.where, context.cursor),
@@ -155,7 +183,7 @@ final class DmlBuilder {
         return new Delete(
                 builders.names.qualified(context.qualifiedName()),
                 context.ONLY() != null,
-                builders.names.optional(context.alias),
+                alias(context, context.alias),
                 builders.tables.tables(context.tableReference()),
                 condition(context.where, context.cursor),
                 returning(context.returning()),
@@ -172,7 +200,7 @@ final class DmlBuilder {
         return new Merge(
                 builders.names.qualified(context.qualifiedName()),
                 context.ONLY() != null,
-                builders.names.optional(context.identifier()),
+                alias(context, context.identifier()),
                 builders.tables.table(context.tableReference()),
                 builders.expressions.expression(context.expression()),
                 context.mergeBranch().stream().map(this::mergeBranch).toList(),

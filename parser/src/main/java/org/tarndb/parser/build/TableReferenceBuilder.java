@@ -191,14 +191,18 @@ final class TableReferenceBuilder {
     }
 
     private @Nullable TableAlias alias(@Nullable TableAliasContext context) {
-        if (context == null) {
-            return null;
-        }
-        Identifier name = builders.names.identifier(context.identifier());
-        List<Identifier> columns = builders.names.list(context.identifierList());
+        return context == null
+                ? null
+                : alias(
+                        builders.names.identifier(context.identifier()),
+                        builders.names.list(context.identifierList()),
+                        builders.source.position(context));
+    }
+
+    TableAlias alias(Identifier name, List<Identifier> columns, Position position) {
         long written = Stream.concat(Stream.of(name), columns.stream())
                 .takeWhile(next -> !builders.source.follows(next.position(), TableAlias.MARK))
                 .count();
-        return new TableAlias(name, columns, (int) written, builders.source.position(context));
+        return new TableAlias(name, columns, (int) written, position);
     }
 }

@@ -1,12 +1,11 @@
 package org.tarndb.parser.print;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.Subscript;
+import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.Assignment;
 import org.tarndb.parser.ast.statement.ColumnTarget;
@@ -40,9 +39,8 @@ final class DmlPrinter {
     }
 
     private SqlBuffer insert(Insert node) {
-        out.add("INSERT INTO ").target(node.table());
-        alias(node.alias());
-        targets(node.columns());
+        table("INSERT INTO ", node, false);
+        targets(out.insertedColumns(node, node.columns()));
         overriding(node.overriding());
         if (node.source() == null) {
             out.add(" DEFAULT VALUES");
@@ -56,8 +54,7 @@ final class DmlPrinter {
     }
 
     private SqlBuffer update(Update node) {
-        out.add("UPDATE ").addIf(node.only(), "ONLY ").target(node.table());
-        alias(node.alias())
+        table("UPDATE ", node, node.only())
                 .add(" SET ")
                 .list(node.assignments(), this::assignment)
                 .clause(" FROM ", node.from(), out::table)
@@ -66,20 +63,24 @@ final class DmlPrinter {
     }
 
     private SqlBuffer delete(Delete node) {
-        out.add("DELETE FROM ").addIf(node.only(), "ONLY ").target(node.table());
-        alias(node.alias()).clause(" USING ", node.using(), out::table).clause(" WHERE ", node.where());
+        table("DELETE FROM ", node, node.only())
+                .clause(" USING ", node.using(), out::table)
+                .clause(" WHERE ", node.where());
         return returning(node.returning());
     }
 
     private SqlBuffer merge(Merge node) {
-        out.add("MERGE INTO ").addIf(node.only(), "ONLY ").target(node.table());
-        alias(node.alias()).add(" USING ").table(node.source()).add(" ON ").expression(node.on());
+        table("MERGE INTO ", node, node.only())
+                .add(" USING ")
+                .table(node.source())
+                .add(" ON ")
+                .expression(node.on());
         node.branches().forEach(this::mergeBranch);
         return returning(node.returning());
     }
 
-    private SqlBuffer alias(@Nullable Identifier alias) {
-        return alias == null ? out : out.add(" AS ").name(alias);
+    private SqlBuffer table(String keywords, DmlStatement node, boolean only) {
+        return out.add(keywords).table(new NamedTable(node.table(), only, null, node.alias(), node.position()));
     }
 
     private void overriding(Overriding overriding) {
@@ -149,7 +150,7 @@ final class DmlPrinter {
             out.add("UPDATE SET ").list(update.assignments(), this::assignment);
         } else if (branch.action() instanceof MergeAction.MergeInsert insert) {
             out.add("INSERT");
-            targets(insert.columns());
+            targets(out.insertedColumns(insert, insert.columns()));
             overriding(insert.overriding());
             if (insert.values().isEmpty()) {
                 out.add(" DEFAULT VALUES");

@@ -282,7 +282,7 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
         out.add(" AS ").addIf(alias.written() == 0, TableAlias.MARK).name(alias.name());
         for (int i = 0; i < alias.columns().size(); i++) {
             out.add(i == 0 ? " (" : ", ")
-                    .addIf(alias.written() == i + 1, TableAlias.MARK)
+                    .addIf(Math.max(1, alias.written()) == i + 1, TableAlias.MARK)
                     .name(alias.columns().get(i));
         }
         return out.addIf(!alias.columns().isEmpty(), ")");

@@ -5,6 +5,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Precedence;
@@ -14,6 +15,7 @@ import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.statement.ColumnTarget;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
@@ -83,8 +85,8 @@ final class SqlBuffer {
         return rewriter.operatorSchema(schema, symbol);
     }
 
-    SqlBuffer target(QualifiedName name) {
-        return name(rewriter.target(name));
+    List<ColumnTarget> insertedColumns(Node insert, List<ColumnTarget> listed) {
+        return rewriter.insertedColumns(insert, listed);
     }
 
     SqlBuffer name(QualifiedName name) {

@@ -3,11 +3,13 @@ package org.tarndb.parser.print;
 import java.util.List;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.parser.ast.statement.ColumnTarget;
 import org.tarndb.parser.ast.type.TypeName;
 
 /** Callbacks that inspect or replace nodes while {@link SqlPrinter} prints a tree. The defaults change nothing. */
@@ -34,9 +36,9 @@ public interface SqlRewriter {
         return Identifiers.alwaysQuote(schema);
     }
 
-    /** Returns the name to print for the table that a statement modifies. */
-    default QualifiedName target(QualifiedName name) {
-        return name;
+    /** Returns the column list to print for an INSERT or for the INSERT action of a MERGE. */
+    default List<ColumnTarget> insertedColumns(Node insert, List<ColumnTarget> listed) {
+        return listed;
     }
 
     default NamedTable table(NamedTable table) {

@@ -245,7 +245,7 @@ public record WriteTarget(
                                 alias == null ? relation.name().schema() : null,
                                 table,
                                 item,
-                                columns,
+                                alias == null ? columns : RowScope.rename(columns, alias.columns()),
                                 hidden,
                                 relation::rowType),
                         false);

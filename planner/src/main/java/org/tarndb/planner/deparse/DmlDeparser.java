@@ -3,7 +3,6 @@ package org.tarndb.planner.deparse;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.RowConstructor;
@@ -20,11 +19,9 @@ import org.tarndb.parser.ast.statement.Merge.MergeAction;
 import org.tarndb.parser.ast.statement.Merge.MergeBranch;
 import org.tarndb.parser.ast.statement.Merge.MergeBranch.Match;
 import org.tarndb.parser.ast.statement.Update;
-import org.tarndb.storage.catalog.SchemaObject;
 
 /** The printer of one INSERT, UPDATE, DELETE or MERGE, up to its RETURNING clause. */
-record DmlDeparser(
-        Output out, QueryDeparser queries, ExpressionDeparser expressions, NamedTable target, SchemaObject relation) {
+record DmlDeparser(Output out, QueryDeparser queries, ExpressionDeparser expressions, NamedTable target) {
     /** Returns the FROM items of a statement, apart from its target. */
     static List<TableReference> sources(DmlStatement statement) {
         return statement instanceof Update update
@@ -56,7 +53,7 @@ record DmlDeparser(
         if (node.source() == null) {
             out.add(" DEFAULT VALUES");
         } else if (node.source() instanceof Values values) {
-            columns(node.columns(), values.rows().get(0).values().size(), node.overriding());
+            columns(node.columns(), node.overriding());
             if (values.rows().size() == 1) {
                 out.clause("VALUES ", 2);
                 row(values.rows().get(0).values(), ", ");
@@ -64,7 +61,7 @@ record DmlDeparser(
                 out.add(" VALUES ").list(values.rows(), ", ", row -> row(row.values(), ","));
             }
         } else {
-            columns(node.columns(), queries.columnsOf(node.source()).size(), node.overriding());
+            columns(node.columns(), node.overriding());
             out.add(" ");
             queries.query(node.source(), List.of(), List.of(), false);
         }
@@ -113,21 +110,14 @@ record DmlDeparser(
                 out.add("INSERT DEFAULT VALUES");
             } else {
                 out.add("INSERT");
-                columns(insert.columns(), insert.values().size(), insert.overriding());
+                columns(insert.columns(), insert.overriding());
                 out.clause(" VALUES ", 4);
                 row(insert.values(), ", ");
             }
         }
     }
 
-    /** Prints the columns that receive values, which are the first ones if none are listed. */
-    private void columns(List<ColumnTarget> listed, int count, Insert.Overriding overriding) {
-        List<ColumnTarget> columns = listed.isEmpty()
-                ? relation.columns().stream()
-                        .limit(count)
-                        .map(column -> new ColumnTarget(Identifiers.of(column.name())))
-                        .toList()
-                : listed;
+    private void columns(List<ColumnTarget> columns, Insert.Overriding overriding) {
         out.add(columns.isEmpty() ? "" : " (")
                 .list(columns, ", ", this::column)
                 .add(columns.isEmpty() ? "" : ")")

@@ -253,14 +253,7 @@ final class QueryDeparser {
                     ? clausesOf(insert.source()).body()
                     : null;
             out.level += STEP;
-            new DmlDeparser(
-                            out,
-                            this,
-                            expressions,
-                            target,
-                            Objects.requireNonNull(context.targets().get(target))
-                                    .relation())
-                    .print(statement);
+            new DmlDeparser(out, this, expressions, target).print(statement);
             if (!statement.returning().isEmpty()) {
                 out.clause(" RETURNING", 1);
                 selectList(
@@ -275,7 +268,10 @@ final class QueryDeparser {
         String printed = Objects.requireNonNull(aliasFor(table)).printed;
         List<String> parts = table.name().texts();
         out.add(names.printRelation(new ObjectName(parts.get(0), parts.get(1))))
-                .add(table.alias() != null || !printed.equals(parts.get(1)) ? prefix + names.quote(printed) : "");
+                .add(
+                        (table.alias() != null && table.alias().written() > 0) || !printed.equals(parts.get(1))
+                                ? prefix + names.quote(printed)
+                                : "");
     }
 
     private void nested(Runnable printer) {

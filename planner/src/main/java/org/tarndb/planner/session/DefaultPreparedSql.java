@@ -436,7 +436,7 @@ final class DefaultPreparedSql implements PreparedSql {
         }
         SchemaObject relation = new NameResolver(planned.catalog(), parsed.path()).requireRelation(dml.table());
         String qualifier = Identifiers.alwaysQuote(
-                Objects.requireNonNullElse(dml.alias(), dml.table().last()).text());
+                (dml.alias() == null ? dml.table().last() : dml.alias().name()).text());
         String text = sql().indexOf(';') < 0
                 ? sql()
                 : ScriptSplitter.split(sql()).get(0).text();

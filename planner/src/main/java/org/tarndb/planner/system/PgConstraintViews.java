@@ -316,8 +316,7 @@ final class PgConstraintViews {
                     && !impliedByColumn
                     && !isNotNull(from, objects)
                     && !target.equals(target.inRowValue())
-                    && !target.equals(target.inColumnList())
-                    && !target.equals(target.asTarget())) {
+                    && !target.equals(target.inColumnList())) {
                 edges.add(new Edge(from, to, dependency.type()));
             }
         }

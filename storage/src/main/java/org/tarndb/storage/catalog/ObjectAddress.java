@@ -10,8 +10,8 @@ import org.tarndb.storage.format.Stored;
  * @param id the ID of a schema object or of the object that contains a part; otherwise 0
  * @param part the number of a column, the ID of an index or constraint, the ID of a published table, or the OID of a
  *     database; otherwise 0, except for {@link DefaultPrivileges}
- * @param name the name of a schema, publication or database; otherwise empty, except for {@link #inRowValue},
- *     {@link #asTarget} and {@link #inColumnList}
+ * @param name the name of a schema, publication or database; otherwise empty, except for {@link #inRowValue}
+ *     and {@link #inColumnList}
  */
 public record ObjectAddress(
         @Stored(1) ObjectKind kind,
@@ -60,11 +60,6 @@ public record ObjectAddress(
      */
     public ObjectAddress inRowValue() {
         return new ObjectAddress(kind, id, part, "row");
-    }
-
-    /** Returns the address on which the body of a routine additionally depends if it modifies this relation. */
-    public ObjectAddress asTarget() {
-        return new ObjectAddress(kind, id, part, "target");
     }
 
     /**

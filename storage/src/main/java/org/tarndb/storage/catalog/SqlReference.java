@@ -159,7 +159,7 @@ public sealed interface SqlReference {
             @Stored(5) boolean hidesNewColumns,
             @Stored(6) String current)
             implements SqlReference {
-        /** The comment that precedes the names that the user has not written. The parser recognizes it. */
+        /** The comment that precedes the names that the user has not written. The parser recognizes it. It is repeated before the first column, which tells the columns of an INSERT from those of its alias. */
         private static final String MARK = "/* tarn:former-names */ ";
 
         /**
@@ -226,7 +226,7 @@ public sealed interface SqlReference {
             StringBuilder sql = new StringBuilder();
             for (int i = 0; i < aliases.size(); i++) {
                 sql.append(i == 0 ? " AS " : i == 1 ? " (" : ", ")
-                        .append(i == written ? MARK : "")
+                        .append(i == written || (i == 1 && written == 0) ? MARK : "")
                         .append(quote(aliases.get(i)));
             }
             return sql + (aliases.size() > 1 ? ")" : "");

@@ -102,7 +102,7 @@ public final class StoredSql {
     }
 
     /** Returns whether the SQL may use a name for a column, a FROM item or a parameter. */
-    public boolean mentions(String name) {
+    private boolean mentions(String name) {
         return Pattern.compile("(?<!\\w)" + Pattern.quote(name.replace("\"", "\"\"")) + "(?!\\w)")
                         .matcher(template.text)
                         .find()

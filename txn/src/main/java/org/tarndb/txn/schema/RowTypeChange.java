@@ -8,7 +8,6 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -27,7 +26,7 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
         if (before.rowType().equals(after.rowType())) {
             return Set.of();
         }
-        checkModifyingRoutines();
+
         boolean dropped = false;
         boolean converted = false;
         for (int i = 0; i < before.columns().size(); i++) {
@@ -72,25 +71,6 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
             }
         }
         return users;
-    }
-
-    /** Rejects new names for the target of a routine's statement, which cannot have column aliases. */
-    private void checkModifyingRoutines() {
-        Catalog catalog = schema.latestCatalog();
-        for (SchemaObject user : catalog.usersOf(ObjectAddress.of(before).asTarget())) {
-            boolean changesNames = !before.name().name().equals(after.name().name());
-            for (int i = 0; i < after.columns().size(); i++) {
-                String name = after.columns().get(i).name();
-                int old = before.ordinalOfNumber(after.columnNumber(i));
-                changesNames |= old < 0
-                        ? ((RoutineDef) user).body().mentions(name)
-                        : !before.columns().get(old).name().equals(name);
-            }
-            if (changesNames) {
-                throw error(user.describe() + " modifies it in BEGIN ATOMIC")
-                        .withHint("Drop the routine first, and create it again afterward.");
-            }
-        }
     }
 
     private void checkColumns(TableDef table, boolean converted, boolean dropped, boolean added) {

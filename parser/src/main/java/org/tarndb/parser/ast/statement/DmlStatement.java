@@ -2,16 +2,17 @@ package org.tarndb.parser.ast.statement;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
 
 /** An INSERT, UPDATE, DELETE or MERGE. */
 public sealed interface DmlStatement extends Statement permits Insert, Update, Delete, Merge {
     QualifiedName table();
 
+    /** Returns the alias, which has column names only in stored SQL. */
     @Nullable
-    Identifier alias();
+    TableAlias alias();
 
     List<SelectItem> returning();
 }

@@ -9,6 +9,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
 
 /**
  * An INSERT statement.
@@ -18,7 +19,7 @@ import org.tarndb.parser.ast.query.SelectItem;
  */
 public record Insert(
         QualifiedName table,
-        @Nullable Identifier alias,
+        @Nullable TableAlias alias,
         List<ColumnTarget> columns,
         Overriding overriding,
         @Nullable Query source,

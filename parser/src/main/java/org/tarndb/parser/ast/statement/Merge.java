@@ -2,20 +2,20 @@ package org.tarndb.parser.ast.statement;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.statement.Insert.Overriding;
 
 /** A MERGE statement. For each row, the first matching branch applies. */
 public record Merge(
         QualifiedName table,
         boolean only,
-        @Nullable Identifier alias,
+        @Nullable TableAlias alias,
         TableReference source,
         Expression on,
         List<MergeBranch> branches,

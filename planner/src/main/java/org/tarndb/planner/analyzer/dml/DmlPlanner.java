@@ -23,7 +23,6 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.TableReference;
-import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.query.Values;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.DmlStatement;
@@ -80,7 +79,7 @@ public final class DmlPlanner {
 
     private DmlPlanner(QueryPlanner planner, DmlStatement node) {
         QualifiedName name = node.table();
-        Identifier alias = node.alias();
+
         this.planner = planner;
         if (planner.context().transitionTable(name) != null) {
             throw StatementErrors.unsupported("modifying a transition table", name);
@@ -93,8 +92,7 @@ public final class DmlPlanner {
         // The schema keeps a common table expression of the same name from hiding the table.
         QualifiedName qualified = new QualifiedName(
                 List.of(new Identifier(relation.relation().name().schema(), true, position), name.last()), position);
-        this.reference = new NamedTable(
-                qualified, null, alias == null ? null : new TableAlias(alias, List.of(), position), position);
+        this.reference = new NamedTable(qualified, null, node.alias(), position);
         planner.context().targets().put(reference, relation);
         planner.context().tree().addRelation(name, relation.relation().name());
         planner.context().tree().record(node).source = reference;
@@ -141,6 +139,7 @@ public final class DmlPlanner {
     private TableModify insert(Insert node) {
         RowScope row = relation.scope(reference, List.of());
         ModifyScope scope = new ModifyScope(row, row.relations().get(0));
+        planner.context().tree().record(reference).columns = scope.target().columns();
         Query query = node.source();
         Plan source = null;
         if (query == null) {
@@ -213,6 +212,7 @@ public final class DmlPlanner {
                 Action.Kind.INSERT,
                 RowExpr.TRUE,
                 target.insertValues(
+                        node,
                         node.columns(),
                         node.overriding(),
                         width,

@@ -86,6 +86,7 @@ record MergeBinder(QueryPlanner planner, TargetTable target, ModifyScope scope) 
                     Action.Kind.INSERT,
                     condition,
                     target.insertValues(
+                            insert,
                             insert.columns(),
                             insert.overriding(),
                             values.size(),

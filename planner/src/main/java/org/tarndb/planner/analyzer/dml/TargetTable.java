@@ -17,9 +17,12 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.RowConstructor;
@@ -47,6 +50,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.PartAssignment;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -129,7 +133,7 @@ public final class TargetTable {
         Map<Integer, ColumnTarget> seen = new HashMap<>();
         for (ColumnTarget listed : names) {
             Identifier name = listed.column();
-            int ordinal = NameResolver.requireColumn(target.relation(), name);
+            int ordinal = requireColumn(name);
             ordinals.add(ordinal);
             ColumnTarget earlier = seen.put(ordinal, listed);
             if (earlier != null && (earlier.steps().isEmpty() || listed.steps().isEmpty())) {
@@ -139,6 +143,15 @@ public final class TargetTable {
         return names.isEmpty()
                 ? IntStream.range(0, target.columns().size()).boxed().toList()
                 : ordinals;
+    }
+
+    /** Returns the ordinal of an assigned column in the relation that the statement names. */
+    private int requireColumn(Identifier name) {
+        int ordinal = NameResolver.requireColumn(target.relation(), name);
+        if (context.tree().isComplete()) {
+            context.tree().use(name, ObjectAddress.column(target.relation(), ordinal));
+        }
+        return ordinal;
     }
 
     /** Returns the targets for the values of INSERT. */
@@ -185,6 +198,7 @@ public final class TargetTable {
      * @param binder binds the subscripts in the column list, which {@code placement} then translates
      */
     List<ColumnValue> insertValues(
+            Node insert,
             List<ColumnTarget> names,
             Overriding overriding,
             int width,
@@ -192,6 +206,16 @@ public final class TargetTable {
             ExpressionBinder binder,
             UnaryOperator<Expr> placement,
             Node node) {
+        if (context.tree().isComplete() && names.isEmpty()) {
+            List<Identifier> listed = target.columns().stream()
+                    .limit(width)
+                    .map(column -> Identifiers.of(column.label()))
+                    .toList();
+            listed.forEach(this::requireColumn);
+            context.tree().of(insert).expansion = listed.stream()
+                    .<Expression>map(name -> new ColumnReference(QualifiedName.of(name), name.position()))
+                    .toList();
+        }
         Supplier<List<ColumnValue>> binding =
                 () -> bindInsert(names, overriding, width, values, binder, placement, node);
         // A subscript sees the parameter types of the earlier columns.
@@ -318,7 +342,7 @@ public final class TargetTable {
             for (int i = 0; i < assignment.columns().size(); i++) {
                 Identifier name = assignment.columns().get(i).column();
                 List<Expression> steps = assignment.columns().get(i).steps();
-                int named = NameResolver.requireColumn(target.relation(), name);
+                int named = requireColumn(name);
                 ColumnDef column = target.relation().columns().get(named);
                 ColumnPart part = partOf(named, steps, binder);
                 OutputColumn value = values.bind(i, part.target());

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
@@ -19,6 +20,7 @@ import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.CallProcedure;
+import org.tarndb.parser.ast.statement.ColumnTarget;
 import org.tarndb.parser.ast.statement.CreateRoutine;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Explain;
@@ -52,14 +54,12 @@ import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RoutineDef.Form;
 import org.tarndb.storage.catalog.RoutineDef.Mode;
 import org.tarndb.storage.catalog.RoutineDef.Parameter;
-import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -438,13 +438,12 @@ public record CreateRoutinePlan(
                     : stored;
         }
 
-        /** Records a dependency on all columns, because the statement may assign them by position. */
         @Override
-        public QualifiedName target(QualifiedName name) {
-            SchemaObject table = names.requireRelation(name);
-            uses.add(ObjectAddress.of(table).asTarget());
-            table.columns().forEach(column -> uses.add(ObjectAddress.column(table, column.name())));
-            return use(table, table.name().name(), false);
+        public List<ColumnTarget> insertedColumns(Node insert, List<ColumnTarget> listed) {
+            List<Expression> implied = tree.of(insert).expansion;
+            return implied == null
+                    ? listed
+                    : implied.stream().map(ColumnTarget::of).toList();
         }
     }
 
