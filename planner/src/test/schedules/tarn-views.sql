@@ -19,3 +19,11 @@ a: COMMIT
 --> b: 0
 a: SELECT x FROM m WHERE x = 2
 --> a: [[2]]
+
+-- An index that a new view names cannot be dropped, even without blocking writers.
+a: CREATE TABLE t (x int); CREATE INDEX i ON t (x)
+a: BEGIN; CREATE VIEW v AS SELECT 'i'::regclass::text
+b: DROP INDEX CONCURRENTLY i
+--> b waits
+a: COMMIT
+--> b: error 2BP01

@@ -399,7 +399,7 @@ public record CreateRoutinePlan(
                 .flatMap(used -> Stream.ofNullable(ddl.names().catalog().object(used.id())))
                 .distinct()
                 .forEach(used -> ddl.lockUsed(used, routine.name()));
-        ddl.lockSchemas(sql.uses());
+        ddl.lockNames(sql.uses());
         return sql;
     }
 

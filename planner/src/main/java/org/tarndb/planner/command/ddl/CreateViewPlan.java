@@ -69,7 +69,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
         requireUnambiguous(ddl, stored.text());
         Set<SchemaObject> used = new HashSet<>();
         lockTransitively(ddl, stored, used);
-        ddl.lockSchemas(stored.uses());
+        ddl.lockNames(stored.uses());
         return new Definition(columns, stored, used);
     }
 

@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DropSet;
+import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -246,7 +247,7 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
                 .toList()) {
             lockUsed(object, table);
         }
-        lockSchemas(sql.uses());
+        lockNames(sql.uses());
         return sql;
     }
 
@@ -272,12 +273,34 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
                 .forEach(extension -> schema().lock(extension, LockMode.ACCESS_SHARE));
     }
 
-    /** Keeps the schemas among some objects from being dropped or renamed concurrently. */
-    void lockSchemas(List<ObjectAddress> uses) {
+    /** Keeps the schemas and indexes among some objects from being dropped or renamed concurrently. */
+    void lockNames(List<ObjectAddress> uses) {
         uses.stream()
                 .filter(used -> used.kind() == ObjectKind.SCHEMA)
                 .flatMap(used -> names().catalog().schemasAt(used).stream())
                 .forEach(schema()::useSchema);
+
+        for (ObjectAddress used : uses) {
+            // The lock on the table protects its primary key, but does not exclude DROP INDEX CONCURRENTLY.
+            if (used.kind() == ObjectKind.INDEX && used.part() != ForeignKeyDef.PRIMARY_KEY) {
+                Catalog current = catalog();
+                String name = current.contains(used) ? current.nameOf(used) : null;
+                if (name == null
+                        || schema().indexes()
+                                        .lockIndex(
+                                                new ObjectName(
+                                                        current.containerOf(used)
+                                                                .name()
+                                                                .schema(),
+                                                        name),
+                                                LockMode.ACCESS_SHARE)
+                                        .id()
+                                != used.part()) {
+                    throw new TarnException(
+                            ErrorCode.UNDEFINED_OBJECT, "an index that the definition names was dropped concurrently");
+                }
+            }
+        }
     }
 
     void lockUsed(SchemaObject used, ObjectName user) {

@@ -226,7 +226,7 @@ public final class TriggerCommands {
             }
         };
         StoredSql sql = references.store(condition);
-        ddl.lockSchemas(sql.uses());
+        ddl.lockNames(sql.uses());
         sql.uses().stream()
                 .filter(address -> address.id() != relation.id())
                 .forEach(address -> ddl.lockUsed(ddl.catalog().containerOf(address), relation.name()));
