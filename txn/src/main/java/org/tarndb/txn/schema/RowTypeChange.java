@@ -3,6 +3,7 @@ package org.tarndb.txn.schema;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
@@ -56,7 +57,7 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
                                     && Objects.requireNonNull(column.domain()).hasConstraints()));
         }
         Set<SchemaObject> users = schema.lockUsersOf(before);
-        for (TableDef table : dropped || converted ? schema.latestCatalog().tables() : List.<TableDef>of()) {
+        for (TableDef table : dropped || converted ? embeddingTables(users) : List.<TableDef>of()) {
             for (IndexEntries index : table.filledIndexes()) {
                 if (Objects.requireNonNull(index.index().shape().fill()).values().stream()
                         .anyMatch(value -> value.containsType(before.id()))) {
@@ -71,6 +72,17 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
             }
         }
         return users;
+    }
+
+    /** Returns the tables that embed the type or one of its users, which they may do only in an index. */
+    private List<TableDef> embeddingTables(Set<SchemaObject> users) {
+        return Stream.concat(Stream.of(before), users.stream())
+                .flatMap(type -> Stream.concat(
+                        Stream.ofNullable(schema.latestCatalog().object(type.id())),
+                        schema.latestCatalog().embeddersOf(type.id()).stream()))
+                .filter(TableDef.class::isInstance)
+                .map(TableDef.class::cast)
+                .toList();
     }
 
     private void checkColumns(TableDef table, boolean converted, boolean dropped, boolean added) {
