@@ -140,3 +140,49 @@ a: BEGIN; CREATE OR REPLACE FUNCTION f(n int) RETURNS int IMMUTABLE RETURN -n
 b: REINDEX INDEX i ONLINE
 --> b: error 55006
 a: COMMIT
+
+-- A migration indexes its own functions online, even after a rewrite. Writers call them, and wait if they fail.
+a: CREATE TABLE t (id int PRIMARY KEY, s text, n int); INSERT INTO t SELECT i, 'S' || i FROM generate_series(1, 100) i
+--> a: 100
+c: BEGIN; INSERT INTO t VALUES (101, 'Early')
+--> c: 1
+a: SET online_ddl = require; BEGIN; ALTER TABLE t ALTER n TYPE text; CREATE SCHEMA util
+a: CREATE FUNCTION util.low(s text) RETURNS text IMMUTABLE LANGUAGE sql AS 'SELECT (SELECT lower(s))'
+a: CREATE FUNCTION norm(s text) RETURNS text IMMUTABLE LANGUAGE plpgsql AS 'BEGIN ASSERT s <> '''';RETURN util.low(s);END'
+a: CREATE UNIQUE INDEX ON t (norm(s))
+b: INSERT INTO t VALUES (102, 'Late')
+--> b: 1
+b: SELECT norm('A')
+--> b: error 42883
+c: COMMIT
+a: COMMIT
+b: SELECT id FROM t WHERE norm(s) IN ('s1', 'early', 'late') ORDER BY id
+--> b: [[1], [101], [102]]
+b: INSERT INTO t VALUES (103, 'LATE')
+--> b: error 23505
+a: BEGIN; CREATE FUNCTION part(n int) RETURNS int IMMUTABLE RETURN (SELECT 1000 / n); CREATE INDEX ON t (part(id))
+b: INSERT INTO t VALUES (0, 'zero')
+--> b waits
+a: ROLLBACK
+--> b: 1
+a: BEGIN; CREATE OR REPLACE FUNCTION util.low(s text) RETURNS text IMMUTABLE RETURN (SELECT upper(s))
+b: INSERT INTO t VALUES (104, 'Last') RETURNING norm(s)
+--> b: [[last]]
+a: COMMIT
+b: SELECT id FROM t WHERE norm(s) IN ('S1', 'LAST', 'late') ORDER BY id
+--> b: [[1], [104]]
+
+-- A function that is evaluated at commit shares the locks of the committing session.
+a: CREATE TABLE t (n int); CREATE FUNCTION f(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN PERFORM pg_advisory_xact_lock(n);RETURN n;END'
+a: BEGIN; SELECT 1 FROM pg_advisory_lock(1); INSERT INTO t VALUES (1), (2)
+--> a: 2
+b: CREATE INDEX ON t (f(n)) ONLINE
+b: SELECT 1 FROM pg_advisory_lock(2)
+--> b: [[1]]
+b: SELECT 1 FROM pg_advisory_lock(1)
+--> b waits
+a: COMMIT
+--> a: error 40P01
+a: SELECT pg_advisory_unlock(1)
+--> a: [[true]]
+--> b: [[1]]

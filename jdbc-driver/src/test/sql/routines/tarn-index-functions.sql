@@ -80,7 +80,7 @@ CHECK TABLE t;
 --> OK|by_scale|199|unique index
 --> OK|t|199|rows
 
--- A migration builds the index in the background, unless writers could not call its function.
+-- A migration builds the index in the background, unless its function reads uncommitted rows.
 SET online_ddl = require;
 BEGIN;
 ALTER TABLE t RENAME n TO m;
@@ -89,8 +89,9 @@ COMMIT;
 SELECT id FROM t WHERE scaled(-m) = -50;
 --> 1023
 BEGIN;
-CREATE FUNCTION fresh(n bigint) RETURNS bigint IMMUTABLE RETURN n;
-CREATE INDEX ON t (fresh(m));
+UPDATE rate SET factor = 5;
+--> COUNT 1
+CREATE INDEX ON t (scaled(m + 1));
 --> ERROR 0A000
 ROLLBACK;
 SET online_ddl = prefer;

@@ -3,7 +3,7 @@ package org.tarndb.txn;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -35,6 +35,7 @@ import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.Jobs;
+import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.SessionMemory;
@@ -336,7 +337,7 @@ public final class Database implements AutoCloseable {
     }
 
     /** Sets the source of the sessions in which jobs and commits evaluate the stored functions of indexes. */
-    public void setIndexEvaluators(Function<Cancellation, IndexEvaluator> source) {
+    public void setIndexEvaluators(BiFunction<@Nullable LockOwner, List<Cancellation>, IndexEvaluator> source) {
         runtime.context.indexEvaluators = source;
     }
 

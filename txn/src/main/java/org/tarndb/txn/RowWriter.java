@@ -567,7 +567,7 @@ public final class RowWriter {
             if (!onlyUnique || index.index().unique()) {
                 filled = statement
                         .values()
-                        .fill(index, filled, oldRow, transaction.evaluator().indexEvaluator(false));
+                        .fill(index, filled, oldRow, transaction.evaluator().indexEvaluator(index.isTask()));
             }
         }
         return filled;
@@ -767,9 +767,9 @@ public final class RowWriter {
      *
      * @param lateIds the result of {@link ConcurrentRegistrations#between}
      */
-    void fillLateRows(Set<Long> lateIds) {
+    void fillLateRows(Set<Long> lateIds, Cancellation cancellation) {
         WriteSet written = statement.changes().writeSet();
-        try (IndexEvaluator evaluator = transaction.context().openIndexEvaluator(transaction.abortSignal())) {
+        try (IndexEvaluator evaluator = transaction.openIndexEvaluator(cancellation)) {
             for (int i = 0; i < written.tableCount(); i++) {
                 TableDef table = statement.catalog().table(written.tableId(i));
                 if (table == null || (table.fills() == null && lateIds.stream().noneMatch(table::hasIndexFill))) {

@@ -71,6 +71,11 @@ public final class SessionLocks {
         this.leader = new Holder(sessionId, 0);
     }
 
+    /** Makes a session that holds no locks yet share those of another owner, on whose thread it runs. */
+    public void join(LockOwner other) {
+        leader.join(other);
+    }
+
     /** Declares that a new transaction belongs to this session. */
     public void attach(Transaction transaction) {
         transaction.state().owner().join(leader);

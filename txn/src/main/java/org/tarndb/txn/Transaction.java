@@ -638,6 +638,11 @@ public final class Transaction {
      *     SERIALIZATION_FAILURE, a constraint violation or COMMIT_ROLLED_BACK, the changes are rolled back.
      */
     public void commit() {
+        commitCancellable(Cancellation.never());
+    }
+
+    /** Commits like {@link #commit()}. The cancellation ends only the calls of indexed functions. */
+    public void commitCancellable(Cancellation cancellation) {
         requireActive();
         if (isRunningStatement()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "cannot commit while a statement is running");
@@ -649,13 +654,13 @@ public final class Transaction {
             throw e;
         }
         if (state.changes().affectsSharedCatalog()) {
-            context.group.commit(this::commitAfterCutOver);
+            context.group.commit(() -> commitAfterCutOver(cancellation));
         } else {
-            commitAfterCutOver();
+            commitAfterCutOver(cancellation);
         }
     }
 
-    private void commitAfterCutOver() {
+    private void commitAfterCutOver(Cancellation cancellation) {
         NotificationQueue.Batch notifications = state.notifications();
         // A quorum must confirm that this node is still the leader, to which all listeners are connected.
         journalsOutcome |= notifications != null && context.pipeline.isReplicated() && notifications.needsLeader();
@@ -664,7 +669,7 @@ public final class Transaction {
         try {
             Changes changes = state.changes();
             DatabaseVersion before = context.pipeline.confirmed();
-            PendingCommit commit = prepare();
+            PendingCommit commit = prepare(cancellation);
             if (commit != null) {
                 own = commit.transactionId() == state.id();
                 awaitConfirmed(commit, own);
@@ -708,7 +713,7 @@ public final class Transaction {
     }
 
     /** Prepares the commit and releases the locks, before it writes the record. */
-    private @Nullable PendingCommit prepare() {
+    private @Nullable PendingCommit prepare(Cancellation cancellation) {
         boolean changed = hasChanges() || journalsOutcome;
         try {
             try {
@@ -718,7 +723,7 @@ public final class Transaction {
                 throw e;
             }
             if (hasChanges()) {
-                PendingCommit commit = prepareChanges();
+                PendingCommit commit = prepareChanges(cancellation);
                 state.afterPrepare(commit);
                 return commit;
             }
@@ -737,7 +742,7 @@ public final class Transaction {
     }
 
     /** Prepares the changes, first checking any foreign keys that were added since the rows were written. */
-    private PendingCommit prepareChanges() {
+    private PendingCommit prepareChanges(Cancellation cancellation) {
         if (context.pipeline.isReplicated()) {
             state.reserveIndexEntries(); // An exhausted heap would stop the node.
         }
@@ -756,7 +761,7 @@ public final class Transaction {
                 commitTimeWriter().checkLateConstraints(late);
             }
             if (!late.isEmpty() || (known != null && !checked.tablesWithJobs().isEmpty())) {
-                commitTimeWriter().fillLateRows(late);
+                commitTimeWriter().fillLateRows(late, cancellation);
             }
             try {
                 return context.pipeline.prepare(state.changes(), durability, state, state.reads(), checked);

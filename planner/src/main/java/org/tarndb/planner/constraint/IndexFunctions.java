@@ -25,12 +25,14 @@ public final class IndexFunctions {
     /** @param path the search path and user with which the functions were inlined */
     private record Compiled(
             TableDef table,
+            Catalog catalog,
             SearchPath path,
             List<CompiledRowExpression> values,
             @Nullable CompiledRowExpression predicate) {}
 
+    private static final int MAX_CACHED = 100;
+
     private final Map<IndexDef, Compiled> cache = new IdentityHashMap<>();
-    private @Nullable Catalog cachedFor;
 
     /** See {@link IndexEvaluator#evaluate}. */
     public @Nullable Object @Nullable [] evaluate(
@@ -54,18 +56,18 @@ public final class IndexFunctions {
     }
 
     private Compiled compile(TableDef table, IndexDef index, Catalog catalog, SearchPath path) {
-        if (catalog != cachedFor) {
-            cache.clear();
-            cachedFor = catalog;
-        }
         Compiled compiled = cache.get(index);
-        if (compiled == null || compiled.table != table || !compiled.path.equals(path)) {
+        if (compiled == null || compiled.table != table || compiled.catalog != catalog || !compiled.path.equals(path)) {
+            if (compiled != null || cache.size() >= MAX_CACHED) {
+                cache.clear();
+            }
             Function<StoredSql, CompiledRowExpression> compiler =
                     sql -> RowExpressionBinder.compact(IndexTerms.bind(table, sql, BindContext.of(catalog, path)))
                             .compile();
             IndexShape shape = index.shape();
             compiled = new Compiled(
                     table,
+                    catalog,
                     path,
                     shape.columns().stream()
                             .map(IndexColumn::sql)

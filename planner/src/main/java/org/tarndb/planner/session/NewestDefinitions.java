@@ -23,7 +23,7 @@ import org.tarndb.txn.view.TableView;
  * columns. Not thread-safe.
  */
 final class NewestDefinitions {
-    private record View(ReadView data, Catalog catalog) implements ReadView {
+    record View(ReadView data, Catalog catalog) implements ReadView {
         @Override
         public long csn() {
             return data.csn();

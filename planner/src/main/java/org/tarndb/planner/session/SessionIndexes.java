@@ -1,6 +1,8 @@
 package org.tarndb.planner.session;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,16 +13,24 @@ import org.tarndb.planner.constraint.IndexFunctions;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.IndexFill;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.view.ReadView;
 
 /** The part of a session that evaluates the indexes that call stored functions. Not thread-safe. */
 final class SessionIndexes {
+    private static final int MAX_EXTENDED = 8;
+
+    /** A catalog with and without the objects of a job. */
+    private record Extended(Catalog base, List<SchemaObject> objects, Catalog result) {}
+
+    private final Deque<Extended> extended = new ArrayDeque<>(0);
     private final DefaultSession session;
     private final IndexFunctions functions = new IndexFunctions();
 
@@ -38,32 +48,56 @@ final class SessionIndexes {
         return builds ? this::evaluateAsOwner : this::evaluate;
     }
 
-    private @Nullable Object @Nullable [] evaluate(TableDef table, IndexDef index, byte[] row) {
+    private @Nullable Object @Nullable [] evaluate(TableDef table, IndexEntries index, byte[] row) {
         return functions.evaluate(
                 table,
-                index,
+                index.index(),
                 row,
                 session.transaction().latestCatalog(),
                 session.executor().currentContext());
     }
 
     /** Keeps the owner's functions from acting with the privileges or in the session of another user. */
-    private @Nullable Object @Nullable [] evaluateAsOwner(TableDef table, IndexDef index, byte[] row) {
+    private @Nullable Object @Nullable [] evaluateAsOwner(TableDef table, IndexEntries index, byte[] row) {
         Map<String, String> settings =
-                overridesOf(Objects.requireNonNull(index.shape().fill()));
+                overridesOf(Objects.requireNonNull(index.index().shape().fill()));
         Catalog catalog = session.transaction().latestCatalog();
         StatementContext context = session.executor().currentContext();
         ReadView view = context.view();
-        if (view != null && view.catalog() != catalog && !session.transaction().usesSnapshot()) {
+        if (!index.isTask()
+                && view != null
+                && view.catalog() != catalog
+                && !session.transaction().usesSnapshot()) {
             context.setView(session.transaction().view()); // The statement may have replaced one of the functions.
         }
         long owner = catalog.access().acl(ObjectAddress.of(table)).owner();
         List<@Nullable Object @Nullable []> result = new ArrayList<>(1);
-        session.triggers()
+        Runnable call = () -> session.triggers()
                 .runAsOwner(
                         owner,
                         () -> session.routines().runAs(null, settings, () -> result.add(evaluate(table, index, row))));
+        if (index.jobObjects().isEmpty()) {
+            call.run();
+        } else {
+            session.transaction().withJobObjects(base -> withJobObjects(base, index.jobObjects(), owner), call);
+        }
         return result.get(0);
+    }
+
+    /** Returns the same catalog for each row, because compiled functions and plans compare catalogs by identity. */
+    @SuppressWarnings("ReferenceEquality") // A miss only repeats the work.
+    private Catalog withJobObjects(Catalog base, List<SchemaObject> objects, long owner) {
+        for (Extended known : extended) {
+            if (known.objects == objects && (known.base == base || known.result == base)) {
+                return known.result;
+            }
+        }
+        if (extended.size() == MAX_EXTENDED) {
+            extended.removeLast();
+        }
+        Catalog result = base.withJobObjects(objects, owner);
+        extended.addFirst(new Extended(base, objects, result));
+        return result;
     }
 
     @SuppressWarnings("ReferenceEquality") // A miss only repeats the comparison.
@@ -81,25 +115,33 @@ final class SessionIndexes {
     /** An evaluator for jobs and commits, which opens a read-only session for its first row. */
     static final class Detached implements IndexEvaluator {
         private final SqlEngine engine;
-        private final Cancellation cancellation;
+        private final @Nullable LockOwner caller;
+        private final List<Cancellation> cancellations;
+        private final Cancellation cancellation = new Cancellation();
+        private final List<Cancellation.Registration> links = new ArrayList<>();
         private @Nullable DefaultSession session;
 
-        Detached(SqlEngine engine, Cancellation cancellation) {
+        Detached(SqlEngine engine, @Nullable LockOwner caller, List<Cancellation> cancellations) {
             this.engine = engine;
-            this.cancellation = cancellation;
+            this.caller = caller;
+            this.cancellations = cancellations;
         }
 
         @Override
-        public @Nullable Object @Nullable [] evaluate(TableDef table, IndexDef index, byte[] row) {
+        public @Nullable Object @Nullable [] evaluate(TableDef table, IndexEntries index, byte[] row) {
             if (session == null) {
                 session = engine.openSession();
+                cancellations.forEach(signal -> links.add(cancellation.follow(signal)));
+                if (caller != null) {
+                    session.transaction().locks().join(caller); // The caller's locks must not block the function.
+                }
                 session.transaction().begin(IsolationLevel.READ_COMMITTED, false);
                 session.transaction().current();
                 session.transaction().setModes(null, true); // This rejects only the writes of nested statements.
             }
             DefaultSession own = session;
             List<@Nullable Object @Nullable []> result = new ArrayList<>(1);
-            session.executor().runInternal("evaluate index " + index.name(), cancellation, scope -> {
+            session.executor().runInternal("evaluate index " + index.index().name(), cancellation, scope -> {
                 result.add(0, own.indexes().evaluateAsOwner(table, index, row));
                 // An exception handler must not turn a shutdown into a result.
                 own.executor().currentContext().cancellation().throwIfCancelled();
@@ -109,6 +151,7 @@ final class SessionIndexes {
 
         @Override
         public void close() {
+            links.forEach(Cancellation.Registration::close);
             if (session != null) {
                 session.close();
             }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +90,9 @@ final class SessionTransaction {
     private final MigrationRules migrationRules = new MigrationRules(this);
     /** The ON COMMIT actions of temporary tables, by table ID. */
     private final Map<Long, OnCommit> onCommit = new LinkedHashMap<>();
+
+    /** See {@link #withJobObjects}. The job's transaction, and not this one, protects the routines that run meanwhile. */
+    private @Nullable UnaryOperator<Catalog> jobObjects;
 
     private Block block = Block.NONE;
     private CommitUnit unit = CommitUnit.STATEMENT;
@@ -255,7 +259,7 @@ final class SessionTransaction {
     /**
      * Cuts over, runs the ON COMMIT actions and commits. The transaction ends even on failure.
      *
-     * @param cancellation ends the wait for the cut-over; the commit itself cannot be canceled
+     * @param cancellation ends the wait for the cut-over and the calls of indexed functions; the commit itself cannot be canceled
      */
     void commit(Transaction transaction, Cancellation cancellation) {
         boolean runsActions = !onCommit.isEmpty() && transaction.hasChanges();
@@ -267,7 +271,7 @@ final class SessionTransaction {
                     return true;
                 });
             }
-            transaction.commit();
+            transaction.commitCancellable(cancellation);
         } finally {
             transaction.rollback();
         }
@@ -485,7 +489,19 @@ final class SessionTransaction {
     /** Returns the newest committed catalog with the changes of the running transaction. */
     Catalog latestCatalog() {
         Transaction transaction = writing();
-        return transaction == null ? database.confirmedVersion().catalog() : transaction.catalog();
+        Catalog latest = transaction == null ? database.confirmedVersion().catalog() : transaction.catalog();
+        return jobObjects == null ? latest : jobObjects.apply(latest);
+    }
+
+    /** Runs an action that sees the uncommitted definitions of a job, which a function adds to each catalog. */
+    void withJobObjects(UnaryOperator<Catalog> addition, Runnable action) {
+        UnaryOperator<Catalog> outer = jobObjects;
+        jobObjects = addition;
+        try {
+            action.run();
+        } finally {
+            jobObjects = outer;
+        }
     }
 
     /** Returns a number that increases with each writing statement and each other side effect. */
@@ -519,7 +535,7 @@ final class SessionTransaction {
     /** See {@link Transaction#openDefinition}. */
     void openDefinition(SchemaObject object, boolean isUsed, Cancellation cancellation) {
         Transaction transaction = readingTransaction();
-        if (transaction != null && transaction.isActive()) {
+        if (transaction != null && transaction.isActive() && jobObjects == null) {
             transaction.openDefinition(object, isUsed, cancellation);
         }
     }
@@ -538,7 +554,7 @@ final class SessionTransaction {
     /** See {@link Transaction#afterCall}. */
     void afterCall(RoutineDef routine, @Nullable TarnException failure) {
         Transaction transaction = readingTransaction();
-        if (transaction != null && transaction.isActive()) {
+        if (transaction != null && transaction.isActive() && jobObjects == null) {
             transaction.afterCall(routine, failure);
         }
     }
@@ -711,7 +727,8 @@ final class SessionTransaction {
 
     /** Returns the view with which to plan a statement that reads another one. See {@link NewestDefinitions}. */
     ReadView forPlanning(ReadView view) {
-        return open != null && usesSnapshot() ? newestDefinitions.addTo(view, open.catalog()) : view;
+        ReadView newest = open != null && usesSnapshot() ? newestDefinitions.addTo(view, open.catalog()) : view;
+        return jobObjects == null ? newest : new NewestDefinitions.View(newest, jobObjects.apply(newest.catalog()));
     }
 
     /** Waits until the catalog of {@link #view} is confirmed, and throws DEPENDENCY_ROLLED_BACK if it never will be. */

@@ -87,7 +87,8 @@ public final class SqlEngine implements AutoCloseable {
         this.planners = new QueryPlanners(database, path == PlanningPath.SIMPLE_FIRST);
         this.timer = new StatementTimer(database.env(), database.name());
         database.metrics().defer(this::registerMetrics);
-        database.setIndexEvaluators(cancellation -> new SessionIndexes.Detached(this, cancellation));
+        database.setIndexEvaluators(
+                (caller, cancellations) -> new SessionIndexes.Detached(this, caller, cancellations));
         if (database.isReplicated()) {
             database.onStepDown(this::onStepDown);
         }

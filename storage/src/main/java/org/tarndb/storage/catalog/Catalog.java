@@ -545,6 +545,39 @@ public final class Catalog implements NameSource {
         return with(object.id(), refresh(object)).withRefreshedEmbedders(object.id());
     }
 
+    /**
+     * Returns a copy with the routines among a job's {@linkplain JobDef.Environment#objects objects}, and with the other
+     * objects that this catalog lacks.
+     *
+     * @param owner the user who owns the added objects and schemas
+     */
+    public Catalog withJobObjects(List<SchemaObject> carried, long owner) {
+        Catalog result = this;
+        for (SchemaObject object : carried) {
+            boolean isNew = object(object.id()) == null;
+            if (object instanceof RoutineDef routine) {
+                for (RoutineDef old : routines(routine.name())) {
+                    if (old.id() != routine.id() && old.inputOids().equals(routine.inputOids())) {
+                        result = result.withoutObject(old.id());
+                    }
+                }
+            } else if (!isNew || (!(object instanceof ExtensionDef) && isNameInUse(object.name()))) {
+                continue;
+            }
+            String schema = object.name().schema();
+            if (!result.schemas.containsKey(schema)) {
+                result = result.withSchema(schema).withOwner(ObjectAddress.schema(schema), owner);
+            }
+            result = result.withObject(object);
+            result = isNew ? result.withOwner(ObjectAddress.of(object), owner) : result;
+        }
+        return result;
+    }
+
+    private Catalog withOwner(ObjectAddress address, long owner) {
+        return withAccess(access.withAcl(address, access.acl(address).withOwner(owner)));
+    }
+
     /** Returns a definition with this catalog's types and names, which is the same instance if it has them. */
     private SchemaObject refresh(SchemaObject object) {
         SchemaObject resolved = object.resolve(within(object));

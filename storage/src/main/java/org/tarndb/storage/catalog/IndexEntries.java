@@ -172,12 +172,17 @@ public sealed class IndexEntries permits TaskEntries {
             value = inputs.test(i) && !layout.sameValue(oldRow, row, i) ? null : value;
         }
         if (value == null) {
-            @Nullable Object[] values = evaluator.evaluate(table, index, convert(attached.apply(inputs)));
+            @Nullable Object[] values = evaluator.evaluate(table, this, convert(attached.apply(inputs)));
             value = values == null
                     ? NO_VALUE
                     : Objects.requireNonNull(fillLayout).encode(values);
         }
         return RowLayout.withFill(row, fillId, value);
+    }
+
+    /** Returns the {@linkplain JobDef.Environment#objects definitions} that the job of a task carries. */
+    public List<SchemaObject> jobObjects() {
+        return List.of();
     }
 
     /** Returns a row of {@link #table()} as the expressions see it. */

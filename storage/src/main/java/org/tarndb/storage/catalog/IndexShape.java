@@ -182,7 +182,7 @@ public record IndexShape(
     private static void addRoutines(Catalog catalog, List<ObjectAddress> used, String path, Set<RoutineDef> found) {
         for (ObjectAddress address : used) {
             if (catalog.object(address.id()) instanceof RoutineDef routine && found.add(routine)) {
-                addRoutines(catalog, routine.body().uses(), path, found);
+                addRoutines(catalog, routine.uses(), path, found);
                 if (routine.form() == RoutineDef.Form.STRING) {
                     addRoutines(catalog, mentionedBy(routine, path, catalog), path, found);
                 }

@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
@@ -18,7 +19,7 @@ import org.tarndb.storage.format.Stored;
  *     include the tasks of earlier jobs of the same transaction.
  * @param options the job's settings, keyed like {@link IndexDef#options}
  * @param completion null for a provisional job, which takes effect only if its transaction commits
- * @param filling whether old rows may still lack the values of volatile defaults. No task is built until they have them.
+ * @param filling whether old rows may still lack their fills. No task is built until they have them.
  */
 public record JobDef(
         @Stored(1) long id,
@@ -67,7 +68,8 @@ public record JobDef(
     /**
      * The inputs of a job's expressions other than the row. Storing them gives every node and recovery the same result.
      *
-     * @param objects the definitions of the types and sequences that the expressions can use
+     * @param objects the definitions of the types and sequences that the expressions can use, and of the uncommitted
+     *     routines and extensions that the indexes need
      */
     public record Environment(
             @Stored(1) String zoneId,
@@ -79,6 +81,14 @@ public record JobDef(
 
         public Environment withZone(ZoneId changed) {
             return new Environment(changed.getId(), nowMicros, objects);
+        }
+
+        /** Returns a copy with more definitions. */
+        public Environment withObjects(List<SchemaObject> added) {
+            return new Environment(
+                    zoneId,
+                    nowMicros,
+                    Stream.concat(added.stream(), objects.stream()).distinct().toList());
         }
 
         public ZoneId zone() {

@@ -218,7 +218,7 @@ public record RoutineDef(
                 : withValues(replacement);
     }
 
-    /** Also updates the routine's own name, because an index holds a copy of the definition. */
+    /** Also updates the routine's own name, because a job may hold a copy of the definition. */
     @Override
     public RoutineDef resolve(NameSource names) {
         return withValues(value -> value.resolve(names))

@@ -239,6 +239,10 @@ public final class RowConversion {
         return target;
     }
 
+    JobDef.Environment environment() {
+        return environment;
+    }
+
     /** Compiles the expressions now. Throws FEATURE_NOT_SUPPORTED if the result for a row could vary. */
     public void compile() {
         compiled();

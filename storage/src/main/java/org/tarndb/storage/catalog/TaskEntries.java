@@ -147,6 +147,11 @@ final class TaskEntries extends IndexEntries {
     }
 
     @Override
+    public List<SchemaObject> jobObjects() {
+        return conversion.environment().objects();
+    }
+
+    @Override
     byte[] convert(byte[] row) {
         return conversion.convert(row);
     }
@@ -161,21 +166,16 @@ final class TaskEntries extends IndexEntries {
         Boolean uses = usesFills;
         if (uses == null) {
             uses = super.usesFills()
-                    || (conversion.hasFills()
-                            && (kind != Kind.INDEX
-                                    || rekeyed
-                                    || IntStream.range(
-                                                    0,
-                                                    conversion
-                                                            .target()
-                                                            .columns()
-                                                            .size())
-                                            .anyMatch(ordinal -> conversion.mayDependOnFill(ordinal)
-                                                    && (super.usesColumn(ordinal)
-                                                            || super.usesInExpression(ordinal)))));
+                    || (conversion.hasFills() && (kind != Kind.INDEX || rekeyed || usesFilledColumn()));
             usesFills = uses;
         }
         return uses;
+    }
+
+    private boolean usesFilledColumn() {
+        return IntStream.range(0, conversion.target().columns().size())
+                .anyMatch(ordinal -> conversion.mayDependOnFill(ordinal)
+                        && (super.usesColumn(ordinal) || super.usesInExpression(ordinal)));
     }
 
     @Override

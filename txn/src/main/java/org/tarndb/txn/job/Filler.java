@@ -32,7 +32,8 @@ import org.tarndb.txn.view.WriteSet;
 
 /**
  * One pass of the leader over a table, which journals the values of a job's volatile defaults and indexed functions
- * for the existing rows. Writers fill their own rows, so the pass takes no locks and skips every row that has changed. Not thread-safe.
+ * for the existing rows. Writers fill their own rows, so the pass takes no locks and skips every row that has changed.
+ * Not thread-safe.
  */
 final class Filler {
     /** The limits of one commit, which is applied under the commit latch. */
@@ -73,7 +74,7 @@ final class Filler {
         while (!atEnd && !interrupted) {
             pacer.awaitResume();
             try (Pin pin = context.stores.pin();
-                    IndexEvaluator evaluator = context.openIndexEvaluator(pacer.cancellation())) {
+                    IndexEvaluator evaluator = context.openIndexEvaluator(null, List.of(pacer.cancellation()))) {
                 DatabaseVersion version = context.pipeline.confirmed();
                 TableDef table = version.catalog().table(tableId);
                 if (table == null || !target.existsIn(table)) {

@@ -6,8 +6,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +19,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -26,6 +30,7 @@ import org.tarndb.storage.catalog.JobDef.Task;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.RowConversion.Step;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -121,7 +126,6 @@ final class JobPlanner {
         List<IndexEntries> fills = target.filledIndexes().stream()
                 .filter(index -> !index.isTask() && !known.hasIndexFill(index.fillId()))
                 .toList();
-        fills.forEach(index -> checkFill(index.index()));
         // Indexes are built in the order of their IDs, and the rekeyed ones must come last.
         target.foreignKeys().forEach(this::planForeignKey);
         if (newKeys) {
@@ -135,7 +139,8 @@ final class JobPlanner {
         }
         IndexDef rows =
                 target.primaryKeyIndex().withName(target.name().name()).withShape(new IndexShape(List.of(), false));
-        if (!newSteps.isEmpty()) {
+        // An earlier job's copy would lack the new fills.
+        if (!newSteps.isEmpty() || (!steps.isEmpty() && !fills.isEmpty())) {
             stores.put(target.id(), addTask(rows, Task.Kind.COPY, rekeyed));
             planLargeValues(rows);
         } else if (!checks.isEmpty()
@@ -152,7 +157,7 @@ final class JobPlanner {
         }
         JobDef job = new JobDef(
                 schema.nextId(),
-                conversion(checks),
+                conversion(checks, uncommittedObjects(fills)),
                 tasks,
                 foreignKeyIds,
                 stores,
@@ -162,24 +167,76 @@ final class JobPlanner {
         return new Plan(committed, job, foreignKeys);
     }
 
-    /** Checks that other sessions can evaluate an index, and that the results will reach the table's final rows. */
-    private void checkFill(IndexDef index) {
+    /** Returns the uncommitted definitions that other sessions need to evaluate indexes on stored functions. */
+    private List<SchemaObject> uncommittedObjects(List<IndexEntries> fills) {
+        if (fills.isEmpty()) {
+            return List.of();
+        }
         Catalog own = statement.catalog();
         Catalog shared = statement.tip().catalog();
-        if (!own.extensions().equals(shared.extensions())
-                || !index.shape().routines(own).equals(index.shape().routines(shared))
-                || index.shape().uses().stream()
-                        .anyMatch(used -> used.kind() == ObjectKind.TYPE
-                                && !Objects.equals(own.object(used.id()), shared.object(used.id())))) {
-            recorder.requireBlocking(
-                    "Index \"" + index.name() + "\" uses a function or type that the transaction has changed.");
-        } else if (newSteps.isEmpty() && !steps.isEmpty()) {
-            recorder.requireBlocking(
-                    "Index \"" + index.name() + "\" calls a function on a table that the transaction has rewritten.");
+        Set<RoutineDef> routines = routinesOf(fills, own);
+        List<SchemaObject> carried = Stream.concat(
+                        own.extensions().stream(),
+                        own.objects().stream().filter(object -> !(object instanceof ExtensionDef)))
+                .filter(object -> object instanceof RoutineDef
+                        ? routines.contains(object) && !object.equals(shared.object(object.id()))
+                        : (object instanceof ExtensionDef || object.kind() == ObjectKind.TYPE)
+                                && shared.object(object.id()) == null)
+                .toList();
+        Catalog seen = shared.withJobObjects(
+                carried, own.access().acl(ObjectAddress.of(target)).owner());
+        List<ObjectAddress> uses = Stream.concat(
+                        routines.stream().flatMap(routine -> routine.uses().stream()),
+                        fills.stream()
+                                .flatMap(index -> index.index().shape().uses().stream())
+                                .filter(used -> used.kind() == ObjectKind.TYPE))
+                .toList();
+        for (SchemaObject object : own.objects()) {
+            if (differsIn(seen, object)
+                    && (uses.stream().anyMatch(used -> used.id() == object.id())
+                            || routines.stream().anyMatch(routine -> mayName(routine, object)))) {
+                recorder.requireBlocking(
+                        "An indexed function uses " + object.describe() + ", which the transaction has changed.");
+            }
         }
+        if (!routines.equals(routinesOf(fills, seen))) {
+            recorder.requireBlocking("An indexed function may call a function that the transaction has dropped.");
+        }
+        return carried;
     }
 
-    private RowConversion conversion(List<CheckDef> checks) {
+    private static Set<RoutineDef> routinesOf(List<IndexEntries> fills, Catalog catalog) {
+        return fills.stream()
+                .flatMap(index -> index.index().shape().routines(catalog).stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns whether a function would find an object changed if it ran with another catalog and the committed rows. */
+    private boolean differsIn(Catalog other, SchemaObject object) {
+        SchemaObject found = other.object(object.id());
+        if (object instanceof RoutineDef routine) {
+            ObjectAddress address = ObjectAddress.of(routine);
+            return routine.attributes().securityDefiner()
+                    && other.access().acl(address).owner()
+                            != statement.catalog().access().acl(address).owner();
+        }
+        return object instanceof TableDef table && found instanceof TableDef old
+                ? !table.hasSameDefinition(old)
+                        || statement.changes().writeSet().contains(table.id())
+                : !object.equals(found);
+    }
+
+    /** Returns whether a routine is an object, or has a quoted body that contains the object's name. */
+    private static boolean mayName(RoutineDef routine, SchemaObject object) {
+        return routine.id() == object.id()
+                || (routine.form() == RoutineDef.Form.STRING
+                        && Pattern.compile("(?i)(?<!\\w)"
+                                        + Pattern.quote(object.name().name()) + "(?!\\w)")
+                                .matcher(routine.body().text())
+                                .find());
+    }
+
+    private RowConversion conversion(List<CheckDef> checks, List<SchemaObject> uncommitted) {
         // The job embeds the types of the columns, which must therefore not change.
         Stream.of(committed, target)
                 .flatMap(table -> table.columns().stream())
@@ -187,16 +244,13 @@ final class JobPlanner {
                 .map(statement.catalog()::object)
                 .filter(Objects::nonNull)
                 .forEach(type -> schema.lock(type, LockMode.ACCESS_SHARE));
-        RowConversion conversion = new RowConversion(
-                steps,
-                target,
-                checks,
-                environment(
-                        statement,
-                        checks.stream()
-                                .flatMap(check -> check.condition().uses().stream())
-                                .map(ObjectAddress::id)
-                                .toList()));
+        JobDef.Environment environment = environment(
+                statement,
+                checks.stream()
+                        .flatMap(check -> check.condition().uses().stream())
+                        .map(ObjectAddress::id)
+                        .toList());
+        RowConversion conversion = new RowConversion(steps, target, checks, environment.withObjects(uncommitted));
         try {
             conversion.compile();
         } catch (TarnException e) {

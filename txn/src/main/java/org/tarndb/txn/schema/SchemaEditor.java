@@ -100,6 +100,11 @@ public final class SchemaEditor {
         return recorder != null && recorder.explains();
     }
 
+    /** Returns whether the statement leaves its passes over rows to jobs. */
+    public boolean isOnline() {
+        return statement.recorder() != null;
+    }
+
     /** Returns a new object ID. */
     public long nextId() {
         return transaction.context().nextObjectId();

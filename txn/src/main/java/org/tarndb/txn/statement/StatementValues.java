@@ -8,7 +8,6 @@ import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
-import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.LargeValue;
@@ -70,7 +69,8 @@ public final class StatementValues {
         try {
             return index.fill(row, oldRow, inputs -> attach(index.table(), row, inputs), evaluator);
         } catch (TarnException e) {
-            throw RowConversion.isRowError(e) || e.code().sqlState().startsWith("P0") ? index.rejection(e) : e;
+            // A function can raise any error. These classes report a conflict, a lack of resources or a cancellation.
+            throw e.code().sqlState().matches("(08|40|5[378]|XX)...|55P03") ? e : index.rejection(e);
         }
     }
 

@@ -1,10 +1,11 @@
 package org.tarndb.txn.statement;
 
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.Function;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEvaluator;
@@ -29,6 +30,7 @@ import org.tarndb.txn.commit.WriteDelay;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockTable;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.notify.NotificationQueue;
@@ -66,7 +68,7 @@ public final class TransactionContext {
     public volatile DatabaseGroup group = new DatabaseGroup(this);
 
     /** See {@link #openIndexEvaluator}. Null while the database has no SQL layer. */
-    public volatile @Nullable Function<Cancellation, IndexEvaluator> indexEvaluators;
+    public volatile @Nullable BiFunction<@Nullable LockOwner, List<Cancellation>, IndexEvaluator> indexEvaluators;
 
     private final AtomicLong lastTransactionNumber = new AtomicLong();
     private final AtomicLong lastObjectId = new AtomicLong();
@@ -227,11 +229,14 @@ public final class TransactionContext {
     /**
      * Returns an evaluator that works like a {@linkplain RowEvaluator#indexEvaluator build's}, in a read-only session of
      * its own. It throws DATABASE_CLOSED if the database has no SQL layer.
+     *
+     * @param caller the owner whose lock group the session joins, or null
+     * @param cancellations the signals that each end an evaluation
      */
-    public IndexEvaluator openIndexEvaluator(Cancellation cancellation) {
-        Function<Cancellation, IndexEvaluator> source = indexEvaluators;
+    public IndexEvaluator openIndexEvaluator(@Nullable LockOwner caller, List<Cancellation> cancellations) {
+        var source = indexEvaluators;
         return source != null
-                ? source.apply(cancellation)
+                ? source.apply(caller, cancellations)
                 : (table, index, row) -> {
                     throw new TarnException(ErrorCode.DATABASE_CLOSED, "stored functions are not available");
                 };

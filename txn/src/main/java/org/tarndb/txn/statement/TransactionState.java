@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.Cancellation;
@@ -234,10 +235,17 @@ public final class TransactionState extends ActiveTransaction {
         return owner;
     }
 
+    /** Returns a {@linkplain TransactionContext#openIndexEvaluator detached evaluator} that shares the locks. */
+    public IndexEvaluator openIndexEvaluator(Cancellation cancellation) {
+        return context.openIndexEvaluator(owner(), List.of(abortSignal(), cancellation));
+    }
+
     public WriteSetIndexes writeSetIndexes() {
         if (writeSetIndexes == null) {
             writeSetIndexes = new WriteSetIndexes(
-                    context.sorts, this::throwIfStatementCancelled, () -> context.openIndexEvaluator(abortSignal()));
+                    context.sorts,
+                    this::throwIfStatementCancelled,
+                    () -> openIndexEvaluator(frame == null ? Cancellation.never() : frame.cancellation));
         }
         return writeSetIndexes;
     }

@@ -158,6 +158,14 @@ public final class CreateIndexPlan extends DdlCommand {
         };
     }
 
+    /** Replaces an index on expressions with an equal one. Unlike REINDEX, this can run as a migration's job. */
+    static void recreate(DdlContext ddl, TableDef table, IndexDef index) {
+        String comment = ddl.catalog().comment(ObjectAddress.index(index));
+        ddl.drop(List.of(ObjectAddress.index(index)), false);
+        IndexSpec spec = new IndexSpec(index.name(), index.shape(), false, Collections.emptySortedMap());
+        ddl.schema().setComment(ObjectAddress.index(create(ddl, ddl.current(table), spec)), comment);
+    }
+
     /** Returns the qualified index name. An index always belongs to the schema of its table. */
     private ObjectName indexName(TableDef table, Catalog catalog) {
         QualifiedName name = node.name();

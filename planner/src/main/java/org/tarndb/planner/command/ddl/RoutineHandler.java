@@ -83,7 +83,7 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
                 || before.strict() != after.strict()
                 || before.securityDefiner() != after.securityDefiner()
                 || !before.settings().equals(after.settings())) {
-            rebuildIndexes(ddl, index -> calls(ddl, index, routine));
+            rebuildIndexes(ddl, true, index -> calls(ddl, index, routine));
         }
     }
 
@@ -91,6 +91,7 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
     static void afterNewName(DdlContext ddl, RoutineDef routine) {
         rebuildIndexes(
                 ddl,
+                true,
                 index -> index.index().unique()
                         && !index.index().shape().uses().contains(ObjectAddress.of(routine))
                         && calls(ddl, index, routine)
@@ -102,8 +103,12 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
                 .anyMatch(called -> called.id() == routine.id());
     }
 
-    /** Evaluates some of the indexes that call stored functions again, so that a unique one finds all duplicates. */
-    static void rebuildIndexes(DdlContext ddl, Predicate<IndexEntries> isAffected) {
+    /**
+     * Evaluates some of the indexes that call stored functions again, so that a unique one finds all duplicates.
+     *
+     * @param allowsJob whether a job can carry the changed definition
+     */
+    static void rebuildIndexes(DdlContext ddl, boolean allowsJob, Predicate<IndexEntries> isAffected) {
         for (TableDef table : ddl.schema().latestCatalog().tables()) {
             for (IndexEntries index : table.filledIndexes()) {
                 if (isAffected.test(index)) {
@@ -113,6 +118,8 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
                     if (current != null && (index.isTask() || !current.isActive())) {
                         throw new TarnException(
                                 ErrorCode.OBJECT_IN_USE, "index \"" + current.name() + "\" is being built");
+                    } else if (current != null && allowsJob && ddl.schema().isOnline()) {
+                        CreateIndexPlan.recreate(ddl, ddl.current(table), current);
                     } else if (current != null) {
                         ddl.schema().indexes().reindex(ddl.current(table), current.name());
                     }

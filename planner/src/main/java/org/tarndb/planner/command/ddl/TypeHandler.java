@@ -56,6 +56,7 @@ public final class TypeHandler extends ObjectHandler<TypeDef> {
         // A function can convert the label to text.
         RoutineHandler.rebuildIndexes(
                 ddl,
+                false,
                 index -> index.index().unique()
                         && IntStream.range(0, index.table().columns().size())
                                 .anyMatch(i -> index.usesInExpression(i)
