@@ -172,6 +172,18 @@ a: COMMIT
 b: SELECT id FROM t WHERE norm(s) IN ('S1', 'LAST', 'late') ORDER BY id
 --> b: [[1], [104]]
 
+-- A writer needs no privilege on the function of an uncommitted index, which a later job also builds.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); CREATE USER w; GRANT ALL ON t TO w; INSERT INTO t SELECT i, -i FROM generate_series(1, 100) i
+--> a: 100
+a: CREATE FUNCTION f(n int) RETURNS int IMMUTABLE RETURN (SELECT abs(n)); REVOKE ALL ON FUNCTION f FROM PUBLIC
+a: SET online_ddl = require; BEGIN; CREATE FUNCTION g(n int) RETURNS int IMMUTABLE RETURN f(n) + 1
+a: CREATE UNIQUE INDEX ON t (g(n)); ALTER TABLE t ALTER id TYPE int USING id + 1000
+b: SET ROLE w; INSERT INTO t VALUES (101, -101); UPDATE t SET n = 200 WHERE id = 1
+--> b: 1
+a: COMMIT
+a: SELECT id FROM t WHERE g(n) IN (2, 3, 102, 201) ORDER BY id
+--> a: [[1001], [1002], [1101]]
+
 -- A function that is evaluated at commit shares the locks of the committing session.
 a: CREATE TABLE t (n int); CREATE FUNCTION f(n int) RETURNS int IMMUTABLE LANGUAGE plpgsql AS 'BEGIN PERFORM pg_advisory_xact_lock(n);RETURN n;END'
 a: BEGIN; SELECT 1 FROM pg_advisory_lock(1); INSERT INTO t VALUES (1), (2)

@@ -35,12 +35,10 @@ import org.tarndb.txn.Upsert;
 final class ArbiterInference {
     private final TableDef table;
     private final BindContext context;
-    private final RowScope row;
 
     ArbiterInference(TableDef table, BindContext context) {
         this.table = table;
         this.context = context;
-        this.row = RowScope.of(table, null);
     }
 
     /**
