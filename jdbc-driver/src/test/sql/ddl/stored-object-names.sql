@@ -85,3 +85,14 @@ ALTER TABLE ix.keyed DROP CONSTRAINT first;
 DROP INDEX ix."By sum" CASCADE;
 TABLE indexes;
 --> ERROR 42P01
+CREATE FUNCTION selects_into() RETURNS void BEGIN ATOMIC SELECT 1 a INTO made; END;
+--> ERROR 42601
+CREATE VIEW padded AS SELECT regclass('pg_class'::text::char(9)) a;
+SELECT pg_get_viewdef('padded') LIKE '%::character(9))::regclass AS a;';
+--> true
+-- A newer overload does not affect how an expression is printed.
+CREATE FUNCTION older(int) RETURNS int RETURN 1;
+CREATE TABLE overloaded (a int DEFAULT older(1));
+CREATE FUNCTION older(int, int DEFAULT 0) RETURNS int RETURN 2;
+SELECT replace(column_default, 'public.', '') FROM information_schema.columns WHERE table_name = 'overloaded';
+--> older(1)

@@ -254,6 +254,7 @@ final class QueryBuilder {
             parent = parent.getParent();
         }
         if (!(parent instanceof DataStatementContext statement)
+                || statement.getParent() instanceof TarnParser.AtomicStatementContext
                 || statement.orderedQuery() == null
                 || into(statement.orderedQuery()) != into) {
             throw builders.source.error(into, "SELECT ... INTO is not allowed here", null);

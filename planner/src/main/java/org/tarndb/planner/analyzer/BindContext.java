@@ -310,7 +310,8 @@ public final class BindContext {
         return inStoredSql(routine -> sql.uses().contains(ObjectAddress.of(routine)), analysis);
     }
 
-    private <T> T inStoredSql(Predicate<SchemaObject> calls, Supplier<T> analysis) {
+    /** Analyzes stored SQL whose calls consider only some routines. */
+    public <T> T inStoredSql(Predicate<SchemaObject> calls, Supplier<T> analysis) {
         Predicate<SchemaObject> outerCalls = storedCalls;
         storedCalls = calls;
         NameResolver outerNames = names;

@@ -200,7 +200,7 @@ public final class Coercer {
         if (text == null) {
             return Literal.ofNull(type);
         }
-        tree().literal(text).literalType = type;
+        tree().setLiteralType(text, type);
         Expr expr = relativeTime((String) text, type);
         if (expr == null && TextStyle.isAmbiguous((String) text, type)) {
             expr = new CastExpr(new Literal(SqlType.TEXT, text), type);

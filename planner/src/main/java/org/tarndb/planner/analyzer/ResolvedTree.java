@@ -83,6 +83,17 @@ public final class ResolvedTree {
         return isComplete() ? nodes.computeIfAbsent(text, unused -> new ResolvedNode()) : discarded;
     }
 
+    /** Records the type of a literal. The operand of IN or BETWEEN gets one in each comparison, but is stored once. */
+    void setLiteralType(Object text, SqlType type) {
+        ResolvedNode node = literal(text);
+        if (isComplete()
+                && node.literalType != null
+                && !TypeDef.usedBy(List.of(node.literalType)).equals(TypeDef.usedBy(List.of(type)))) {
+            unprintable = Unprintable.SHARED_LABEL;
+        }
+        node.literalType = type;
+    }
+
     /** Returns the syntax nodes of one kind, in no particular order. */
     public <T> List<T> find(Class<T> kind) {
         return nodes.keySet().stream().filter(kind::isInstance).map(kind::cast).toList();

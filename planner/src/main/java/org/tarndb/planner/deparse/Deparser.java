@@ -4,6 +4,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +32,7 @@ import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
@@ -70,7 +72,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         BindContext context = context(owner);
         ExpressionBinder binder = new ExpressionBinder(context, scopeOf(owner), "a stored expression");
         Output out = new Output(pretty, true);
-        return context.inStoredSql(() -> {
+        return context.inStoredSql(routine -> mayCall(owner, routine), () -> {
             context.withCompleteTree();
             if (target == null) {
                 binder.bindOperand(node);
@@ -80,6 +82,14 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
             return out.add(new QueryDeparser(this, context, out, owner).expressions.assigned(node, target))
                     .toString();
         });
+    }
+
+    /** Excludes the overloads that are newer than an expression, which the owner of the expression does not use. */
+    private boolean mayCall(@Nullable SchemaObject owner, SchemaObject routine) {
+        Catalog catalog = names.objects().catalog();
+        Predicate<SchemaObject> isUsed = overload -> catalog.dependentsOf(ObjectAddress.of(overload)).stream()
+                .anyMatch(edge -> owner == null || edge.dependent().id() == owner.id());
+        return isUsed.test(routine) || catalog.routines(routine.name()).stream().noneMatch(isUsed);
     }
 
     @Override
@@ -134,7 +144,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         return out + (atomic ? "END" : "");
     }
 
-    /** Returns false for SQL that is shown as it is stored: queries that read other versions, or whose * repeats a name. */
+    /** Returns false if PostgreSQL has no form for the SQL, such as AS OF. It is then shown as it is stored. */
     private static boolean tryPrint(Runnable printer) {
         try {
             printer.run();

@@ -65,6 +65,7 @@ import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
@@ -1291,14 +1292,14 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Returns whether PostgreSQL has a function with the name of a type that converts another type to it. */
     private static boolean hasCastFunction(SqlType from, SqlType to) {
+        if (to.equals(OidAlias.REGCLASS.type())) {
+            return from.kind() != TypeKind.CHAR && Coercions.isGeneralString(from);
+        }
         return from.kind() != TypeKind.UNKNOWN
                 && TypeOids.of(from) != TypeOids.of(to)
                 && (isConvertedByFunction(from, to)
                         || from.kind().isNetwork()
-                        || (from.kind().isCharacter()
-                                && (to.equals(SqlType.BYTE_CHAR)
-                                        || (!from.equals(SqlType.NAME)
-                                                && (to.equals(SqlType.NAME) || to.equals(OidAlias.REGCLASS.type()))))));
+                        || (from.kind().isCharacter() && (to.equals(SqlType.BYTE_CHAR) || to.equals(SqlType.NAME))));
     }
 
     /**

@@ -159,7 +159,10 @@ public sealed interface SqlReference {
             @Stored(5) boolean hidesNewColumns,
             @Stored(6) String current)
             implements SqlReference {
-        /** The comment that precedes the names that the user has not written. The parser recognizes it. It is repeated before the first column, which tells the columns of an INSERT from those of its alias. */
+        /**
+         * The comment that precedes the names that the user has not written. It is repeated before the first column,
+         * so that the parser can distinguish the columns of an alias from those of an INSERT.
+         */
         private static final String MARK = "/* tarn:former-names */ ";
 
         /**

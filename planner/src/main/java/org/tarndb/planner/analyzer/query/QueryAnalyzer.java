@@ -33,6 +33,7 @@ import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.Unprintable;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -144,6 +145,9 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
             if (row.values().size() != rows.get(0).size()) {
                 throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
             }
+        }
+        if (rows.get(0).isEmpty()) {
+            environment.context().tree().setUnprintable(Unprintable.EMPTY_VALUES);
         }
         List<ResultColumn> columns = unify(
                 "VALUES",

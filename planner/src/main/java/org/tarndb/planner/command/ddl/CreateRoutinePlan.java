@@ -391,7 +391,11 @@ public record CreateRoutinePlan(
                     : analysis.get();
             SelectItem result =
                     body.atomic() ? null : ((Select) statement).items().get(0);
-            statements.add(new BodyReferences(ddl, context, result).store(statement));
+            StoredSql stored = new BodyReferences(ddl, context, result).store(statement);
+            if (!isAggregate()) {
+                QueryReferences.requireUnambiguous("body", () -> bindAgain(ddl, routine, stored));
+            }
+            statements.add(stored);
         }
         checkResult(routine, columns);
         StoredSql sql = StoredSql.join(statements);
@@ -401,6 +405,15 @@ public record CreateRoutinePlan(
                 .forEach(used -> ddl.lockUsed(used, routine.name()));
         ddl.lockNames(sql.uses());
         return sql;
+    }
+
+    private void bindAgain(DdlContext ddl, RoutineDef routine, StoredSql statement) {
+        QueryPlanner planner = planner(ddl, routine);
+        planner.context().inStoredSql(statement, () -> {
+            planner.context().setVariables(Variables.ofArguments(Routine.of(routine.withBody(statement))));
+            analyze(new SqlParser().parse(statement.text()), planner);
+            return statement;
+        });
     }
 
     /** The converter for a body that runs under the caller's search path, so even built-in functions are qualified. */

@@ -29,7 +29,6 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
@@ -66,7 +65,8 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
                 .flatMap(name -> Stream.ofNullable(tree.of(name).relation))
                 .forEach(table -> ddl.session().authorizer().requireOnSchema(table.schema(), Privilege.USAGE));
         StoredSql stored = new QueryReferences(ddl, planner.context()).store(query);
-        requireUnambiguous(ddl, stored.text());
+        QueryReferences.requireUnambiguous(
+                "view", () -> planner(ddl).plan((Query) new SqlParser().parse(stored.text())));
         Set<SchemaObject> used = new HashSet<>();
         lockTransitively(ddl, stored, used);
         ddl.lockNames(stored.uses());
@@ -114,19 +114,6 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
                 .replaceObject(view.withColumns(Stream.concat(
                                 old.columns().stream(), view.columns().stream().skip(kept.size()))
                         .toList()));
-    }
-
-    /** Rejects the rare query whose columns cannot all be named, such as {@code *} over unnamed subqueries. */
-    private void requireUnambiguous(DdlContext ddl, String sql) {
-        try {
-            planner(ddl).plan((Query) new SqlParser().parse(sql));
-        } catch (TarnException e) {
-            throw e.code().sqlState().startsWith("42")
-                    ? new TarnException(
-                                    ErrorCode.FEATURE_NOT_SUPPORTED, "cannot store this view: " + e.primaryMessage(), e)
-                            .withHint("Give each FROM item a distinct alias, and list the columns.")
-                    : e;
-        }
     }
 
     /** Locks the dependencies of nested views too, so that concurrent replacements cannot form a cycle. */

@@ -23,6 +23,8 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SqlReference.Alias;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.CompositeDef;
 
 /**
@@ -35,6 +37,19 @@ class QueryReferences extends ObjectReferences {
     QueryReferences(DdlContext ddl, BindContext bound) {
         super(ddl.names(), bound.tree());
         this.hasNaturalJoin = tree.find(Join.class).stream().anyMatch(Join::natural);
+    }
+
+    /** Binds stored text again, to reject columns that cannot be named, as in {@code *} over unnamed subqueries. */
+    static void requireUnambiguous(String kind, Runnable binding) {
+        try {
+            binding.run();
+        } catch (TarnException e) {
+            String message = "cannot store this " + kind + ": " + e.primaryMessage();
+            throw e.code().sqlState().startsWith("42")
+                    ? new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, message, e)
+                            .withHint("Give each FROM item a distinct alias, and list the columns.")
+                    : e;
+        }
     }
 
     @Override
