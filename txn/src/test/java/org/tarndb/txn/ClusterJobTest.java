@@ -158,6 +158,10 @@ class ClusterJobTest {
     }
 
     private Call<?> migrate(boolean provisional) {
+        return migrate(provisional, JobSettings.DEFAULT);
+    }
+
+    private Call<?> migrate(boolean provisional, JobSettings settings) {
         StatementBody<?> ddl = scope -> {
             changes.forEach(change -> change.apply(scope.schema()));
             if (addsSerial) {
@@ -175,9 +179,9 @@ class ClusterJobTest {
         };
         return transact(transaction -> {
             if (provisional) {
-                transaction.executeProvisional("ALTER", Cancellation.never(), JobSettings.DEFAULT, status -> {}, ddl);
+                transaction.executeProvisional("ALTER", Cancellation.never(), settings, status -> {}, ddl);
             } else {
-                assertNotNull(transaction.startJob("ALTER", Cancellation.never(), JobSettings.DEFAULT, ddl));
+                assertNotNull(transaction.startJob("ALTER", Cancellation.never(), settings, ddl));
             }
         });
     }
@@ -317,24 +321,11 @@ class ClusterJobTest {
         TableDef table = table(slow);
         IndexDef copy = Objects.requireNonNull(
                 table.index(Objects.requireNonNull(table.jobs().get(0).stores().get(table.id()))));
-        for (int i = 0; i < 40; i++) {
-            cluster.append();
-            cluster.commit();
-            cluster.nodes.subList(0, 2).forEach(Node::catchUp);
-            cluster.nodes.subList(0, 2).forEach(ClusterJobTest::tick);
-        }
+        cutOverWithoutLastNode();
         List<Call<?>> applying = new ArrayList<>();
         new ManualBuild(slow.db, TestDatabase.T, JobOptions.DEFAULT.withStepRows(2)).step(copy, () -> {
             if (applying.isEmpty()) {
-                applying.add(slow.client(() -> {
-                    for (int i = (int) slow.replica().appliedIndex(); i < cluster.log.size(); i++) {
-                        slow.replica()
-                                .apply(
-                                        cluster.log.get(i).term(),
-                                        i + 1L,
-                                        cluster.log.get(i).content());
-                    }
-                }));
+                applying.add(applyLog(slow));
                 assertTrue(applying.get(0).isBlocked());
             }
         });
@@ -353,6 +344,43 @@ class ClusterJobTest {
         }
         slowJob.release();
         assertTrue(finish());
+    }
+
+    @Test
+    void cutOverOnFollowerDoesNotWaitForRateLimit() {
+        load(List.of(Alteration.DIVIDE_B), false);
+        Node slow = cluster.nodes.get(2);
+        migrate(false, JobSettings.DEFAULT.withMaxRowsPerSecond(1));
+        round();
+        cutOverWithoutLastNode();
+
+        Call<?> applying = applyLog(slow); // The follower's clock stands still.
+
+        assertFalse(applying.isBlocked());
+        applying.result();
+        assertTrue(finish());
+    }
+
+    private void cutOverWithoutLastNode() {
+        for (int i = 0; table(cluster.leader()).completedJobId() == 0; i++) {
+            assertTrue(i < 200);
+            cluster.append();
+            cluster.commit();
+            cluster.nodes.subList(0, 2).forEach(Node::catchUp);
+            cluster.nodes.subList(0, 2).forEach(ClusterJobTest::tick);
+        }
+    }
+
+    private Call<?> applyLog(Node node) {
+        return node.client(() -> {
+            for (int i = (int) node.replica().appliedIndex(); i < cluster.log.size(); i++) {
+                node.replica()
+                        .apply(
+                                cluster.log.get(i).term(),
+                                i + 1L,
+                                cluster.log.get(i).content());
+            }
+        });
     }
 
     @Test

@@ -12,7 +12,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Clock;
-import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -43,7 +42,7 @@ public final class CommitPipeline implements Journal.Listener {
     private final boolean replicated;
     private final Set<ActiveTransaction> activeTransactions = ConcurrentHashMap.newKeySet();
     private final Map<Long, KeyHints> keyHints = new ConcurrentHashMap<>();
-    private final Map<Long, Signal> runningSteps = new ConcurrentHashMap<>();
+    private final Map<Long, Runnable> runningSteps = new ConcurrentHashMap<>();
     private final List<WriteDelay> writeDelays = new CopyOnWriteArrayList<>();
     private final List<Runnable> roleListeners = new CopyOnWriteArrayList<>();
     private final LongUnaryOperator deadlines = this::deadlineNanos;
@@ -231,8 +230,8 @@ public final class CommitPipeline implements Journal.Listener {
         return keyHints;
     }
 
-    /** Returns the signals that the running steps of jobs set when they end, by index ID. */
-    public Map<Long, Signal> runningSteps() {
+    /** Returns, by index ID, the actions that wait for the running step of a job without waiting for its rate limit. */
+    public Map<Long, Runnable> runningSteps() {
         return runningSteps;
     }
 

@@ -92,12 +92,13 @@ final class IndexBuilder {
      */
     StepOutcome step(long sortBytes) {
         Signal ended = new Signal();
+        Runnable awaitEnd = pacer.waiterFor(ended);
         try (Pin pin = sortSpace.stores().pin()) {
-            indexes.forEach(index -> pipeline.runningSteps().put(index.id(), ended));
+            indexes.forEach(index -> pipeline.runningSteps().put(index.id(), awaitEnd));
             return pinnedStep(sortBytes);
         } finally {
             ended.set();
-            indexes.forEach(index -> pipeline.runningSteps().remove(index.id(), ended));
+            indexes.forEach(index -> pipeline.runningSteps().remove(index.id(), awaitEnd));
         }
     }
 

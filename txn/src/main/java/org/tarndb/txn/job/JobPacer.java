@@ -2,6 +2,7 @@ package org.tarndb.txn.job;
 
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.env.Waits;
@@ -51,6 +52,9 @@ class JobPacer implements RowGate {
 
     private volatile JobSettings settings = JobSettings.DEFAULT;
     private volatile Signal wakeup = new Signal();
+
+    /** The end of the latest step for which another thread has waited. */
+    private volatile @Nullable Signal awaitedStep;
 
     // Current scan
     private long rowsBefore;
@@ -155,6 +159,18 @@ class JobPacer implements RowGate {
         progress.startTask(number, count);
     }
 
+    /**
+     * Returns an action with which another thread waits for the end of a step. The step's scan then stops where the
+     * rate limit would delay it.
+     */
+    Runnable waiterFor(Signal ended) {
+        return () -> {
+            awaitedStep = ended;
+            wake();
+            env.waits().awaitUninterruptibly(ended);
+        };
+    }
+
     /** Starts pacing the scan of a version with {@code rowsTotal} rows, of which {@code rowsBefore} are done. */
     void startScan(long rowsBefore, long rowsTotal) {
         this.rowsBefore = rowsBefore;
@@ -245,11 +261,16 @@ class JobPacer implements RowGate {
         progress.recordSpill(bytes);
     }
 
+    private boolean isStepAwaited() {
+        Signal step = awaitedStep;
+        return step != null && !step.isSet();
+    }
+
     private boolean isLimitChanged() {
         return activeLimit != settings.maxRowsPerSecond();
     }
 
-    /** Waits until the next batch is due and returns its row count, or 0 if the job is paused. */
+    /** Waits until the next batch is due and returns its row count, or 0 if the scan must stop. */
     private long awaitBatch() {
         while (!isPaused()) {
             if (isLimitChanged()) {
@@ -273,7 +294,10 @@ class JobPacer implements RowGate {
                 // This rounding makes any n consecutive batches add up to exactly the limit.
                 return (slot + 1L) * activeLimit / batches - slot * activeLimit / batches;
             }
-            await(JobWait.Reason.RATE_LIMIT, now + delayNanos, () -> isPaused() || isLimitChanged());
+            if (isStepAwaited()) {
+                return 0;
+            }
+            await(JobWait.Reason.RATE_LIMIT, now + delayNanos, () -> isPaused() || isLimitChanged() || isStepAwaited());
             workStartNanos = env.clock().nanoTime();
             check();
         }

@@ -12,7 +12,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
-import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -289,9 +288,9 @@ public final class Replica {
                 : null;
         for (JobDef job : table == null ? List.<JobDef>of() : table.jobs()) {
             for (JobDef.Task task : job.tasks()) {
-                Signal ended = pipeline.runningSteps().get(task.index().id());
-                if (ended != null && task.kind() == JobDef.Task.Kind.COPY) {
-                    context.env.waits().awaitUninterruptibly(ended);
+                Runnable awaitEnd = pipeline.runningSteps().get(task.index().id());
+                if (awaitEnd != null && task.kind() == JobDef.Task.Kind.COPY) {
+                    awaitEnd.run();
                 }
             }
         }
