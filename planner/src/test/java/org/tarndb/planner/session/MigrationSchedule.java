@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.tarndb.planner.session.MigrationWorkload.Attempt;
 import org.tarndb.planner.session.MigrationWorkload.Program;
 import org.tarndb.storage.journal.ControlledJournal;
@@ -206,7 +207,9 @@ final class MigrationSchedule {
                     outcome.equals(ERROR + "40P01")
                             && program == workload.programs().get(0)
                             && !onlineDdl.equals("off")
-                            && !workload.startsJobs(),
+                            && !workload.startsJobs()
+                            && Stream.concat(program.current().statements.stream(), Stream.of(sql))
+                                    .anyMatch(statement -> statement.matches("(ALTER|CREATE|DROP|TRUNCATE).*")),
                     "a migration has lost a deadlock");
             assertTrue(
                     !outcome.equals(ERROR + "40001")
