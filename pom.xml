@@ -56,8 +56,6 @@
     <module>examples/spring-boot</module>
     <module>testing/spring-boot-3</module>
     <module>testing/benchmarks</module>
-    <module>testing/cluster</module>
-    <module>testing/conformance</module>
     <module>packaging/bom</module>
     <module>packaging/jdbc-all</module>
     <module>packaging/archive</module>

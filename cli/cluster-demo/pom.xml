@@ -10,7 +10,7 @@
   </parent>
   <artifactId>tarn-cluster-demo</artifactId>
   <name>Tarn cluster demo</name>
-  <description>The "tarn demo cluster" command, and a cluster of local server processes</description>
+  <description>The "tarn demo cluster" command, a cluster of local server processes, and fault tests on it</description>
 
   <properties>
     <module.name>org.tarndb.cli.cluster</module.name>
@@ -33,6 +33,11 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-nop</artifactId>
       <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.zaxxer</groupId>
+      <artifactId>HikariCP</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 </project>
