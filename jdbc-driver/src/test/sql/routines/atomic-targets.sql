@@ -56,3 +56,12 @@ UPDATE u AS x (a) SET n = a;
 --> ERROR 42601
 INSERT INTO u AS x (a) (s) VALUES (9);
 --> ERROR 42601
+
+-- A running body follows a rename that happens after the call began.
+CREATE TABLE pair AS SELECT 1 a, 2 b;
+--> COUNT 1
+CREATE FUNCTION swap() RETURNS void LANGUAGE sql AS 'ALTER TABLE pair RENAME a TO c; ALTER TABLE pair RENAME b TO a; ALTER TABLE pair RENAME c TO b';
+CREATE FUNCTION bump() RETURNS int BEGIN ATOMIC SELECT swap(); UPDATE pair SET a = a + 10 RETURNING a; END;
+SELECT bump() FROM generate_series(1, 2) ORDER BY 1;
+--> 11
+--> 21

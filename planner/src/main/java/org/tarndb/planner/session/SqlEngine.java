@@ -11,7 +11,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.SqlTokens;
 import org.tarndb.parser.ast.statement.SessionStatement;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.script.ScriptSplitter;
+import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -29,8 +32,10 @@ import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.system.InformationSchema;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -265,6 +270,21 @@ public final class SqlEngine implements AutoCloseable {
         return planned;
     }
 
+    /** Returns the statement to plan. A running body has old names if an object was renamed after the call began. */
+    private Statement withCurrentNames(ParsedStatement parsed, Catalog catalog) {
+        Variables variables = parsed.variables();
+        StoredSql body = variables == null ? null : variables.body();
+        StoredSql current = body == null ? null : body.resolve(catalog);
+        if (body == null || current == null || current.equals(body)) {
+            return parsed.statement();
+        }
+        int position = ScriptSplitter.split(body.text()).stream()
+                .map(ScriptStatement::text)
+                .toList()
+                .indexOf(parsed.sql());
+        return parser.parse(ScriptSplitter.split(current.text()).get(position).text());
+    }
+
     /** Plans a statement for the values of an execution. */
     PlannedStatement planVariant(
             DefaultSession session,
@@ -278,8 +298,8 @@ public final class SqlEngine implements AutoCloseable {
         try {
             PrivilegeCollector privileges = new PrivilegeCollector();
             PlanGuards guards = new PlanGuards(view, context);
-            StatementPlan plan =
-                    new StatementPlanner(session, parsed, view, context, privileges, guards).plan(parsed.statement());
+            StatementPlan plan = new StatementPlanner(session, parsed, view, context, privileges, guards)
+                    .plan(withCurrentNames(parsed, view.catalog()));
             RequiredPrivileges required = privileges.result();
             parsed.literals().dependOn(required, view.catalog(), parsed.path());
             return PlannedStatement.of(
