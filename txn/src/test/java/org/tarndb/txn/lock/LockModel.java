@@ -70,10 +70,15 @@ final class LockModel {
         }
     }
 
+    /** Releases the newest lock first. An upgrade that only this one blocks is granted before the next release. */
     void releaseAll(LockOwner owner) {
         for (LockKey key : List.copyOf(holders.keySet())) {
-            holders(key).removeIf(entry -> entry.owner == owner);
-            grant(key);
+            for (int i = holders(key).size() - 1; i >= 0; i--) {
+                if (holders(key).get(i).owner == owner) {
+                    holders(key).remove(i);
+                    grant(key);
+                }
+            }
         }
     }
 
