@@ -83,6 +83,12 @@ class JobModelTest {
         runSeeds(Fault.NONE, Sweep.count(8, 50));
     }
 
+    /** Two steps in a row reinstall a compacted run, and no sweep finds it among the roots in between. */
+    @Test
+    void keepsRunThatConsecutiveStepsReinstall() {
+        new Run(178, Fault.NONE).run();
+    }
+
     @Test
     void survivesCascadingRollbacks() {
         runSeeds(Fault.JOURNAL, Sweep.count(8, 50));

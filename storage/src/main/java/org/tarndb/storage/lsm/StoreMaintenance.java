@@ -214,7 +214,10 @@ public final class StoreMaintenance implements AutoCloseable {
         dumpFrozen(confirmed, pacer);
         confirmed.stream()
                 .filter(named -> named.store().hasRuns() && !isLsm(named))
-                .forEach(named -> StoreTransitions.load(named.store()));
+                .forEach(named -> {
+                    stores.directory().markReferenced(named.store().runs());
+                    StoreTransitions.load(named.store());
+                });
         advanceOpenVersions();
         stores.directory().onDump(bytesBefore - memtableBytes(confirmed));
     }
@@ -440,6 +443,7 @@ public final class StoreMaintenance implements AutoCloseable {
             if (compaction == null || !stepWithinFreeSpace(compaction)) {
                 return false;
             }
+            stores.directory().markReferenced(compaction.inputRuns());
             compaction.install(currentStores());
         } catch (RuntimeException | Error e) {
             compactor.abort();

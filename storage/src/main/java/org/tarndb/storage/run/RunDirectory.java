@@ -219,12 +219,19 @@ public final class RunDirectory {
             // In this order, a run that is installed concurrently is either pinned or found among the roots.
             long oldestEpoch = epochs.oldest();
             Set<RunFile> unreferenced = new LinkedHashSet<>(registered.values());
-            for (Run run : roots.get()) {
-                run.file.gracePeriods = 0;
-                unreferenced.remove(run.file);
-            }
+            Set<Run> referenced = roots.get();
+            markReferenced(referenced);
+            referenced.forEach(run -> unreferenced.remove(run.file));
             again = retire(unreferenced, oldestEpoch);
         }
+    }
+
+    /**
+     * Restarts the grace periods of runs that a root refers to. The sweeping thread must call this before it removes runs
+     * from the roots: a build may have put them back since the last sweep, and its next step may do so again.
+     */
+    public void markReferenced(Collection<Run> runs) {
+        runs.forEach(run -> run.file.gracePeriods = 0);
     }
 
     /** Deletes files or moves them to their next grace period. Returns whether a grace period has begun. */
