@@ -116,7 +116,14 @@ class IndexFunctionsTest {
                 for (int i = 0; i < count; i++) {
                     String statement = sql.apply(i);
                     String outcome = client.outcome(statement);
-                    assertFalse(outcome.matches(Client.ERROR + "(XX|42|0A|22).*"), statement + ": " + outcome);
+                    // No job can convert a table that one of its indexed functions reads.
+                    boolean needsBlocking = statement.startsWith("ALTER TABLE t ALTER s")
+                            && outcome.equals(Client.ERROR + "0A000")
+                            && !client.rows("SELECT 1 FROM pg_indexes WHERE indexdef LIKE '%counted%'")
+                                    .isEmpty();
+                    assertFalse(
+                            !needsBlocking && outcome.matches(Client.ERROR + "(XX|42|0A|22).*"),
+                            statement + ": " + outcome);
                     scheduler.yieldTurn();
                 }
             }
