@@ -504,3 +504,32 @@ w: INSERT INTO t VALUES (1)
 --> w waits
 m: COMMIT
 --> w: 1
+
+-- A handler does not act on the error of a row that has been repaired since.
+m: CREATE TABLE t (a text); INSERT INTO t VALUES ('x'); SET online_ddl = prefer
+w: BEGIN; UPDATE t SET a = '5'
+--> w: 1
+m: DO $$BEGIN ALTER TABLE t ALTER a TYPE int USING a::int;EXCEPTION WHEN OTHERS THEN ALTER TABLE t ALTER a TYPE int USING NULL;END$$
+--> m waits
+w: COMMIT
+--> m: error 40001
+
+-- A failed validation is a read too.
+m: CREATE TABLE t (a int); INSERT INTO t VALUES (0); ALTER TABLE t ADD CONSTRAINT c CHECK (a > 0) NOT VALID; SET online_ddl = prefer
+m: BEGIN; DO $$BEGIN ALTER TABLE t VALIDATE CONSTRAINT c;EXCEPTION WHEN check_violation THEN NULL;END$$
+w: UPDATE t SET a = 1
+--> w waits
+m: COMMIT
+--> w: 1
+
+-- The values that a migration has drawn do not make its own read of the sequence stale.
+m: CREATE SEQUENCE s; SET online_ddl = prefer; BEGIN; SAVEPOINT a; ALTER SEQUENCE s INCREMENT 10; SELECT nextval('s')
+--> m: [[1]]
+m: ROLLBACK TO a; SELECT nextval('s'); CREATE TABLE t (a int); COMMIT
+
+-- A size locks only a table that the user may read.
+m: CREATE TABLE t (a int); CREATE ROLE reporter; SET ROLE reporter; SET online_ddl = prefer
+m: BEGIN; DROP TABLE IF EXISTS missing; SELECT pg_relation_size('t')
+--> m: [[0]]
+w: INSERT INTO t VALUES (1)
+--> w: 1

@@ -12,6 +12,7 @@ import org.tarndb.planner.api.Notice;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
@@ -64,7 +65,7 @@ final class FunctionServices implements SessionServices {
                     ? transaction.view()
                     : transaction.current().view();
             TableDef table = view.catalog().table(tableId);
-            if (table != null) {
+            if (table != null && authorizer().has(table, Privilege.SELECT)) {
                 view.table(table); // The view reports it to the migration guard.
             }
         }

@@ -1,6 +1,7 @@
 package org.tarndb.txn.schema;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
@@ -176,7 +177,13 @@ public final class ConstraintEditor {
 
     void addAndValidate(TableDef table, ForeignKeyDef key) {
         statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key));
-        if (!key.isValidated() || statement.defers(table.id())) {
+        if (!key.isValidated()) {
+            return;
+        }
+        transaction
+                .migration()
+                .beforeScan(Objects.requireNonNull(statement.catalog().table(key.referencedTableId())));
+        if (statement.defers(table.id())) {
             return;
         }
         if (statement.defers(key.referencedTableId()) && hasRows(table)) {
@@ -233,6 +240,7 @@ public final class ConstraintEditor {
     }
 
     private void recordScan(TableDef table, DdlPlan.Work.Kind kind, String name) {
+        transaction.migration().beforeScan(table);
         DdlRecorder recorder = statement.recorder();
         if (recorder != null) {
             recorder.scan(table, kind, name);

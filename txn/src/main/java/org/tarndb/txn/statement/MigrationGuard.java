@@ -72,7 +72,9 @@ public final class MigrationGuard implements VersionReadView.Guard {
     /** The latest DDL statement, or null. */
     private @Nullable RunningStatement latestDdl;
     /** The error of that statement, or null. */
-    private @Nullable ErrorCode ddlError;
+    private @Nullable TarnException ddlError;
+    /** The CSN of the tip when that error occurred. */
+    private long ddlErrorCsn;
     /** The copies that cut-overs have made of altered sequences, or null. */
     private @Nullable Map<SequenceDef, SequenceDef> sequenceCopies;
 
@@ -201,20 +203,29 @@ public final class MigrationGuard implements VersionReadView.Guard {
     /** Reports the failure of a statement. */
     public void onError(RunningStatement statement, TarnException error) {
         if (statement == latestDdl) {
-            ddlError = statement.definesTemporaryObject() ? null : error.code();
+            ddlError = statement.definesTemporaryObject() ? null : error;
+            ddlErrorCsn = transaction.context().pipeline.tip().csn();
+        } else if (error != ddlError) {
+            ddlError = null;
         }
     }
 
     /**
      * Reports an error that a handler is about to act on. Failed DDL then counts as skipped, and as a read of its tables
-     * if a row has caused the error.
+     * if a row has caused the error. Throws SERIALIZATION_FAILURE if such a table has changed since.
      */
     public void onErrorCaught(TarnException error, Cancellation cancellation) {
-        if (error.code() == ddlError) {
+        if (ddlError != null && error.code() == ddlError.code()) {
             ddlError = null;
             beforeLock(cancellation);
             if (scanned != null && RowConversion.isRowError(error)) {
-                scanned.forEach(table -> lockToRead(table, cancellation));
+                for (TableDef table : scanned) {
+                    lockToRead(table, cancellation);
+                    if (isActive() && transaction.newestToRead().rowsCsn(table.id()) > ddlErrorCsn) {
+                        throw staleError(table, "in a schema change that failed (" + error.primaryMessage() + ")")
+                                .withHint("Retry the transaction, and start it with LOCK TABLE.");
+                    }
+                }
             }
         }
     }
@@ -341,7 +352,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         Read read = find(id);
         if (read == null) {
             if (sequence.name().isTemporary()
-                    || context.pipeline.tip().catalog().object(id) == null) {
+                    || !(context.pipeline.tip().catalog().object(id) instanceof SequenceDef committed)) {
                 return sequence;
             }
             if (owner != null) {
@@ -349,16 +360,17 @@ public final class MigrationGuard implements VersionReadView.Guard {
                         && transaction.deferred().covers(sequence.owner().id());
                 lockOrCutOver(newStatement(cancellation), sequence, isInUse);
             }
-            read = new Read(sequence, context.sequences.changeCount(sequence), reads);
+            read = new Read(committed, context.sequences.changeCount(committed), reads);
             reads = read;
         }
-        read.position += changes ? 1 : 0;
+        read.position += changes && sequence.counterId() == ((SequenceDef) read.object).counterId() ? 1 : 0;
         return sequence;
     }
 
     /**
      * Returns the copy of an altered sequence to which a cut-over switches. A cut-over that is repeated after a rollback
-     * to a savepoint gets the same copy if the migration has used it, because that rollback returns no values.
+     * to a savepoint gets the same copy if the migration has used it, because that rollback does not undo
+     * {@code nextval}.
      */
     public SequenceDef copyOf(SequenceDef altered, Supplier<SequenceDef> newCopy) {
         if (sequenceCopies == null) {

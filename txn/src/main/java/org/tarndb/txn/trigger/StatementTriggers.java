@@ -350,7 +350,7 @@ public final class StatementTriggers {
         }
     }
 
-    /** Returns the catalog that defines the functions, and makes their statements see the objects in it. */
+    /** Returns the newest catalog. At READ COMMITTED, the trigger's statements then see its objects too. */
     private Catalog catalogForCall() {
         TransactionState transaction = statement.transaction();
         DatabaseVersion tip = statement.tip();

@@ -118,7 +118,7 @@ public final class MaterializedViews {
             Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources,
             BiFunction<ReadView, StatementContext, QueryPlanner> queries) {
         MaterializedViews execution = new MaterializedViews(session, sources);
-        // A refresh only changes rows, so it starts no migration.
+        // A refresh starts a migration only if it changes whether the view is populated.
         Runnable statement = () -> session.write(scope -> execution.refresh(new DdlContext(session, scope), node));
         Jobs jobs = session.database().jobs();
         OnlineClause online = node.online();
