@@ -58,7 +58,7 @@ class CatalogComparisonTest {
 
     /** The columns that describe PostgreSQL's storage, statistics, parse trees or implementation of operators. */
     private static final Pattern IGNORED = Pattern.compile(
-            "rel(filenode|pages|tuples|toastrelid|frozenxid|minmxid)" + "|ev_(qual|action)|(rol)?passw(or)?d");
+            "rel(filenode|pages|tuples|all(visible|frozen)|toastrelid|frozenxid|minmxid)|ev_(qual|action)|(rol)?passw(or)?d");
 
     /** The known differences: redundant dependencies. */
     private static final Pattern KNOWN = Pattern.compile(
