@@ -484,6 +484,43 @@ w: SELECT nextval('s')
 m: COMMIT; SELECT nextval('s')
 --> m: [[132]]
 
+-- A second ALTER SEQUENCE continues after the values that were drawn in a savepoint, unless the first was undone too.
+m: CREATE SEQUENCE s; SET online_ddl = require; BEGIN; ALTER SEQUENCE s INCREMENT 10; SAVEPOINT a; SELECT nextval('s')
+--> m: [[1]]
+m: ROLLBACK TO a; ALTER SEQUENCE s INCREMENT 1; SELECT nextval('s'), setval('s', 50)
+--> m: [[2, 50]]
+m: ROLLBACK TO a; SELECT nextval('s')
+--> m: [[11]]
+m: ROLLBACK TO a; ALTER SEQUENCE s RENAME TO r; COMMIT; SELECT nextval('r')
+--> m: [[21]]
+m: BEGIN; SAVEPOINT a; ALTER SEQUENCE r INCREMENT 5; SELECT nextval('r')
+--> m: [[26]]
+m: ROLLBACK TO a; ALTER SEQUENCE r INCREMENT 2; SELECT nextval('r')
+--> m: [[23]]
+
+-- The outcome of undone DDL counts as a read once the migration discards values.
+m: CREATE TABLE a (id int, x int); SET online_ddl = prefer; BEGIN; SAVEPOINT s; ALTER TABLE a ADD CHECK (false)
+m: ROLLBACK TO s; DROP TABLE a; CREATE TABLE a (id bigint, x int)
+w: INSERT INTO a VALUES (1)
+--> w waits
+m: COMMIT
+--> w: 1
+m: BEGIN; SAVEPOINT s; ALTER TABLE a ADD CHECK (x IS NULL); ROLLBACK TO s
+w: INSERT INTO a VALUES (2, 2)
+--> w: 1
+m: ALTER TABLE a DROP x
+--> m: error 40001
+m: ROLLBACK; BEGIN; SAVEPOINT s; ALTER TABLE a ALTER x SET NOT NULL
+--> m: error 23502
+m: ROLLBACK TO s
+w: UPDATE a SET x = 1 WHERE id = 1
+--> w: 1
+m: ALTER TABLE a ALTER x SET NOT NULL, ALTER x TYPE bigint
+w: INSERT INTO a VALUES (3, 3)
+--> w: 1
+m: ALTER TABLE a ALTER x TYPE bigint USING 0
+--> m: error 40001
+
 -- A migration that waits to read a table yields to the cut-over of another.
 m: CREATE TABLE t (a int); SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD b int
 n: SET online_ddl = prefer; BEGIN; CREATE TABLE copy AS TABLE t; ALTER TABLE t DROP a; SELECT count(b) FROM copy

@@ -396,6 +396,7 @@ public final class Transaction {
     }
 
     private void removeUndoneJobs() {
+        state.migration().onUndo();
         if (online != null) {
             online.removeUndone();
         }

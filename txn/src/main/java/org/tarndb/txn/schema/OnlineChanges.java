@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -158,13 +159,30 @@ public final class OnlineChanges {
             if (object instanceof TableDef table && cutOver != null) {
                 adoptStores(statement, table, cutOver);
             } else if (object instanceof SequenceDef sequence) {
-                SequencePosition position = transaction.context().sequences.position(sequence);
-                checkBounds(sequence, position);
-                new SchemaEditor(statement).cutOver(sequence, position);
+                cutOver(statement, sequence);
             }
         }
         transaction.advanceReadVersion(statement.tip());
         transaction.setDeferred(DeferredDdl.NONE);
+    }
+
+    /** Completes a deferred {@link SchemaEditor#continueSequence}. */
+    private static void cutOver(RunningStatement statement, SequenceDef sequence) {
+        TransactionState transaction = statement.transaction();
+        SequenceDef committed = statement.tip().catalog().object(sequence.id()) instanceof SequenceDef found
+                        && found.counterId() == sequence.counterId()
+                ? found
+                : null;
+        SequenceDef used = committed == null ? null : transaction.migration().usedCopyOf(sequence);
+        SequencePosition position = transaction.context().sequences.position(used == null ? sequence : used);
+        checkBounds(sequence, position);
+        if (committed != null && (used != null || !committed.options().equals(sequence.options()))) {
+            SchemaEditor schema = new SchemaEditor(statement);
+            schema.replaceObject(transaction.migration().copyOf(sequence, () -> {
+                schema.continueSequence(sequence, position);
+                return (SequenceDef) statement.catalog().containerOf(ObjectAddress.of(sequence));
+            }));
+        }
     }
 
     /** Repeats the check of ALTER SEQUENCE, because writers have drawn values since. */

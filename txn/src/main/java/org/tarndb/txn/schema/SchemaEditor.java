@@ -361,18 +361,6 @@ public final class SchemaEditor {
         }
     }
 
-    /** Completes a deferred {@link #continueSequence} under the locks of the cut-over. */
-    void cutOver(SequenceDef sequence, SequencePosition position) {
-        if (statement.tip().catalog().object(sequence.id()) instanceof SequenceDef committed
-                && committed.counterId() == sequence.counterId()
-                && !committed.options().equals(sequence.options())) {
-            replaceObject(transaction.migration().copyOf(sequence, () -> {
-                continueSequence(sequence, position);
-                return (SequenceDef) statement.catalog().containerOf(ObjectAddress.of(sequence));
-            }));
-        }
-    }
-
     /**
      * Locks the objects that may embed a domain or row type, and returns them. This excludes the tables' writers (S1).
      */

@@ -1,14 +1,14 @@
 package org.tarndb.txn.statement;
 
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -57,6 +57,17 @@ public final class MigrationGuard implements VersionReadView.Guard {
         }
     }
 
+    /**
+     * A pass of DDL over the rows of a table. Its outcome tells the client about the rows, even if the DDL is undone.
+     *
+     * @param change the last catalog change of the DDL, or null once the DDL is undone
+     * @param csn the CSN of the tip when the DDL was undone
+     */
+    private record Scan(TableDef table, @Nullable CatalogChange change, long csn) {}
+
+    /** The copy that a cut-over has made of the counter of an altered sequence. */
+    private record SequenceCopy(SequenceDef altered, SequenceDef copy) {}
+
     private final TransactionState transaction;
     private @Nullable Read reads;
     /** The committed catalog at the first read of a system view, or null. */
@@ -75,8 +86,10 @@ public final class MigrationGuard implements VersionReadView.Guard {
     private @Nullable TarnException ddlError;
     /** The CSN of the tip when that error occurred. */
     private long ddlErrorCsn;
-    /** The copies that cut-overs have made of altered sequences, or null. */
-    private @Nullable Map<SequenceDef, SequenceDef> sequenceCopies;
+    /** The passes of earlier DDL, or null. */
+    private @Nullable List<Scan> scans;
+    /** The copies in the order of their creation, or null. */
+    private @Nullable List<SequenceCopy> sequenceCopies;
 
     private boolean hadSnapshot;
     private long startCsn;
@@ -190,6 +203,79 @@ public final class MigrationGuard implements VersionReadView.Guard {
         if (!statement.definesTemporaryObject()) {
             beforeLock(statement.cancellation());
         }
+        DdlRecorder recorder = statement.recorder();
+        List<CatalogChange> changes = transaction.changes().catalogChanges();
+        if (owner != null && (recorder == null || !recorder.explains()) && !changes.isEmpty()) {
+            protectUndoneScans(statement);
+            addScans(changes.get(changes.size() - 1));
+        }
+    }
+
+    private void addScans(@Nullable CatalogChange change) {
+        if (scanned != null && enabled) {
+            List<Scan> all = scans == null ? new ArrayList<>() : scans;
+            scanned.forEach(table -> all.add(
+                    new Scan(table, change, transaction.context().pipeline.tip().csn())));
+            scans = all;
+        }
+    }
+
+    /** Reports that changes have been undone. Their jobs and locks must still be in force. */
+    public void onUndo() {
+        if (scans != null) {
+            long csn = transaction.context().pipeline.tip().csn();
+            scans.replaceAll(scan -> scan.change == null || hasChange(change -> change == scan.change)
+                    ? scan
+                    : new Scan(scan.table, null, csn));
+        }
+    }
+
+    private boolean hasChange(Predicate<CatalogChange> condition) {
+        return transaction.changes().catalogChanges().stream().anyMatch(condition);
+    }
+
+    /**
+     * Counts the passes of undone DDL as reads once the migration discards values. Until then, a stale outcome cannot
+     * lose a write, and a migration that merely retries its DDL stays online.
+     */
+    private void protectUndoneScans(RunningStatement statement) {
+        if (scans == null || scans.stream().allMatch(scan -> scan.change != null) || !discardsValues(statement)) {
+            return;
+        }
+        for (Scan scan : scans) {
+            long id = scan.table.id();
+            if (scan.change == null && isShared(scan.table, statement.tip())) {
+                lock(statement, scan.table);
+                if (statement.tip().rowsCsn(id) > scan.csn) {
+                    throw staleError(scan.table, "in a schema change that was undone")
+                            .withHint("Retry the transaction, and start it with LOCK TABLE.");
+                }
+                addRead(id, statement.tip());
+            }
+        }
+        scans.removeIf(scan -> scan.change == null);
+    }
+
+    /** Returns whether the commit would drop or overwrite values that writers can still store. */
+    private boolean discardsValues(RunningStatement statement) {
+        DeferredDdl deferred = transaction.deferred();
+        for (long id : deferred.locks().keySet()) {
+            TableDef committed = statement.tip().catalog().table(id);
+            TableDef own = statement.catalog().table(id);
+            if (committed != null
+                    && (own == null
+                            || !columnNumbers(own).containsAll(columnNumbers(committed))
+                            || !deferred.rewritesOf(id).stream().allMatch(RowConversion.Step::preservesValues))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private static List<Integer> columnNumbers(TableDef table) {
+        return IntStream.range(0, table.columns().size())
+                .mapToObj(table::columnNumber)
+                .toList();
     }
 
     /** Reports that DDL is about to check or convert the rows of a table, itself or in a job. */
@@ -205,6 +291,9 @@ public final class MigrationGuard implements VersionReadView.Guard {
         if (statement == latestDdl) {
             ddlError = statement.definesTemporaryObject() ? null : error;
             ddlErrorCsn = transaction.context().pipeline.tip().csn();
+            if (RowConversion.isRowError(error)) {
+                addScans(null);
+            }
         } else if (error != ddlError) {
             ddlError = null;
         }
@@ -368,18 +457,38 @@ public final class MigrationGuard implements VersionReadView.Guard {
     }
 
     /**
-     * Returns the copy of an altered sequence to which a cut-over switches. A cut-over that is repeated after a rollback
-     * to a savepoint gets the same copy if the migration has used it, because that rollback does not undo
-     * {@code nextval}.
+     * Returns the copy of a sequence that the migration used before it rolled back to a savepoint, or null if there is
+     * none or that also undid the ALTER SEQUENCE. The next cut-over must continue from that copy, because such a rollback
+     * does not undo {@code nextval}.
      */
+    public @Nullable SequenceDef usedCopyOf(SequenceDef sequence) {
+        SequenceCopy used = usedCopy(sequence.id());
+        return used == null ? null : used.copy;
+    }
+
+    private @Nullable SequenceCopy usedCopy(long id) {
+        SequenceCopy newest = null;
+        if (sequenceCopies != null && find(id) != null) {
+            for (SequenceCopy copy : sequenceCopies) {
+                if (copy.altered.id() == id
+                        && hasChange(change ->
+                                change instanceof CatalogChange.PutObject put && put.object() == copy.altered)) {
+                    newest = copy;
+                }
+            }
+        }
+        return newest;
+    }
+
+    /** Returns the copy of an altered sequence to which a cut-over switches. */
     public SequenceDef copyOf(SequenceDef altered, Supplier<SequenceDef> newCopy) {
-        if (sequenceCopies == null) {
-            sequenceCopies = new IdentityHashMap<>();
+        SequenceCopy copy = usedCopy(altered.id());
+        if (copy == null || copy.altered != altered) {
+            copy = new SequenceCopy(altered, newCopy.get());
+            sequenceCopies = sequenceCopies == null ? new ArrayList<>() : sequenceCopies;
+            sequenceCopies.add(copy);
         }
-        if (find(altered.id()) == null || !sequenceCopies.containsKey(altered)) {
-            sequenceCopies.put(altered, newCopy.get());
-        }
-        return Objects.requireNonNull(sequenceCopies.get(altered));
+        return copy.copy;
     }
 
     /**
