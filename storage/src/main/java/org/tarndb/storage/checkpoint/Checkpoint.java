@@ -7,6 +7,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.BiFunction;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CatalogCodec;
 import org.tarndb.storage.catalog.IndexDef;
@@ -23,7 +25,6 @@ import org.tarndb.storage.format.SectionType;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.store.StoreCodec;
-import org.tarndb.storage.tree.IdMap;
 import org.tarndb.storage.version.BuildCursor;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
@@ -34,42 +35,79 @@ import org.tarndb.storage.version.TableVersion;
 public final class Checkpoint {
     private static final SectionType SECTION_TYPE = new SectionType("TARN-CKP", 4, "checkpoint manifest");
 
+    /** With fewer tables, a base saves less time than its file costs. */
+    private static final int MIN_BASE_TABLES = 100;
+
+    /** A base is replaced once more than one in this many tables have changed. */
+    private static final int TABLES_PER_CHANGED = 4;
+
+    /** A file that consecutive manifests share. It holds a catalog and tables without runs. */
+    record Base(long number, DatabaseVersion version) {
+        static Base of(long number, DatabaseVersion source) {
+            DatabaseVersion version = source;
+            for (TableDef table : source.catalog().tables()) {
+                if (Objects.requireNonNull(source.table(table.id())).hasRuns()) {
+                    version = version.withoutTable(table.id());
+                }
+            }
+            return new Base(number, version);
+        }
+
+        static Path path(Path directory, long number) {
+            return CheckpointStore.numbered(directory, number, ".base");
+        }
+
+        byte[] encode(UUID databaseId) {
+            ByteWriter out = header(databaseId, number).putBytes(CatalogCodec.encode(version.catalog()));
+            writeListedTables(out, version, DatabaseVersion.empty());
+            return twoCopies(out);
+        }
+    }
+
     private final long sequence;
     private final DatabaseVersion version;
     private final byte[] properties;
+    private final @Nullable Base base;
     private final List<Run> runs = new ArrayList<>();
 
-    /** The encoded catalog, which the next checkpoint reuses unless there has been DDL. */
-    private volatile byte @Nullable [] catalogBytes;
-
-    /** The encoding of a table without runs, which the next checkpoint reuses if it shares that table. */
-    @SuppressWarnings("ArrayRecordComponent") // equals() is not used.
-    private record EncodedTable(TableVersion data, byte[] bytes) {}
-
-    private volatile IdMap<EncodedTable> encodedTables = IdMap.empty();
-
-    Checkpoint(long sequence, DatabaseVersion version, byte[] properties) {
+    Checkpoint(long sequence, DatabaseVersion version, byte[] properties, @Nullable Base base) {
         this.sequence = sequence;
         this.version = version;
         this.properties = properties.clone();
-        for (NamedStore named : NamedStore.allOf(version)) {
+        this.base = base;
+        for (NamedStore named : ownStores()) {
             runs.addAll(named.store().runs());
         }
     }
 
     /** Creates a checkpoint that belongs to no directory. The version must have no frozen memtables. */
     public static Checkpoint of(DatabaseVersion version, byte[] properties) {
-        return new Checkpoint(0, version, properties);
+        return new Checkpoint(0, version, properties, null);
     }
 
-    /** Creates the checkpoint that follows this one. */
-    Checkpoint next(DatabaseVersion newVersion, byte[] newProperties) {
-        Checkpoint next = new Checkpoint(sequence + 1, newVersion, newProperties);
-        if (newVersion.catalog() == version.catalog()) {
-            next.catalogBytes = catalogBytes;
-            next.encodedTables = encodedTables;
-        }
-        return next;
+    static boolean needsBase(DatabaseVersion version) {
+        return version.catalog().tables().size() >= MIN_BASE_TABLES;
+    }
+
+    /** Returns this checkpoint's base if it still holds most of a later version, or else null. */
+    @Nullable
+    Base baseFor(DatabaseVersion later) {
+        return base != null
+                        && base.version.catalog() == later.catalog()
+                        && base.version.tablesNotSharedWith(later).size()
+                                <= later.catalog().tables().size() / TABLES_PER_CHANGED
+                ? base
+                : null;
+    }
+
+    @Nullable
+    Base base() {
+        return base;
+    }
+
+    /** Returns the stores that the manifest does not take from its base, which include all that have runs. */
+    public List<NamedStore> ownStores() {
+        return base == null ? NamedStore.allOf(version) : NamedStore.notSharedWith(version, base.version);
     }
 
     long sequence() {
@@ -101,35 +139,51 @@ public final class Checkpoint {
         return runs.stream().mapToLong(Run::sizeBytes).sum();
     }
 
-    /** Returns the manifest file. It has two copies of the section, because salvage is impossible without one. */
+    /** Returns the manifest file. */
     byte[] encode(UUID databaseId) {
-        ByteWriter out = new ByteWriter();
-        out.putLong(databaseId.getMostSignificantBits()).putLong(databaseId.getLeastSignificantBits());
-        write(out.putVarint(sequence));
-        byte[] section = FileSection.encode(SECTION_TYPE, out.toBytes());
+        ByteWriter out = header(databaseId, sequence);
+        if (base == null) {
+            write(out);
+        } else {
+            writeCommit(out).putBytes(Run.NO_VALUE).putVarint(base.number);
+            writeListedTables(out, version, base.version);
+        }
+        return twoCopies(out);
+    }
+
+    private static ByteWriter header(UUID databaseId, long number) {
+        return new ByteWriter()
+                .putLong(databaseId.getMostSignificantBits())
+                .putLong(databaseId.getLeastSignificantBits())
+                .putVarint(number);
+    }
+
+    /** Returns a file with two copies of a section, because salvage is impossible without one. */
+    private static byte[] twoCopies(ByteWriter body) {
+        byte[] section = FileSection.encode(SECTION_TYPE, body.toBytes());
         return ByteBuffer.allocate(2 * section.length).put(section).put(section).array();
+    }
+
+    private ByteWriter writeCommit(ByteWriter out) {
+        return out.putVarint(csn()).putVarint(version.commitMicros()).putBytes(properties);
     }
 
     /** Writes the catalog, the memtables and references to the runs. */
     public void write(ByteWriter out) {
-        out.putVarint(csn()).putVarint(version.commitMicros());
-        byte[] catalog = catalogBytes;
-        if (catalog == null) {
-            catalog = CatalogCodec.encode(version.catalog());
-            catalogBytes = catalog;
-        }
-        out.putBytes(properties).putBytes(catalog);
+        writeCommit(out).putBytes(CatalogCodec.encode(version.catalog()));
         for (TableDef table : version.catalog().tables()) {
-            TableVersion data = Objects.requireNonNull(version.table(table.id()));
-            EncodedTable encoded = encodedTables.get(table.id());
-            if (encoded == null || encoded.data != data) {
-                ByteWriter own = new ByteWriter();
-                writeTable(own, table, data);
-                encoded = new EncodedTable(data, own.toBytes());
-                // A compaction replaces runs without creating a new table version.
-                encodedTables = encodedTables.with(table.id(), data.hasRuns() ? null : encoded);
-            }
-            out.putRaw(encoded.bytes);
+            writeTable(out, table, Objects.requireNonNull(version.table(table.id())));
+        }
+    }
+
+    private static void writeListedTables(ByteWriter out, DatabaseVersion version, DatabaseVersion omitted) {
+        List<TableDef> tables = version.tablesNotSharedWith(omitted).stream()
+                .map(version.catalog()::table)
+                .filter(Objects::nonNull)
+                .toList();
+        out.putVarint(tables.size());
+        for (TableDef table : tables) {
+            writeTable(out, table, Objects.requireNonNull(version.table(table.id())));
         }
     }
 
@@ -152,25 +206,60 @@ public final class Checkpoint {
     }
 
     static Checkpoint read(FileSystem files, Path path, UUID databaseId, long sequence, RunDirectory directory) {
-        ByteReader in = new ByteReader(readBody(files, path), nameOf(path));
+        return read(
+                open(files, path, databaseId, sequence),
+                sequence,
+                directory,
+                number -> open(files, existingBase(files, directory, number), databaseId, number));
+    }
+
+    private static Path existingBase(FileSystem files, RunDirectory directory, long number) {
+        Path path = Base.path(directory.path(), number);
+        if (!files.exists(path)) {
+            throw FileErrors.missing(path, "The latest checkpoint references this file.");
+        }
+        return path;
+    }
+
+    /** Verifies a manifest or a base, and returns a reader that is positioned after its number. */
+    private static ByteReader open(FileSystem files, Path path, UUID databaseId, long number) {
+        ByteReader in;
+        try (FileHandle file = files.open(path, OpenMode.READ)) {
+            int length = copyBytes(file);
+            in = new ByteReader(FileSection.readBody(SECTION_TYPE, path, file, 0, length), nameOf(path));
+            FileSection.read(SECTION_TYPE, path, file, length, length);
+        }
         UUID owner = new UUID(in.getLong(), in.getLong());
         if (!owner.equals(databaseId)) {
             throw FileErrors.corruptedAt(path, 0, "manifest belongs to database " + owner + ", expected " + databaseId);
         }
-        if (in.getVarint() != sequence) {
+        if (in.getVarint() != number) {
             throw FileErrors.corruptedAt(path, 0, "sequence number does not match the file name");
         }
-        return read(in, sequence, directory);
+        return in;
     }
 
     /** Reads the output of {@link #write}, which must end the input. Does not access the runs. */
     public static Checkpoint read(ByteReader in, RunDirectory directory) {
-        return read(in, 0, directory);
+        return read(in, 0, directory, number -> {
+            throw FileErrors.corrupted("checkpoint has no catalog");
+        });
     }
 
-    /** Reads whichever copy in a manifest file is intact. Returns null if neither is. */
+    /** Reads whichever copies of a manifest and its base are intact. Returns null if one of them has none. */
     static @Nullable Checkpoint salvage(FileSystem files, Path path, RunDirectory directory) {
-        for (int copy = 0; copy < 2; copy++) {
+        try {
+            LongFunction<ByteReader> bases =
+                    number -> readIntactCopy(files, existingBase(files, directory, number), (in, storedNumber) -> in);
+            return readIntactCopy(files, path, (in, sequence) -> read(in, sequence, directory, bases));
+        } catch (TarnException e) {
+            FileErrors.requireDamage(e);
+            return null;
+        }
+    }
+
+    private static <T> T readIntactCopy(FileSystem files, Path path, BiFunction<ByteReader, Long, T> reader) {
+        for (int copy = 0; ; copy++) {
             try (FileHandle file = files.open(path, OpenMode.READ)) {
                 // The first copy does not depend on the file size, so it survives a truncation.
                 int length = copy == 0 ? FileSection.storedLength(file) : copyBytes(file);
@@ -178,12 +267,14 @@ public final class Checkpoint {
                         FileSection.readBody(SECTION_TYPE, path, file, (long) copy * length, length), nameOf(path));
                 in.getLong();
                 in.getLong();
-                return read(in, in.getVarint(), directory);
+                return reader.apply(in, in.getVarint());
             } catch (TarnException e) {
                 FileErrors.requireDamage(e);
+                if (copy > 0) {
+                    throw e;
+                }
             }
         }
-        return null;
     }
 
     private static String nameOf(Path path) {
@@ -194,26 +285,39 @@ public final class Checkpoint {
         return (int) Math.min((file.size() + 1) / 2, Integer.MAX_VALUE - 8);
     }
 
-    private static Checkpoint read(ByteReader in, long sequence, RunDirectory directory) {
+    private static Checkpoint read(
+            ByteReader in, long sequence, RunDirectory directory, LongFunction<ByteReader> bases) {
         long csn = in.getVarint();
         long commitMicros = in.getVarint();
         byte[] properties = in.getBytes();
-        DatabaseVersion version =
-                DatabaseVersion.empty().withCatalog(CatalogCodec.decode(in.getBytes(), "catalog at CSN " + csn));
-        for (int i = version.catalog().tables().size(); i > 0; i--) {
+        byte[] catalog = in.getBytes();
+        Base base = null;
+        DatabaseVersion version;
+        if (catalog.length == 0) {
+            long number = in.getVarint();
+            ByteReader shared = bases.apply(number);
+            version = emptyVersion(shared.getBytes(), csn);
+            base = new Base(number, readTables(shared, shared.getCount(), version, directory));
+            version = readTables(in, in.getCount(), base.version, directory);
+        } else {
+            version = emptyVersion(catalog, csn);
+            version = readTables(in, version.catalog().tables().size(), version, directory);
+        }
+        return new Checkpoint(sequence, version.withCommit(csn, commitMicros), properties, base);
+    }
+
+    private static DatabaseVersion emptyVersion(byte[] catalog, long csn) {
+        return DatabaseVersion.empty().withCatalog(CatalogCodec.decode(catalog, "catalog at CSN " + csn));
+    }
+
+    /** Adds the tables that end the input to a version. */
+    private static DatabaseVersion readTables(ByteReader in, int count, DatabaseVersion start, RunDirectory directory) {
+        DatabaseVersion version = start;
+        for (int i = 0; i < count; i++) {
             version = version.withTable(in.getVarint(), readTable(in, directory));
         }
         in.requireEnd();
-        return new Checkpoint(sequence, version.withCommit(csn, commitMicros), properties);
-    }
-
-    private static byte[] readBody(FileSystem files, Path path) {
-        try (FileHandle file = files.open(path, OpenMode.READ)) {
-            int length = copyBytes(file);
-            byte[] body = FileSection.readBody(SECTION_TYPE, path, file, 0, length);
-            FileSection.read(SECTION_TYPE, path, file, length, length);
-            return body;
-        }
+        return version;
     }
 
     private static TableVersion readTable(ByteReader in, RunDirectory directory) {

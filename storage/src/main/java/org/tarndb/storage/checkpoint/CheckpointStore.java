@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -32,6 +31,8 @@ import org.tarndb.storage.version.DatabaseVersion;
 public final class CheckpointStore {
     private static final System.Logger LOGGER = System.getLogger(CheckpointStore.class.getName());
     private static final Pattern MANIFEST = Pattern.compile("(\\d{10,18})\\.manifest(\\.tmp)?");
+    private static final Pattern BASE = Pattern.compile("(\\d{10,18})\\.base");
+    private static final int NUMBER_DIGITS = 10;
 
     private final FileSystem files;
     private final Path directory;
@@ -40,6 +41,12 @@ public final class CheckpointStore {
 
     /** The runs of manifests whose commit failed but that recovery might still find. */
     private final Set<Run> uncertainRuns = new HashSet<>();
+
+    /** The bases of the latest manifest and of those that recovery might still find. */
+    private final Set<Path> neededBases = new HashSet<>();
+
+    /** Numbers are not reused, because an uncertain manifest may refer to the base of a failed attempt. */
+    private long lastBaseNumber;
 
     private volatile @Nullable Checkpoint latest;
 
@@ -67,7 +74,12 @@ public final class CheckpointStore {
             if (isManifest && name.group(2) == null) {
                 sequence = Math.max(sequence, Long.parseLong(name.group(1)));
             }
-            if (isManifest || runs.reserveName(path)) {
+            Matcher base = BASE.matcher(nameOf(path));
+            boolean isBase = base.matches();
+            if (isBase) {
+                store.lastBaseNumber = Math.max(store.lastBaseNumber, Long.parseLong(base.group(1)));
+            }
+            if (isManifest || isBase || runs.reserveName(path)) {
                 store.obsolete.add(path);
             }
         }
@@ -89,6 +101,7 @@ public final class CheckpointStore {
     private void readLatest(long sequence, RunDirectory runs) {
         Checkpoint checkpoint = Checkpoint.read(files, manifest(sequence), databaseId, sequence, runs);
         obsolete.remove(manifest(sequence));
+        keepBase(checkpoint);
         for (Run run : new LinkedHashSet<>(checkpoint.runs())) {
             if (!obsolete.remove(run.path())) {
                 throw FileErrors.missing(run.path(), "The latest checkpoint references this file.");
@@ -97,12 +110,26 @@ public final class CheckpointStore {
         latest = checkpoint;
     }
 
+    private void keepBase(Checkpoint checkpoint) {
+        Checkpoint.Base base = checkpoint.base();
+        if (base != null) {
+            Path path = Checkpoint.Base.path(directory, base.number());
+            neededBases.add(path);
+            obsolete.remove(path);
+        }
+    }
+
     static String nameOf(Path path) {
         return String.valueOf(path.getFileName());
     }
 
     private Path manifest(long sequence) {
-        return directory.resolve(String.format(Locale.ROOT, "%010d.manifest", sequence));
+        return numbered(directory, sequence, ".manifest");
+    }
+
+    static Path numbered(Path directory, long number, String extension) {
+        String digits = Long.toString(number);
+        return directory.resolve("0".repeat(Math.max(0, NUMBER_DIGITS - digits.length())) + digits + extension);
     }
 
     public Optional<Checkpoint> latest() {
@@ -130,26 +157,41 @@ public final class CheckpointStore {
                     "checkpoint CSN " + version.csn() + " is lower than previous checkpoint CSN " + previous.csn());
         }
         // After a failure the sequence number is reused, so the rename replaces any uncertain manifest.
-        Checkpoint checkpoint =
-                previous == null ? new Checkpoint(1, version, properties) : previous.next(version, properties);
-        Path path = manifest(checkpoint.sequence());
+        long sequence = previous == null ? 1 : previous.sequence() + 1;
+        Path path = manifest(sequence);
         Path temporary = directory.resolve(nameOf(path) + ".tmp");
         obsolete.add(temporary);
         try {
-            if (previous == null || !new HashSet<>(previous.runs()).containsAll(checkpoint.runs())) {
-                files.syncDirectory(directory); // The new runs must not be lost with their names.
+            Checkpoint.Base base = previous == null ? null : previous.baseFor(version);
+            boolean writesBase = base == null && Checkpoint.needsBase(version);
+            Checkpoint checkpoint =
+                    new Checkpoint(sequence, version, properties, writesBase ? writeBase(version) : base);
+            if (writesBase || previous == null || !new HashSet<>(previous.runs()).containsAll(checkpoint.runs())) {
+                files.syncDirectory(directory); // The new files must not be lost with their names.
             }
             writeForced(temporary, checkpoint.encode(databaseId));
             uncertainRuns.addAll(checkpoint.runs());
+            keepBase(checkpoint);
             files.rename(temporary, path);
             files.syncDirectory(directory);
             latest = checkpoint;
             uncertainRuns.clear();
-            obsolete.add(manifest(checkpoint.sequence() - 1));
+            obsolete.add(manifest(sequence - 1));
+            obsolete.addAll(neededBases);
+            neededBases.clear();
+            keepBase(checkpoint);
             return checkpoint;
         } finally {
             removeLeftovers();
         }
+    }
+
+    private Checkpoint.Base writeBase(DatabaseVersion version) {
+        Checkpoint.Base base = Checkpoint.Base.of(++lastBaseNumber, version);
+        Path path = Checkpoint.Base.path(directory, base.number());
+        obsolete.add(path);
+        writeForced(path, base.encode(databaseId));
+        return base;
     }
 
     private void writeForced(Path path, byte[] bytes) {

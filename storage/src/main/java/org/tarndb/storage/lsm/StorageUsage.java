@@ -1,5 +1,6 @@
 package org.tarndb.storage.lsm;
 
+import java.util.List;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.version.DatabaseVersion;
@@ -21,14 +22,18 @@ public record StorageUsage(
         boolean dumpDue) {
     /** Measures a version in time proportional to the number of stores and runs. Reads no file. */
     public static StorageUsage of(StoreManager stores, DatabaseVersion version) {
-        long memtableBytes = 0;
-        long memoryTableBytes = 0;
+        return of(stores, NamedStore.allOf(version), IdleTables.Totals.ZERO);
+    }
+
+    static StorageUsage of(StoreManager stores, List<NamedStore> active, IdleTables.Totals idle) {
+        long memtableBytes = idle.lsmBytes();
+        long memoryTableBytes = idle.memoryBytes();
         long diskBytes = 0;
         long runs = 0;
         int maxLayers = 0;
         long debtBytes = 0;
         boolean dumpDue = false;
-        for (NamedStore named : NamedStore.allOf(version)) {
+        for (NamedStore named : active) {
             if (stores.engineOf(named.table()) == TableEngine.MEMORY) {
                 memoryTableBytes += named.store().heapBytes();
                 dumpDue |= named.store().hasRuns();

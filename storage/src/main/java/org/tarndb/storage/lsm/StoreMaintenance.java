@@ -89,6 +89,8 @@ public final class StoreMaintenance implements AutoCloseable {
     /** The IDs of the stores that the next dump includes however small their memtables are. */
     private final Set<NamedStore.Id> wasteful = new HashSet<>();
 
+    private volatile IdleTables idle = IdleTables.NONE;
+
     private boolean hasExpiringRuns;
     private boolean closed;
 
@@ -116,7 +118,7 @@ public final class StoreMaintenance implements AutoCloseable {
     /** Registers the metrics of the LSM engine. Thread-safe. */
     public void registerMetrics(Metrics metrics, Supplier<DatabaseVersion> confirmed) {
         RunDirectory directory = stores.directory();
-        Supplier<StorageUsage> usage = () -> StorageUsage.of(stores, confirmed.get());
+        Supplier<StorageUsage> usage = () -> usageOf(confirmed.get());
         metrics.gauge(
                 "lsm.runs", "runs", "Runs of LSM tables", () -> usage.get().runs());
         metrics.gauge(
@@ -143,6 +145,12 @@ public final class StoreMaintenance implements AutoCloseable {
         metrics.counter("lsm.written", Metrics.BYTES, "Data written to runs", directory::writtenBytes);
         metrics.counter("lsm.dumps", "dumps", "Memtables written to runs", dumps::sum);
         metrics.counter("lsm.compactions", "compactions", "Completed compactions", compactions::sum);
+    }
+
+    /** Measures a version without visiting the small tables that the latest checkpoint shares. Thread-safe. */
+    public StorageUsage usageOf(DatabaseVersion version) {
+        IdleTables skipped = idle;
+        return StorageUsage.of(stores, skipped.activeStores(version), skipped.totalsIn(stores, version));
     }
 
     /** Returns the latest checkpoint. Thread-safe. */
@@ -180,18 +188,22 @@ public final class StoreMaintenance implements AutoCloseable {
      * @param pacer called frequently; may sleep
      */
     public void dump(boolean all, Runnable pacer) {
-        List<NamedStore> confirmed = NamedStore.allOf(confirmed());
-        dump(confirmed, all ? 0 : inlineBytes(confirmed), pacer);
+        DatabaseVersion version = confirmed();
+        dump(version, all ? 0 : inlineBytes(version), pacer);
     }
 
-    private long inlineBytes(List<NamedStore> confirmed) {
-        return Math.min(
-                MAX_INLINE_BYTES, stores.memtableBytes() / INLINE_SHARE_DIVISOR / Math.max(1, confirmed.size()));
+    private long inlineBytes(DatabaseVersion version) {
+        int count = idle.activeStores(version).size()
+                + idle.totalsIn(stores, version).stores();
+        return Math.min(MAX_INLINE_BYTES, stores.memtableBytes() / INLINE_SHARE_DIVISOR / Math.max(1, count));
     }
 
-    private void dump(List<NamedStore> all, long inlineBytes, Runnable pacer) {
+    private void dump(DatabaseVersion version, long inlineBytes, Runnable pacer) {
+        if (inlineBytes < idle.maxStoreBytes()) {
+            idle = IdleTables.NONE;
+        }
         List<NamedStore> confirmed = new ArrayList<>();
-        for (NamedStore named : all) {
+        for (NamedStore named : idle.activeStores(version)) {
             SortedStore store = named.store();
             StoreTransitions.advance(store);
             if (isLsm(named)
@@ -270,7 +282,7 @@ public final class StoreMaintenance implements AutoCloseable {
 
     /** Removes already dumped entries from the memtables of versions that were derived during a dump. */
     public void advanceOpenVersions() {
-        NamedStore.storesOf(openVersions.get()).forEach(StoreTransitions::advance);
+        NamedStore.storesOf(openVersions.get(), idle.version()).forEach(StoreTransitions::advance);
     }
 
     /**
@@ -278,9 +290,8 @@ public final class StoreMaintenance implements AutoCloseable {
      * durable on return.
      */
     public Checkpoint checkpoint(DatabaseVersion version, byte[] properties, Runnable pacer) {
-        List<NamedStore> confirmed = NamedStore.allOf(version);
-        long inlineBytes = inlineBytes(confirmed);
-        dump(confirmed, inlineBytes, pacer);
+        long inlineBytes = inlineBytes(version);
+        dump(version, inlineBytes, pacer);
         Map<SortedStore, SortedStore> copies = new WeakHashMap<>();
         Function<NamedStore, SortedStore> save = named -> {
             if (named.table().name().isTemporary()) {
@@ -301,9 +312,17 @@ public final class StoreMaintenance implements AutoCloseable {
         DatabaseVersion saved = NamedStore.replaceAll(
                 version,
                 save,
-                latestCheckpoint().map(Checkpoint::version).orElseGet(DatabaseVersion::empty),
-                (named, kept) -> isLsm(named) && StoreTransitions.isForkOf(kept, named.store()));
-        Checkpoint checkpoint = Objects.requireNonNull(checkpoints).write(saved, properties);
+                idle.version(),
+                latestCheckpoint().map(Checkpoint::version).orElseGet(DatabaseVersion::empty));
+        IdleTables next = idle.afterCheckpoint(stores, version, inlineBytes);
+        Checkpoint checkpoint;
+        try {
+            checkpoint = Objects.requireNonNull(checkpoints).write(saved, properties);
+        } catch (RuntimeException | Error e) {
+            idle = IdleTables.NONE; // Either checkpoint may now be the latest.
+            throw e;
+        }
+        idle = next;
         savedCopies = copies;
         if (checkpoint.sizeBytes() > MIN_RECLAIMED_BYTES) {
             stores.directory().reserve().fillIfSpaceIsLow();
@@ -315,13 +334,14 @@ public final class StoreMaintenance implements AutoCloseable {
 
     private void measureCopies(Checkpoint checkpoint, DatabaseVersion original) {
         copiedBytes = checkpoint.sizeBytes() - checkpointedBytes;
-        copiedHeapBytes = StorageUsage.of(stores, original).memoryTableBytes();
+        copiedHeapBytes = usageOf(original).memoryTableBytes();
     }
 
     private void measureCheckpoint() {
         latestCheckpoint()
-                .ifPresent(latest -> checkpointedBytes =
-                        StorageUsage.of(stores, latest.version()).diskBytes());
+                .ifPresent(latest ->
+                        checkpointedBytes = StorageUsage.of(stores, latest.ownStores(), IdleTables.Totals.ZERO)
+                                .diskBytes());
     }
 
     /** Estimates the cost of the next checkpoint in bytes, which determines how large the journal may grow. */
@@ -429,7 +449,7 @@ public final class StoreMaintenance implements AutoCloseable {
 
     /** Selects the next compaction. Call after each dump. */
     public void planCompactions() {
-        compactor.plan(NamedStore.allOf(confirmed()));
+        compactor.plan(idle.activeStores(confirmed()));
     }
 
     public boolean isCompacting() {
@@ -510,8 +530,12 @@ public final class StoreMaintenance implements AutoCloseable {
     /** Deletes the runs that neither readers nor recovery can need. */
     public void sweep() {
         stores.directory().sweep(() -> {
-            Set<Run> runs = StoreTransitions.reachableRuns(currentStores());
-            runs.addAll(checkpointRuns());
+            Set<Run> runs = new HashSet<>(checkpointRuns());
+            if (stores.directory().hasOnly(runs)) {
+                hasExpiringRuns = false;
+                return runs;
+            }
+            runs.addAll(StoreTransitions.reachableRuns(currentStores()));
             compactor.started().forEach(compaction -> runs.addAll(compaction.inputRuns()));
             int currentCount = runs.size();
             stores.roots().forEach(holder -> runs.addAll(StoreTransitions.reachableRuns(holder.get())));

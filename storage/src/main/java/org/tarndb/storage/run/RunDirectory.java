@@ -3,6 +3,7 @@ package org.tarndb.storage.run;
 import java.lang.ref.WeakReference;
 import java.nio.file.Path;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Set;
@@ -224,6 +225,13 @@ public final class RunDirectory {
             referenced.forEach(run -> unreferenced.remove(run.file));
             again = retire(unreferenced, oldestEpoch);
         }
+    }
+
+    /** Returns whether the runs include all that a sweep could delete. */
+    public boolean hasOnly(Set<Run> runs) {
+        Set<RunFile> others = new HashSet<>(registered.values());
+        runs.forEach(run -> others.remove(run.file));
+        return others.isEmpty();
     }
 
     /**

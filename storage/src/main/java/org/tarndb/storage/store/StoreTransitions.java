@@ -44,15 +44,6 @@ public final class StoreTransitions {
         return new SortedStore(new Representation(current.memtable(), stack), store.size());
     }
 
-    /** Returns whether a store is equivalent to a new {@link #fork} of another. */
-    public static boolean isForkOf(SortedStore fork, SortedStore store) {
-        Representation left = fork.representation;
-        Representation right = store.representation;
-        return left.memtable().tree() == right.memtable().tree()
-                && fork.size() == store.size()
-                && left.stack().layers().equals(right.stack().layers());
-    }
-
     /** Returns the runs that reading or editing any of the stores may need. */
     public static Set<Run> reachableRuns(Collection<SortedStore> stores) {
         Set<Run> runs = new HashSet<>();

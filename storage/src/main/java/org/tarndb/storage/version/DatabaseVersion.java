@@ -188,12 +188,26 @@ public final class DatabaseVersion {
         return assignCsns(other.csn, other.commitMicros, other::rowsCsn);
     }
 
-    /** Returns a copy in which each table has the same rows and build cursors, but may store them differently. */
-    DatabaseVersion mapTables(BiFunction<TableDef, TableVersion, TableVersion> mapper) {
-        IdMap<Entry> mapped = tables.map((id, entry) -> {
+    /**
+     * Returns a copy in which each table has the same rows and build cursors, but may store them differently. If
+     * {@code unchanged} has the same catalog, the tables that it shares are taken from {@code earlier}.
+     */
+    DatabaseVersion mapTables(
+            DatabaseVersion unchanged,
+            DatabaseVersion earlier,
+            BiFunction<TableDef, TableVersion, TableVersion> mapper) {
+        BiFunction<Long, Entry, Entry> mapEntry = (id, entry) -> {
             TableDef table = catalog().table(id);
             return new Entry(table == null ? entry.table : mapper.apply(table, entry.table), rowsCsn(id));
-        });
+        };
+        IdMap<Entry> mapped = earlier.tables;
+        if (unchanged.catalog() == catalog() && earlier.catalog() == catalog()) {
+            for (long id : tablesNotSharedWith(unchanged)) {
+                mapped = mapped.with(id, mapEntry.apply(id, Objects.requireNonNull(tables.get(id))));
+            }
+        } else {
+            mapped = tables.map(mapEntry);
+        }
         return new DatabaseVersion(csn, commitMicros, catalog, positions, mapped, null);
     }
 

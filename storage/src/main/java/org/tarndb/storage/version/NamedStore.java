@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -81,47 +80,41 @@ public record NamedStore(
         return stores;
     }
 
+    /** Returns the stores of the tables that another version does not share, or all stores if the catalogs differ. */
+    public static List<NamedStore> notSharedWith(DatabaseVersion version, DatabaseVersion other) {
+        if (version.catalog() != other.catalog()) {
+            return allOf(version);
+        }
+        List<NamedStore> stores = new ArrayList<>();
+        for (long tableId : version.tablesNotSharedWith(other)) {
+            stores.addAll(of(version, version.catalog().table(tableId)));
+        }
+        return stores;
+    }
+
     /** Returns a version with the same CSNs and build cursors in which every store is replaced. */
     public static DatabaseVersion replaceAll(DatabaseVersion version, Function<NamedStore, SortedStore> replacement) {
-        return replaceAll(version, replacement, DatabaseVersion.empty(), (named, store) -> false);
+        return replaceAll(version, replacement, DatabaseVersion.empty(), DatabaseVersion.empty());
     }
 
     /**
-     * Behaves like {@link #replaceAll(DatabaseVersion, Function)}, but shares the unchanged tables of an earlier result.
+     * Behaves like {@link #replaceAll(DatabaseVersion, Function)}, but replaces only the stores that are {@linkplain
+     * #notSharedWith not shared with} {@code unchanged}.
      *
-     * @param isCurrent tests whether a store of the earlier result can still replace a store of the version
+     * @param earlier a result for a version with the catalog and the tables of {@code unchanged}, which supplies them
      */
     public static DatabaseVersion replaceAll(
             DatabaseVersion version,
             Function<NamedStore, SortedStore> replacement,
-            DatabaseVersion earlier,
-            BiPredicate<NamedStore, SortedStore> isCurrent) {
-        return version.mapTables((table, data) -> {
-            List<NamedStore> stores = of(version, table);
-            TableVersion kept = earlier.catalog().table(table.id()) == table ? earlier.table(table.id()) : null;
-            if (kept != null && kept.hasSameCursors(data) && allMatch(stores, of(earlier, table), isCurrent)) {
-                return kept;
-            }
+            DatabaseVersion unchanged,
+            DatabaseVersion earlier) {
+        return version.mapTables(unchanged, earlier, (table, data) -> {
             TableVersion result = data;
-            for (NamedStore named : stores) {
+            for (NamedStore named : of(version, table)) {
                 result = named.replaceIn(result, replacement.apply(named));
             }
             return result;
         });
-    }
-
-    private static boolean allMatch(
-            List<NamedStore> stores, List<NamedStore> others, BiPredicate<NamedStore, SortedStore> test) {
-        boolean match = stores.size() == others.size();
-        for (int i = 0; match && i < stores.size(); i++) {
-            NamedStore named = stores.get(i);
-            NamedStore other = others.get(i);
-            match = named.index == other.index
-                    && named.isWrittenKeys == other.isWrittenKeys
-                    && Objects.equals(named.columnId, other.columnId)
-                    && test.test(named, other.store);
-        }
-        return match;
     }
 
     private TableVersion replaceIn(TableVersion data, SortedStore replacement) {
@@ -141,8 +134,13 @@ public record NamedStore(
 
     /** Returns the stores of several versions, some possibly repeated. Skips the tables that consecutive versions share. */
     public static List<SortedStore> storesOf(Collection<DatabaseVersion> versions) {
+        return storesOf(versions, null);
+    }
+
+    /** Behaves like {@link #storesOf(Collection)}, but may also skip the tables of another version. */
+    public static List<SortedStore> storesOf(Collection<DatabaseVersion> versions, @Nullable DatabaseVersion skipped) {
         List<SortedStore> stores = new ArrayList<>();
-        DatabaseVersion previous = null;
+        DatabaseVersion previous = skipped;
         for (DatabaseVersion version : versions) {
             if (previous == null) {
                 version.forEachTable(data -> data.addStoresTo(stores));

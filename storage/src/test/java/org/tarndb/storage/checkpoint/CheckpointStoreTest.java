@@ -1,40 +1,27 @@
 package org.tarndb.storage.checkpoint;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotSame;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.storage.checkpoint.CheckpointFixture.newFiles;
 import static org.tarndb.storage.checkpoint.CheckpointFixture.open;
 import static org.tarndb.storage.checkpoint.CheckpointFixture.recover;
 
-import com.sun.management.ThreadMXBean;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.env.SimulatedFileSystem.Fault;
 import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.lsm.StorageOptions;
-import org.tarndb.storage.lsm.StoreMaintenance;
-import org.tarndb.storage.lsm.StoreManager;
-import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.testkit.Sweep;
-import org.tarndb.storage.version.DatabaseVersion;
-import org.tarndb.storage.version.TableVersion;
 
 class CheckpointStoreTest {
     @Test
@@ -176,38 +163,5 @@ class CheckpointStoreTest {
         assertTrue(e.toString().contains(path.toString()), e::toString);
         assertTrue(files.changes() - changes <= 1, "at most a sync of the directory");
         assertEquals(0, files.openHandles());
-    }
-
-    @Test
-    void sharesUnchangedTablesWithPreviousCheckpoint() {
-        int tables = 1000;
-        SimulatedFileSystem disk = CheckpointFixture.newFiles();
-        StoreManager stores = StoreManager.inDirectory(
-                disk, new StorageOptions(null, 64 << 20, 1), CheckpointFixture.DIRECTORY, null);
-        DatabaseVersion version = DatabaseVersion.empty();
-        for (long id = 1; id <= tables; id++) {
-            TableDef table =
-                    TableDef.builder(id, new ObjectName("public", "t" + id)).build();
-            version = version.withCatalog(version.catalog().withTable(table)).withTable(id, oneRow());
-        }
-        AtomicReference<DatabaseVersion> current = new AtomicReference<>(version.withCsn(1));
-        try (StoreMaintenance maintenance = new StoreMaintenance(
-                stores, CheckpointStore.open(disk, stores.directory(), CheckpointFixture.DATABASE))) {
-            maintenance.follow(() -> List.of(current.get()));
-            Checkpoint first = maintenance.checkpoint(current.get(), new byte[0], () -> {});
-            current.set(current.get().withTable(7, oneRow()).withCsn(2));
-            ThreadMXBean threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
-            long before = threads.getCurrentThreadAllocatedBytes();
-            Checkpoint second = maintenance.checkpoint(current.get(), new byte[0], () -> {});
-            long bytesPerTable = (threads.getCurrentThreadAllocatedBytes() - before) / tables;
-
-            assertSame(first.version().table(8), second.version().table(8));
-            assertNotSame(first.version().table(7), second.version().table(7));
-            assertTrue(bytesPerTable < 1500, bytesPerTable + " bytes per table");
-        }
-    }
-
-    private static TableVersion oneRow() {
-        return TableVersion.empty().withRows(SortedStore.empty().put(new byte[] {1}, new byte[] {2}));
     }
 }

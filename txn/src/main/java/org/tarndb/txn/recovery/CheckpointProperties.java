@@ -1,6 +1,5 @@
 package org.tarndb.txn.recovery;
 
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -29,23 +28,19 @@ record CheckpointProperties(
         return new CheckpointProperties(new TransactionOutcomes(), Map.of(), Map.of(), null);
     }
 
-    static CheckpointProperties of(ConfirmedState state) {
+    static byte[] encode(ConfirmedState state) {
         DatabaseVersion version = state.version();
-        Map<Long, Long> rowsCsns = new LinkedHashMap<>();
-        for (TableDef table : version.catalog().tables()) {
-            rowsCsns.put(table.id(), version.rowsCsn(table.id()));
-        }
-        return new CheckpointProperties(state.outcomes(), rowsCsns, version.sequencePositions(), state.position());
-    }
-
-    byte[] encode() {
         ByteWriter writer = new ByteWriter();
         writer.putByte(VERSION);
-        outcomes.write(writer);
-        writer.putVarint(rowsCsns.size());
-        rowsCsns.forEach((tableId, csn) -> writer.putVarint(tableId).putVarint(csn));
+        state.outcomes().write(writer);
+        writer.putVarint(version.catalog().tables().size());
+        for (TableDef table : version.catalog().tables()) {
+            writer.putVarint(table.id()).putVarint(version.rowsCsn(table.id()));
+        }
+        Map<Long, SequencePosition> sequencePositions = version.sequencePositions();
         writer.putVarint(sequencePositions.size());
         sequencePositions.forEach((counterId, position) -> position.write(writer.putVarint(counterId)));
+        LogPosition logPosition = state.position();
         writer.putBoolean(logPosition != null);
         if (logPosition != null) {
             logPosition.write(writer);

@@ -198,7 +198,7 @@ public final class Checkpointer implements MaintenanceScheduler {
                 threshold / 32,
                 MEASURE_BYTES
                         + MEASURE_BYTES_PER_TABLE * version.catalog().tables().size()));
-        StorageUsage usage = StorageUsage.of(maintenance.stores(), version);
+        StorageUsage usage = maintenance.usageOf(version);
         throttle.update(usage, threshold);
         dumpHasPriority = usage.dumpDue() && usage.maxLayers() <= MAX_LAYERS_FOR_DUMP_PRIORITY;
         return usage;
@@ -468,8 +468,8 @@ public final class Checkpointer implements MaintenanceScheduler {
         ConfirmedState state = pipeline.confirmedState();
         try {
             beforeCheckpoint.accept(state.version());
-            Checkpoint checkpoint = maintenance.checkpoint(
-                    state.version(), CheckpointProperties.of(state).encode(), this::pace);
+            Checkpoint checkpoint =
+                    maintenance.checkpoint(state.version(), CheckpointProperties.encode(state), this::pace);
             journal.releaseUpTo(checkpoint.csn());
             trigger.onSuccess(maintenance.checkpointCostBytes());
         } catch (RuntimeException | Error e) {

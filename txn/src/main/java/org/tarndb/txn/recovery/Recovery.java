@@ -136,8 +136,7 @@ public final class Recovery {
 
     /** Returns the checkpoint properties of a database that belongs to no cluster. */
     public static byte[] standaloneProperties(DatabaseVersion version, TransactionOutcomes outcomes) {
-        return CheckpointProperties.of(new ConfirmedState(version, version.csn(), outcomes))
-                .encode();
+        return CheckpointProperties.encode(new ConfirmedState(version, version.csn(), outcomes));
     }
 
     /** Writes the checkpoint of a restored or salvaged database, which neither archives nor belongs to a cluster. */

@@ -68,7 +68,7 @@ public final class StateTransfer implements AutoCloseable {
         writer.putVarint(version.csn())
                 .putVarint(version.commitMicros())
                 .putBytes(CatalogCodec.encode(version.catalog()))
-                .putBytes(CheckpointProperties.of(state).encode());
+                .putBytes(CheckpointProperties.encode(state));
         for (TableDef table : version.catalog().tables()) {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
             boolean temporary = table.name().isTemporary();
