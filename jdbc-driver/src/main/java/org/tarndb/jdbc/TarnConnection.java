@@ -210,7 +210,11 @@ final class TarnConnection
 
     /** Returns whether auto-commit is on and no transaction block is open. */
     boolean commitsEachStatement() throws SQLException {
-        return callLocked(() -> session.autoCommit() && !session.inTransaction());
+        return callLocked(this::isAutoCommitting);
+    }
+
+    private boolean isAutoCommitting() {
+        return session.autoCommit() && !session.inTransaction();
     }
 
     // Statements
@@ -302,17 +306,30 @@ final class TarnConnection
     /** Fails in auto-commit mode, unless BEGIN has opened a transaction block. */
     private void requireTransaction(String operation) throws SQLException {
         if (commitsEachStatement()) {
-            throw SqlErrors.of(ErrorCode.NO_ACTIVE_TRANSACTION, "cannot " + operation + " when auto-commit is enabled");
+            throw autoCommitError(operation);
         }
+    }
+
+    private static SQLException autoCommitError(String operation) {
+        return SqlErrors.of(ErrorCode.NO_ACTIVE_TRANSACTION, "cannot " + operation + " when auto-commit is enabled");
     }
 
     @Override
     public void commit() throws SQLException {
-        requireTransaction("commit");
-        runLocked(() -> {
+        // Not through callLocked, into which the JIT compiler would inline the whole commit for all of its callers.
+        lockSession();
+        try {
+            requireOpen();
+            if (isAutoCommitting()) {
+                throw autoCommitError("commit");
+            }
             session.setNoticeListener(warnings); // Deferred triggers can send notices.
             session.commit();
-        });
+        } catch (RuntimeException | StackOverflowError | OutOfMemoryError e) {
+            throw SqlErrors.of(e);
+        } finally {
+            finishAndUnlockSession();
+        }
     }
 
     @Override
