@@ -1,12 +1,13 @@
 package org.tarndb.storage.env;
 
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A second thread for one stage of a long operation. Each task gets a thread of its own, so none outlives the call to
- * {@link #join}. Not thread-safe.
+ * A second thread for one stage of a long operation. It runs one task at a time, and waits for more until
+ * {@link #stop} is called. Not thread-safe.
  */
 public final class HelperThread {
     /** How long writers count as active after a commit. */
@@ -17,7 +18,22 @@ public final class HelperThread {
     private final @Nullable Env env;
     private final LongSupplier lastCommitMicros;
 
+    private static final class Task {
+        private final Runnable body;
+        private final Signal done = new Signal();
+
+        /** Set once {@link #next} is final. */
+        private final Signal released = new Signal();
+
+        private @Nullable Task next;
+
+        Task(Runnable body) {
+            this.body = body;
+        }
+    }
+
     private Threads.@Nullable Handle thread;
+    private @Nullable Task latest;
     private @Nullable Throwable failure;
 
     /**
@@ -44,38 +60,62 @@ public final class HelperThread {
     }
 
     /** Calls {@link #join}, and starts a task. Runs it in the calling thread if no thread can be created. */
-    public void start(Runnable task) {
+    public void start(Runnable body) {
         join();
-        if (env != null) {
-            try {
-                thread = env.threads().start("tarn-helper", () -> runAndRecord(task));
-                return;
-            } catch (OutOfMemoryError e) {
-                // The task does not need a thread.
-            }
+        Task task = new Task(body);
+        if (latest != null) {
+            latest.next = task;
+            latest.released.set();
+        } else if (!startThread(task)) {
+            run(body);
+            return;
         }
-        run(task);
+        latest = task;
+    }
+
+    private boolean startThread(Task first) {
+        try {
+            thread = env == null ? null : env.threads().start("tarn-helper", () -> serve(first));
+            return thread != null;
+        } catch (OutOfMemoryError e) {
+            return false;
+        }
+    }
+
+    private void serve(Task first) {
+        for (Task task = first, next; task != null; task = next) {
+            runAndRecord(task.body);
+            task.done.set();
+            await(task.released);
+            next = task.next;
+            task.next = null; // The first task must not retain all others.
+        }
+    }
+
+    private void await(Signal signal) {
+        Objects.requireNonNull(env).waits().awaitUninterruptibly(signal);
     }
 
     /** Calls {@link #join}, and runs a task in the calling thread. */
-    public void run(Runnable task) {
+    public void run(Runnable body) {
         join();
-        NotInlined.get(() -> runAndRecord(task));
+        NotInlined.run(() -> runAndRecord(body));
         join();
     }
 
-    private HelperThread runAndRecord(Runnable task) {
+    private void runAndRecord(Runnable body) {
         try {
-            task.run();
+            body.run();
         } catch (RuntimeException | Error e) {
             failure = e;
         }
-        return this;
     }
 
     /** Waits for the task, and throws its exception. After a failure, every later call throws it again. */
     public void join() {
-        awaitEnd();
+        if (latest != null) {
+            await(latest.done);
+        }
         if (failure instanceof Error error) {
             throw error;
         }
@@ -84,11 +124,12 @@ public final class HelperThread {
         }
     }
 
-    /** Waits for the task, and ignores its outcome. */
-    public void awaitEnd() {
-        if (thread != null && env != null) {
-            env.waits().awaitUninterruptibly(thread.ended());
-            thread = null;
+    /** Waits for the task without throwing its exception, and ends the thread. A later task starts another. */
+    public void stop() {
+        if (latest != null) {
+            latest.released.set();
+            await(Objects.requireNonNull(thread).ended());
+            latest = null;
         }
     }
 }

@@ -12,22 +12,34 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NotInlined {
     /** The compiler inlines through a constant handle, but not through an array element. */
-    private static final MethodHandle[] GET = {findGet()};
+    private static final MethodHandle[] HANDLES = {
+        find(Supplier.class, "get", Object.class), find(Runnable.class, "run", void.class)
+    };
 
     private NotInlined() {}
 
-    private static MethodHandle findGet() {
+    private static MethodHandle find(Class<?> type, String method, Class<?> result) {
         try {
-            return MethodHandles.publicLookup().findVirtual(Supplier.class, "get", MethodType.methodType(Object.class));
+            return MethodHandles.publicLookup().findVirtual(type, method, MethodType.methodType(result));
         } catch (ReflectiveOperationException e) {
             throw new LinkageError(e.getMessage(), e);
+        }
+    }
+
+    public static void run(Runnable action) {
+        try {
+            HANDLES[1].invokeExact(action);
+        } catch (RuntimeException | Error e) {
+            throw e;
+        } catch (Throwable e) {
+            throw new AssertionError(e);
         }
     }
 
     @SuppressWarnings("unchecked") // The handle returns the supplier's result.
     public static <T extends @Nullable Object> T get(Supplier<T> supplier) {
         try {
-            return (T) GET[0].invokeExact(supplier);
+            return (T) HANDLES[0].invokeExact(supplier);
         } catch (RuntimeException | Error e) {
             throw e;
         } catch (Throwable e) {

@@ -27,9 +27,9 @@ final class Block extends Page {
     private final int[] valueOffsets;
     private final @Nullable BitSet tombstones;
 
-    /** Decodes a page whose checksum has been verified. */
-    Block(byte[] bytes, int handlesPerEntry) {
-        int trailer = bytes.length - PageCompressor.SUFFIX_BYTES - TRAILER_BYTES;
+    /** Decodes the first bytes of an array, which are the contents of a page whose checksum has been verified. */
+    Block(byte[] bytes, int length, int handlesPerEntry) {
+        int trailer = length - TRAILER_BYTES;
         size = getInt(bytes, trailer);
         keys = new byte[getInt(bytes, trailer + Integer.BYTES)];
         int valueBytes = getInt(bytes, trailer + 2 * Integer.BYTES);

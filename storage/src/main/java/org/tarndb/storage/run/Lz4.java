@@ -90,9 +90,9 @@ final class Lz4 {
         return position;
     }
 
-    /** Decompresses the first {@code length} bytes, and returns the result's length. Malformed input may throw. */
-    static int decompress(byte[] in, int length, byte[] out) {
-        int position = 0;
+    /** Decompresses {@code in[start, end)}, and returns the result's length. Malformed input may throw. */
+    static int decompress(byte[] in, int start, int end, byte[] out) {
+        int position = start;
         int written = 0;
         while (true) {
             int token = in[position++];
@@ -103,7 +103,7 @@ final class Lz4 {
             System.arraycopy(in, position, out, written, count);
             position += count;
             written += count;
-            if (position >= length) {
+            if (position >= end) {
                 return written;
             }
 

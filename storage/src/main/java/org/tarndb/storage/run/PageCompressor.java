@@ -38,16 +38,4 @@ final class PageCompressor {
         failures = 0;
         return compressed;
     }
-
-    /** Returns the contents of a stored page whose checksum has been verified, followed by an unused suffix. */
-    static byte[] decompress(byte[] stored) {
-        int length = stored.length - SUFFIX_BYTES;
-        int uncompressed = Page.getInt(stored, length);
-        if (uncompressed == 0) {
-            return stored;
-        }
-        byte[] page = new byte[uncompressed + SUFFIX_BYTES];
-        Lz4.decompress(stored, length, page);
-        return page;
-    }
 }

@@ -1,39 +1,55 @@
 package org.tarndb.storage.run;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.error.TarnException;
 
-/** A buffer that saves a scan most of its system calls once it has read several adjacent pages. Not thread-safe. */
+/**
+ * The buffers of a scan, which save it most of its system calls and allocations once it has read several adjacent
+ * pages. Not thread-safe.
+ */
 final class ReadAhead {
     private static final int BUFFER_BYTES = 32 << 10;
     private static final int MIN_STREAK = 4;
 
     private @Nullable RunFile file;
     private byte[] buffer = Run.NO_VALUE;
+    private byte[] page = Run.NO_VALUE;
     private int bufferOffset;
+    private int bufferEnd;
     private int nextOffset;
     private int streak;
 
-    /** Returns the stored bytes of a page, or null if the caller must read them. */
-    byte @Nullable [] read(Run run, PageHandle page) {
-        streak = page.offset() == nextOffset ? streak + 1 : 0;
-        nextOffset = page.offset() + page.length();
-        if (file != run.file || page.offset() < bufferOffset || nextOffset > bufferOffset + buffer.length) {
-            if (streak < MIN_STREAK || page.length() > BUFFER_BYTES / 2) {
+    /** Returns a stored page that is valid until the next call, or null if the caller must read it. */
+    @Nullable
+    StoredPage read(Run run, PageHandle handle) {
+        streak = handle.offset() == nextOffset ? streak + 1 : 0;
+        nextOffset = handle.offset() + handle.length();
+        if (file != run.file || handle.offset() < bufferOffset || nextOffset > bufferEnd) {
+            if (streak < MIN_STREAK || handle.length() > BUFFER_BYTES / 2) {
                 return null;
             }
+            file = null;
+            buffer = buffer.length == 0 ? new byte[BUFFER_BYTES] : buffer;
+            bufferOffset = handle.offset();
+            bufferEnd = (int) Math.min((long) bufferOffset + BUFFER_BYTES, run.sizeBytes());
             try {
-                int length = (int) Math.min(BUFFER_BYTES, run.sizeBytes() - page.offset());
-                buffer = NotInlined.get(() -> run.directory.read(run.file, page.offset(), length));
+                NotInlined.run(() -> run.directory.read(run.file, bufferOffset, buffer, bufferEnd - bufferOffset));
             } catch (TarnException e) {
                 streak = 0;
                 return null; // Damage to a later page must not fail this one.
             }
             file = run.file;
-            bufferOffset = page.offset();
         }
-        return Arrays.copyOfRange(buffer, page.offset() - bufferOffset, nextOffset - bufferOffset);
+        return new StoredPage(buffer, handle.offset() - bufferOffset, handle.length());
+    }
+
+    /** Returns the array for the contents of a page that is needed only until the next call, or null if it is large. */
+    byte @Nullable [] pageBuffer(int length) {
+        if (length > BUFFER_BYTES / 2) {
+            return null;
+        }
+        page = length <= page.length ? page : new byte[length + length / 8];
+        return page;
     }
 }

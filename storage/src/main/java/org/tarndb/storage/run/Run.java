@@ -15,7 +15,6 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
-import org.tarndb.storage.format.Crc32c;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
@@ -129,7 +128,7 @@ public final class Run {
     public void probe() {
         FailedRead failed = failedRead.get();
         try {
-            readPage(failed == null ? summary.root() : failed.page, null);
+            readStored(failed == null ? summary.root() : failed.page, null);
             failedRead.compareAndSet(failed, null);
         } catch (TarnException e) {
             FileErrors.requireDamage(e);
@@ -228,7 +227,7 @@ public final class Run {
             return data;
         }
         directory.cacheMisses.increment();
-        return cache(readData(index, block, ahead), index.children, block, fillCache);
+        return cache(readData(index, block, ahead, !fillCache), index.children, block, fillCache);
     }
 
     private static @Nullable Page cached(@Nullable Page[] slots, int slot) {
@@ -247,29 +246,31 @@ public final class Run {
     }
 
     Block readRoot() {
-        return readBlock(summary.root(), PARTITION_PAGES, null);
+        return readBlock(summary.root(), PARTITION_PAGES, null, false);
     }
 
     Block readIndex(Block root, int partition) {
-        return readBlock(root.handle(partition, 0), 1, null);
+        return readBlock(root.handle(partition, 0), 1, null, false);
     }
 
-    Block readData(Block index, int block, @Nullable ReadAhead ahead) {
+    /** @param isTransient whether the block is needed only until the scan reads its next one */
+    Block readData(Block index, int block, @Nullable ReadAhead ahead, boolean isTransient) {
         directory.blockReads.increment();
-        return readBlock(index.handle(block, 0), 0, ahead);
+        return readBlock(index.handle(block, 0), 0, ahead, isTransient);
     }
 
     private BloomFilter readFilter(Block root, int partition) {
-        byte[] page = readPage(root.handle(partition, 1), null);
-        return new BloomFilter(page, page.length - PageCompressor.SUFFIX_BYTES);
+        StoredPage page = readStored(root.handle(partition, 1), null);
+        return new BloomFilter(page.decompress(), page.contentLength());
     }
 
-    private Block readBlock(PageHandle handle, int handlesPerEntry, @Nullable ReadAhead ahead) {
-        return NotInlined.get(() -> new Block(readPage(handle, ahead), handlesPerEntry));
-    }
-
-    private byte[] readPage(PageHandle handle, @Nullable ReadAhead ahead) {
-        return PageCompressor.decompress(readStored(handle, ahead));
+    private Block readBlock(PageHandle handle, int handlesPerEntry, @Nullable ReadAhead ahead, boolean isTransient) {
+        return NotInlined.get(() -> {
+            StoredPage page = readStored(handle, ahead);
+            int length = page.contentLength();
+            byte[] buffer = isTransient && ahead != null ? ahead.pageBuffer(length) : null;
+            return new Block(buffer == null ? page.decompress() : page.decompress(buffer), length, handlesPerEntry);
+        });
     }
 
     /** Passes each data block to an action as it is stored, in key order. Verifies the checksums. */
@@ -279,27 +280,27 @@ public final class Run {
         for (int partition = 0; partition < root.size; partition++) {
             Block index = readIndex(root, partition);
             for (int block = 0; block < index.size; block++) {
-                action.accept(readStored(index.handle(block, 0), ahead));
+                action.accept(readStored(index.handle(block, 0), ahead).toBytes());
             }
         }
     }
 
     /** Reports the keys and values of an intact block that {@link #forEachStoredBlock} has returned. */
     public static void forEachEntry(byte[] storedBlock, BiConsumer<byte[], byte[]> action) {
-        Block block = new Block(PageCompressor.decompress(storedBlock), 0);
+        StoredPage page = new StoredPage(storedBlock);
+        Block block = new Block(page.decompress(), page.contentLength(), 0);
         for (int i = 0; i < block.size; i++) {
             action.accept(block.key(i), block.value(i));
         }
     }
 
-    private byte[] readStored(PageHandle handle, @Nullable ReadAhead ahead) {
+    private StoredPage readStored(PageHandle handle, @Nullable ReadAhead ahead) {
         try {
-            byte[] buffered = ahead == null ? null : ahead.read(this, handle);
-            byte[] stored = buffered != null ? buffered : directory.read(file, handle.offset(), handle.length());
-            require(
-                    Crc32c.of(stored, 0, stored.length) == handle.checksum(),
-                    handle.offset(),
-                    "checksum mismatch in run block");
+            StoredPage buffered = ahead == null ? null : ahead.read(this, handle);
+            StoredPage stored = buffered != null
+                    ? buffered
+                    : new StoredPage(directory.read(file, handle.offset(), handle.length()));
+            require(stored.checksum() == handle.checksum(), handle.offset(), "checksum mismatch in run block");
             return stored;
         } catch (TarnException e) {
             throw record(e, handle);
@@ -326,7 +327,7 @@ public final class Run {
             BloomFilter filter = readFilter(root, partition);
             for (int block = 0; block < index.size; block++) {
                 cancellationCheck.run();
-                Block data = readData(index, block, null);
+                Block data = readData(index, block, null, false);
                 int offset = index.handle(block, 0).offset();
                 require(
                         last == null ? data.compare(0, firstKey()) == 0 : data.compare(0, last) > 0,
@@ -380,7 +381,7 @@ public final class Run {
                 entries.accept(block.key(i), block.value(i));
             } else {
                 salvage(
-                        () -> height == 2 ? readIndex(block, child) : readData(block, child, null),
+                        () -> height == 2 ? readIndex(block, child) : readData(block, child, null, false),
                         height - 1,
                         new KeyRange(
                                 i == 0 ? range.from() : block.key(i - 1),

@@ -208,7 +208,7 @@ public final class RunCursor implements Cursor<byte[]> {
         blockNumber = number - step();
         Block entered = useCache
                 ? run.data(parent, number, fillsCache(run), readAhead)
-                : run.readData(parent, number, readAhead);
+                : run.readData(parent, number, readAhead, true);
         blockNumber = number;
         loadedBytes += cached ? 0 : entered.heapBytes();
         setWindow(entered);

@@ -135,11 +135,16 @@ public final class RunDirectory {
 
     /** Reads part of a run file. */
     byte[] read(RunFile file, int offset, int length) {
-        requireAvailable(file);
         byte[] bytes = new byte[length];
+        read(file, offset, bytes, length);
+        return bytes;
+    }
+
+    void read(RunFile file, int offset, byte[] target, int length) {
+        requireAvailable(file);
         try {
-            if (handles.read(file, offset, bytes)) {
-                return bytes;
+            if (handles.read(file, offset, target, length)) {
+                return;
             }
         } catch (TarnException e) {
             requireAvailable(file);

@@ -11,13 +11,13 @@ import org.tarndb.storage.env.NotInlined;
 /**
  * A writer that splits sorted entries into runs of bounded size. It collects them in batches, which a second thread
  * encodes, compresses and writes while a processor is idle. Methods throw DISK_FULL or IO_ERROR, possibly for an
- * earlier entry, after which the writer can only be closed. Not thread-safe.
+ * earlier entry, after which {@link #finish} throws the same error. Not thread-safe.
  */
 public final class RunWriter implements AutoCloseable {
     /** About one time slice of background work. */
     private static final int BATCH_BYTES = 32 << 10;
 
-    /** Enough work to be worth starting a thread. */
+    /** Enough work to be worth waking a thread. */
     private static final int HELPER_BATCH_BYTES = 1 << 20;
 
     private final RunDirectory directory;
@@ -67,6 +67,7 @@ public final class RunWriter implements AutoCloseable {
         if (wanted && !usesHelper) {
             usesHelper = directory.helperTaken.compareAndSet(false, true);
         } else if (!wanted && usesHelper) {
+            helper.stop();
             usesHelper = false;
             directory.helperTaken.set(false);
         }
@@ -117,7 +118,7 @@ public final class RunWriter implements AutoCloseable {
     public void endRun() {
         submit(false);
         setUsesHelper(false);
-        finishCurrent();
+        helper.run(this::finishCurrent);
     }
 
     /**
@@ -136,7 +137,6 @@ public final class RunWriter implements AutoCloseable {
     /** Deletes the files that {@link #finish} has not returned. */
     @Override
     public void close() {
-        helper.awaitEnd();
         setUsesHelper(false);
         finished.forEach(run -> directory.delete(run.file));
         finished.clear();

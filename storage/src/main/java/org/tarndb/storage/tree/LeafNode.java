@@ -156,6 +156,18 @@ final class LeafNode extends Node {
         insertKey(index, key, capacity);
     }
 
+    /** Adds an entry above all others, unless that requires new arrays. The leaf must not be empty. */
+    boolean tryAppend(byte[] key, Object value) {
+        int index = keyCount;
+        if ((commonValue == null ? index == values.length : value != commonValue) || !tryAppendKey(key)) {
+            return false;
+        }
+        if (commonValue == null) {
+            values[index] = value;
+        }
+        return true;
+    }
+
     /** Replaces the common value with an array that has one value per entry. */
     private void expandValues(int capacity) {
         if (commonValue != null) {

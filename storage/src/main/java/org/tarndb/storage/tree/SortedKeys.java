@@ -2,6 +2,7 @@ package org.tarndb.storage.tree;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.NotInlined;
 
 /**
  * The sorted, distinct keys of a node, stored either as separate arrays or as {@link PackedKeys}.
@@ -184,6 +185,22 @@ abstract class SortedKeys {
         }
     }
 
+    /** Adds a key above all others, unless that requires new arrays or new prefixes. There must already be a key. */
+    final boolean tryAppendKey(byte[] key) {
+        if (shared
+                || packed != null
+                || keyCount == prefixes.length
+                || (skip > 0 && KeyPrefix.commonLength(keys[0], 0, skip, key, 0, key.length) < skip)) {
+            return false;
+        }
+        if (key.length != uniformLength) {
+            uniformLength = VARIABLE_LENGTH;
+        }
+        keys[keyCount] = key;
+        prefixes[keyCount++] = KeyPrefix.of(key, skip);
+        return true;
+    }
+
     final void removeKey(int index) {
         ensureWritable(prefixes.length);
         setPacked(packed == null || keyCount == 1 ? null : packed.without(keyCount, index));
@@ -213,6 +230,9 @@ abstract class SortedKeys {
     }
 
     final void truncateKeys(int count) {
+        if (count == prefixes.length) {
+            return;
+        }
         if (packed == null) {
             keys = Arrays.copyOf(keys, count);
         } else {
@@ -246,7 +266,12 @@ abstract class SortedKeys {
         }
     }
 
+    /** An insertion has many paths to these loops. Compiling a copy for each takes the JIT compiler half a second. */
     private void computePrefixes() {
+        NotInlined.run(this::recomputePrefixes);
+    }
+
+    private void recomputePrefixes() {
         uniformLength = keyCount == 0 || keyLength(0) > Short.MAX_VALUE ? VARIABLE_LENGTH : (short) keyLength(0);
         for (int i = 1; i < keyCount; i++) {
             if (keyLength(i) != uniformLength) {

@@ -2,6 +2,7 @@ package org.tarndb.storage.tree;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.tree.Node.Owner;
 
 /**
@@ -49,10 +50,23 @@ public final class TreeEditor<V> {
      *
      * @return the previous value, or null if the key was absent
      */
+    public @Nullable V put(byte[] key, V value) {
+        if (appending) {
+            LeafNode leaf = path.leaf();
+            appending = leaf.compare(leaf.keyCount - 1, key) < 0;
+            if (appending && owner != null && leaf.keyCount < leafLimit && leaf.tryAppend(key, value)) {
+                path.countInsertion(path.depth());
+                slack = Math.min(slack + 1, MAX_SLACK);
+                size++;
+                return null;
+            }
+        }
+        return putAnywhere(key, value);
+    }
+
     // Not split up: the JIT compiler would otherwise compile the parts again for each caller, which takes seconds.
     @SuppressWarnings("unchecked")
-    public @Nullable V put(byte[] key, V value) {
-        appending = appending && path.leaf().compare(path.leaf().size() - 1, key) < 0;
+    private @Nullable V putAnywhere(byte[] key, V value) {
         LeafNode target = appending ? path.leaf() : path.descend(root, key);
         int found = appending ? ~target.size() : target.find(key);
         if (found >= 0) {
@@ -79,24 +93,31 @@ public final class TreeEditor<V> {
             }
         }
         leaf.insert(index, key, value, grownCapacity(leaf));
-        Split split = right == null ? null : new Split(right.key(0), right);
-        for (int depth = path.depth() - 1; depth >= 0; depth--) {
-            if (split == null) {
-                int[] counts = path.inner(depth).counts;
-                counts[path.slot(depth)] = Math.incrementExact(counts[path.slot(depth)]);
-            } else {
-                split = insertChild(depth, split);
-            }
-        }
-        if (split != null) {
-            Node[] children = {root, split.right()};
-            int[] counts = {root.entryCount(), split.right().entryCount()};
-            root = new InnerNode(owner, root.level() + 1, new byte[][] {split.separator()}, children, counts);
+        if (right == null) {
+            path.countInsertion(path.depth());
+        } else {
+            Split split = new Split(right.key(0), right);
+            NotInlined.run(() -> addToParents(split));
         }
         appending = atEnd && right == null;
         slack = Math.min(slack + 1, MAX_SLACK);
         size++;
         return null;
+    }
+
+    /** Updates the inner nodes after an insertion has split a leaf. */
+    private void addToParents(Split leafSplit) {
+        int depth = path.depth();
+        Split split = leafSplit;
+        while (split != null && depth > 0) {
+            split = insertChild(--depth, split);
+        }
+        path.countInsertion(depth);
+        if (split != null) {
+            Node[] children = {root, split.right()};
+            int[] counts = {root.entryCount(), split.right().entryCount()};
+            root = new InnerNode(owner, root.level() + 1, new byte[][] {split.separator()}, children, counts);
+        }
     }
 
     /**
@@ -246,6 +267,14 @@ public final class TreeEditor<V> {
             }
             nodes[depth] = node;
             return (LeafNode) node;
+        }
+
+        /** Adds an entry to the counts of the nodes above a depth. */
+        void countInsertion(int below) {
+            for (int i = 0; i < below; i++) {
+                int[] counts = ((InnerNode) nodes[i]).counts;
+                counts[slots[i]] = Math.incrementExact(counts[slots[i]]);
+            }
         }
 
         /** Returns the depth of the leaf. */

@@ -35,7 +35,7 @@ class Lz4Test {
 
     private static void assertDecompresses(byte[] expected, byte[] compressed, int length) {
         byte[] actual = new byte[expected.length];
-        assertEquals(expected.length, Lz4.decompress(compressed, length, actual));
+        assertEquals(expected.length, Lz4.decompress(compressed, 0, length, actual));
         assertArrayEquals(expected, actual);
     }
 

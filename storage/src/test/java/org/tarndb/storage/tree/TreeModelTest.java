@@ -38,6 +38,15 @@ class TreeModelTest {
         }
     }
 
+    @ParameterizedTest
+    @MethodSource("seeds")
+    @Tag("both-tiers")
+    void matchesTreeMapForAscendingKeys(TestKeys keys, long seed) {
+        for (Fanout fanout : FANOUTS) {
+            new Scenario(keys, seed, fanout).append();
+        }
+    }
+
     /** One random operation sequence. Old versions are saved and rechecked at the end to verify immutability. */
     private static final class Scenario {
         private final TestKeys keys;
@@ -80,6 +89,24 @@ class TreeModelTest {
                     saveVersion();
                 }
             }
+            checkVersions();
+        }
+
+        void append() {
+            NavigableMap<byte[], Object> input = ReferenceModel.empty();
+            for (int i = 0; i < OPERATIONS / 2; i++) {
+                input.put(keys.key(random, range), sharedValue && i % 100 != 0 ? "value" : i);
+            }
+            input.forEach((key, value) -> {
+                put(key, value);
+                if (random.nextInt(100) == 0) {
+                    saveVersion();
+                }
+            });
+            checkVersions();
+        }
+
+        private void checkVersions() {
             saveVersion();
             for (int i = 0; i < trees.size(); i++) {
                 ReferenceModel.assertSameEntries(models.get(i), trees.get(i));

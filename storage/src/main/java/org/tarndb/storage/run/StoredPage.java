@@ -1,0 +1,46 @@
+package org.tarndb.storage.run;
+
+import java.util.Arrays;
+import org.tarndb.storage.format.Crc32c;
+
+/** A part of an array that holds a page as {@link PageCompressor} describes it. */
+@SuppressWarnings("ArrayRecordComponent") // equals() is not used.
+record StoredPage(byte[] bytes, int start, int length) {
+    StoredPage(byte[] bytes) {
+        this(bytes, 0, bytes.length);
+    }
+
+    int checksum() {
+        return Crc32c.of(bytes, start, length);
+    }
+
+    byte[] toBytes() {
+        return Arrays.copyOfRange(bytes, start, start + length);
+    }
+
+    /** Returns the length of the contents. The checksum must have been verified. */
+    int contentLength() {
+        int uncompressed = Page.getInt(bytes, end());
+        return uncompressed == 0 ? end() - start : uncompressed;
+    }
+
+    /** Writes the contents to the start of an array, and returns that array. */
+    byte[] decompress(byte[] target) {
+        if (Page.getInt(bytes, end()) == 0) {
+            System.arraycopy(bytes, start, target, 0, end() - start);
+        } else {
+            Lz4.decompress(bytes, start, end(), target);
+        }
+        return target;
+    }
+
+    /** Returns an array that starts with the contents. An uncompressed page that fills its array is not copied. */
+    byte[] decompress() {
+        boolean isContents = length == bytes.length && Page.getInt(bytes, end()) == 0;
+        return isContents ? bytes : decompress(new byte[contentLength()]);
+    }
+
+    private int end() {
+        return start + length - PageCompressor.SUFFIX_BYTES;
+    }
+}
