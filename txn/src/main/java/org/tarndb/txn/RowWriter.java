@@ -202,12 +202,15 @@ public final class RowWriter {
         return uniqueChecks;
     }
 
-    /** Announces that the statement will lock every row of a table. */
+    /** Announces that the statement will update or delete every row of a table. */
     public void expectAllRows(TableDef table, LockMode mode) {
         statement.expectRowLocks(
                 lockTable(table),
                 transaction.baseIn(view.version(), table.id()).rows().size(),
                 mode);
+        if (statement.isOnlyWriter(table)) {
+            view.expectOverwrite(table);
+        }
     }
 
     /** Runs a data-modifying statement in WITH. Each part sees the keys that the others have written. */

@@ -46,7 +46,7 @@ public record TransactionInfo(
                 transaction.isReadOnly() || transaction.becameReadOnly(),
                 nowNanos - transaction.startNanos(),
                 owner.statement(),
-                transaction.recentChanges().writeSet().size(),
+                transaction.recentRowCount(),
                 snapshot == null ? null : snapshot.csn(),
                 awaitedCsn < 0 ? null : awaitedCsn,
                 owner);

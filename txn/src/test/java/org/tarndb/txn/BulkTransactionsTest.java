@@ -2,6 +2,7 @@ package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.Collections;
@@ -179,6 +180,58 @@ class BulkTransactionsTest {
         assertRows(rows(200, 3000));
         reopen(files.crash(1), 1);
         assertRows(rows(200, 3000));
+    }
+
+    @Test
+    void ascendingRowsBypassHeapUntilEarlierKeyIsNeeded() {
+        Transaction large = db.begin();
+        run(() -> execute(large, scope -> {
+            for (long a = 1; a < 1000; a++) {
+                scope.rows().insert(db.table(), db.row(a, a));
+            }
+            assertTrue(large.state().recentChanges().writeSet().size() < 100);
+            assertEquals(999, db.database.transactions().get(0).changedRows());
+            scope.rows().insert(db.table(), db.row(0, 0L));
+            assertTrue(scope.rows().isModified(db.table(), db.key(999)));
+            rows(1000, 2000).keySet().forEach(a -> scope.rows().insert(db.table(), db.row(a, a)));
+        }));
+        run(large::commit);
+        assertRows(rows(0, 2000));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void failedStatementDeletesRunsOfAscendingRows(boolean isDuplicate) {
+        Transaction large = db.begin();
+        run(() -> insert(large, 0, 10));
+        Call<?> failed = finish(() -> execute(large, scope -> {
+            rows(10, 9000).keySet().forEach(a -> scope.rows().insert(db.table(), db.row(a, a)));
+            if (isDuplicate) {
+                scope.rows().insert(db.table(), db.row(8998, 0L));
+            }
+            throw new TarnException(ErrorCode.QUERY_CANCELED, "canceled");
+        }));
+        assertEquals(
+                isDuplicate ? ErrorCode.UNIQUE_VIOLATION : ErrorCode.QUERY_CANCELED,
+                failed.failure(TarnException.class).code());
+        run(large::commit);
+        db.scheduler.advance(TimeUnit.MINUTES.toNanos(1));
+        db.scheduler.runUntilIdle();
+        assertFalse(files.allFiles().toString().contains(".run"));
+        assertRows(rows(0, 10));
+    }
+
+    @Test
+    void statementCannotContinueWithoutRowsThatFailedToReachDisk() {
+        Transaction large = db.begin();
+        Call<?> failed = finish(() -> execute(large, scope -> {
+            rows(0, 200).keySet().forEach(a -> scope.rows().insert(db.table(), db.row(a, a)));
+            files.fail(SimulatedFileSystem.Operation.WRITE, "**.run", 0, 1, SimulatedFileSystem.Fault.DISK_FULL);
+            assertThrows(TarnException.class, () -> large.state().changes());
+        }));
+        assertEquals(ErrorCode.DISK_FULL, failed.failure(TarnException.class).code());
+        run(large::commit);
+        assertRows(Map.of());
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.Keys;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.LargeValues;
 import org.tarndb.storage.version.TableVersion;
@@ -36,6 +37,9 @@ final class RowChangeApplier {
     private final @Nullable PrefetchedRows prefetched;
     /** Parallel to the table's indexes once a row affects any. An element is null until a row affects that index. */
     private @Nullable IndexUpdate[] indexes = NO_INDEXES;
+
+    /** A key that no existing row exceeds, or null. The rows of a load then need no search. */
+    private byte @Nullable [] upperBound;
 
     /** Created for the first row that has large values. */
     private LargeValueChanges.@Nullable Applied largeValues;
@@ -87,21 +91,26 @@ final class RowChangeApplier {
         boolean adopts = changes.size() > 1 && before.rows().isEmpty();
         StoreEditor rows = (adopts ? changes.rows().detach() : before.rows()).edit();
         Cursor<byte[]> cursor = changes.cursor();
+        if (changes.size() > ChangesPreparation.SMALL_ROWS) {
+            upperBound = before.rows().upperBound();
+        }
         for (int i = 0; cursor.next(); i++) {
-            byte[] key = cursor.key();
-            byte[] newRow = cursor.value() == WriteSet.DELETED ? null : cursor.value();
-            byte[] stored = newRow == null ? null : LargeValue.detachAll(newRow);
-            byte[] oldRow = adopts ? null : replace(rows, i, key, stored);
-            if (adopts && stored != cursor.value()) {
-                rows.change(key, true, stored);
-            }
-            if (LargeValue.isReferencedBy(oldRow) || LargeValue.isReferencedBy(newRow)) {
-                changeLargeValues(oldRow, newRow);
-            }
-
-            applyToIndexes(key, oldRow, newRow);
+            applyToRow(rows, adopts, i, cursor.key(), cursor.value());
         }
         return rows.build();
+    }
+
+    private void applyToRow(StoreEditor rows, boolean adopts, int position, byte[] key, byte[] change) {
+        byte[] newRow = change == WriteSet.DELETED ? null : change;
+        byte[] stored = newRow == null ? null : LargeValue.detachAll(newRow);
+        byte[] oldRow = adopts ? null : replace(rows, position, key, stored);
+        if (adopts && stored != change) {
+            rows.change(key, true, stored);
+        }
+        if (LargeValue.isReferencedBy(oldRow) || LargeValue.isReferencedBy(newRow)) {
+            changeLargeValues(oldRow, newRow);
+        }
+        applyToIndexes(key, oldRow, newRow);
     }
 
     private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
@@ -130,6 +139,10 @@ final class RowChangeApplier {
     }
 
     private byte @Nullable [] replace(StoreEditor rows, int position, byte[] key, byte @Nullable [] newRow) {
+        if (upperBound != null && Keys.compare(key, upperBound) > 0) {
+            rows.change(key, false, newRow);
+            return null;
+        }
         if (prefetched == null) {
             return newRow == null ? rows.remove(key) : rows.put(key, newRow);
         }

@@ -246,10 +246,7 @@ final class TableEditor {
             transaction.setDeferred(transaction.deferred().withRewrite(step));
         } else {
             rows.rewrite(
-                    step.after(),
-                    using == null ? step.converter(null, null) : step.converter(using.value(), using.type()),
-                    check -> check.condition().uses().stream()
-                            .anyMatch(used -> used.kind() == ObjectKind.COLUMN && step.rewrites((int) used.part())));
+                    step, using == null ? step.converter(null, null) : step.converter(using.value(), using.type()));
         }
     }
 

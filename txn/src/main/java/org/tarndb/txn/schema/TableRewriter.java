@@ -1,10 +1,9 @@
 package org.tarndb.txn.schema;
 
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
@@ -82,28 +81,30 @@ final class TableRewriter {
     /**
      * Rewrites all rows into the write set, under new keys if the primary key changes.
      *
-     * @param affected selects the checks whose results the conversion can change
      * @throws TarnException UNIQUE_VIOLATION, or SQLSTATE class 22 if a conversion or index expression fails
      */
-    void rewrite(TableDef after, UnaryOperator<byte[]> converter, Predicate<CheckDef> affected) {
+    void rewrite(RowConversion.Step step, UnaryOperator<byte[]> converter) {
         if (transaction.rewrittenTable() != null) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot rewrite two tables at the same time");
         }
         transaction.setRewrittenTable(table);
         try {
-            replaceRows(after, converter, affected);
+            replaceRows(step, converter);
         } finally {
             transaction.setRewrittenTable(null);
         }
     }
 
-    private void replaceRows(TableDef after, UnaryOperator<byte[]> converter, Predicate<CheckDef> affected) {
+    private void replaceRows(RowConversion.Step step, UnaryOperator<byte[]> converter) {
+        TableDef after = step.after();
         RowCursor rows = cursor();
         LargeValues values = view().largeValues();
         statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
         RowCheck check = RowCheck.NONE;
         if (!after.rowChecks().isEmpty()) {
-            TableDef checked = after.retainChecks(affected.and(CheckDef::validated));
+            TableDef checked = after.retainChecks(def -> def.validated()
+                    && def.condition().uses().stream()
+                            .anyMatch(used -> used.kind() == ObjectKind.COLUMN && step.rewrites((int) used.part())));
             RowCheck conditions = transaction.evaluator().checkOf(checked);
             SchemaEditor schema = new SchemaEditor(statement);
             check = checked.rowChecks().isEmpty()
@@ -125,7 +126,9 @@ final class TableRewriter {
             pollCancellation(i);
         }
 
-        checkIndexKeys(after);
+        if (step.changesRowKey() || after.entries().stream().anyMatch(index -> index.usesColumn(step.ordinal()))) {
+            checkIndexKeys(after);
+        }
     }
 
     private byte[] convert(UnaryOperator<byte[]> converter, byte[] key, byte[] row) {

@@ -17,6 +17,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -24,6 +25,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.sort.SpillQueue;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.tree.Keys;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
@@ -50,6 +52,7 @@ import org.tarndb.txn.view.WriteSet;
 public final class RunningStatement {
     private static final TableDef[] NO_TABLES = {};
     private static final int BATCHES_PER_SPILL = 8;
+    private static final int SEARCHES_BEFORE_BOUND = 16;
     private static final long INDEX_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long PARTIAL_LOCK_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -65,6 +68,12 @@ public final class RunningStatement {
     private LongPredicate tablesInUse = id -> false;
     private @Nullable DdlRecorder recorder;
     private long batchBytes;
+
+    // The store that rowIn has last searched. The new keys of a load usually lie above all of its keys.
+    private @Nullable SortedStore searched;
+    private long searches;
+    private byte @Nullable [] searchedBound;
+
     private boolean allowsOuterUse;
     private boolean dropsConcurrently;
     private boolean definesTemporaryObject;
@@ -781,7 +790,15 @@ public final class RunningStatement {
 
     /** Returns a row of a version, or null if it is absent or the transaction has truncated the table. */
     public byte @Nullable [] rowIn(DatabaseVersion version, TableDef table, byte[] key) {
-        return transaction.baseIn(version, table.id()).rows().get(key);
+        SortedStore rows = transaction.baseIn(version, table.id()).rows();
+        if (rows != searched) {
+            searched = rows;
+            searches = 0;
+            searchedBound = null;
+        } else if (++searches == SEARCHES_BEFORE_BOUND) {
+            searchedBound = rows.upperBound();
+        }
+        return searchedBound != null && Keys.compare(key, searchedBound) > 0 ? null : rows.get(key);
     }
 
     /** Returns a row like {@link #rowIn}, with the large values of its {@linkplain TableDef#isKeyColumn keys}. */
@@ -809,10 +826,22 @@ public final class RunningStatement {
             endBatch();
             batchBytes = transaction.sorts().spillBytes() / BATCHES_PER_SPILL;
         }
-        if (transaction.batch(table.id()).put(key, oldRow, row).addedBytes() > batchBytes) {
-            endBatch();
+        WriteSet.Editor batch = transaction.batch(table.id());
+        if (batch.put(key, oldRow, row).heapBytes() > batchBytes) {
+            NotInlined.run(() -> endFullBatch(batch));
         }
         transaction.reserveMemory(0);
+    }
+
+    /** If ascending rows have made the write set spill, the next ones need not pass through the heap. */
+    private void endFullBatch(WriteSet.Editor full) {
+        boolean isSequential = full.isSequential();
+        endBatch();
+        if (isSequential && changes().writeSet().changesOf(full.tableId()).heapBytes() == 0) {
+            transaction
+                    .batch(full.tableId())
+                    .streamTo(transaction.sorts().stores().changeSpace());
+        }
     }
 
     /** Adds the latest rows to the write set, and spills it if it is large. Fails like {@link #setWriteSet}. */

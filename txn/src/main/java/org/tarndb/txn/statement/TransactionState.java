@@ -264,6 +264,13 @@ public final class TransactionState extends ActiveTransaction {
         return changes;
     }
 
+    /** Returns the number of changed rows for monitoring. Thread-safe; the value may be stale. */
+    public long recentRowCount() {
+        long built = changes.writeSet().size();
+        WriteSet.Editor current = batch;
+        return built + (current == null ? 0 : current.streamedRows());
+    }
+
     /** Returns the row or {@link WriteSet#DELETED} that the transaction has written under a key, or null. */
     public byte @Nullable [] ownRow(long tableId, byte[] key) {
         return batch != null && batch.tableId() == tableId
@@ -290,6 +297,14 @@ public final class TransactionState extends ActiveTransaction {
             batch = changes().writeSet().edit(tableId);
         }
         return batch;
+    }
+
+    private void discardBatch() {
+        WriteSet.Editor discarded = batch;
+        batch = null;
+        if (discarded != null) {
+            discarded.close();
+        }
     }
 
     public DeferredDdl deferred() {
@@ -583,7 +598,7 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Reserves memory for the current changes and locks plus {@code extraBytes}. Throws OUT_OF_MEMORY. */
     public void reserveMemory(long extraBytes) {
-        memory.ensureReserved(bytesInStatement(changes) + (batch == null ? 0 : batch.addedBytes()) + extraBytes);
+        memory.ensureReserved(bytesInStatement(changes) + (batch == null ? 0 : batch.heapBytes()) + extraBytes);
     }
 
     /** Reserves memory for the index entries that the commit creates in memory tables. Throws OUT_OF_MEMORY. */
@@ -721,7 +736,7 @@ public final class TransactionState extends ActiveTransaction {
     /** Restores an earlier state without adjusting the memory reservation. */
     public void restore(Mark earlier) {
         changes = earlier.changes;
-        batch = null;
+        discardBatch();
         deferred = earlier.deferred;
         setPendingDdl(changes.catalogChanges());
         constraintModes = earlier.constraintModes;
@@ -822,7 +837,7 @@ public final class TransactionState extends ActiveTransaction {
             commitFiles.deleteAll();
         }
         changes = Changes.NONE;
-        batch = null;
+        discardBatch();
         deferred = DeferredDdl.NONE;
         minimumVersion = null;
         discardSnapshot();

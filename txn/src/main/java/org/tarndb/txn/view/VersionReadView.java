@@ -32,6 +32,7 @@ public final class VersionReadView implements ReadView {
     private final Set<Long> staleTables;
     private final Map<Long, Function<DatabaseVersion, TableVersion>> copies;
     private final @Nullable Guard guard;
+    private @Nullable TableDef overwritten;
 
     /**
      * Creates a view.
@@ -91,6 +92,11 @@ public final class VersionReadView implements ReadView {
                 .withHint("Retry the transaction, and start it with LOCK TABLE.");
     }
 
+    /** Keeps full scans of a table out of the block cache, because the statement replaces all of its rows. */
+    public void expectOverwrite(TableDef table) {
+        overwritten = table;
+    }
+
     public DatabaseVersion version() {
         return version;
     }
@@ -132,7 +138,8 @@ public final class VersionReadView implements ReadView {
                 table,
                 copy == null ? writeSet.baseIn(source, table.id()) : copy.apply(source),
                 writeSet,
-                writeSetIndexes);
+                writeSetIndexes,
+                table == overwritten);
     }
 
     @Override

@@ -23,8 +23,15 @@ final class VersionTableView implements TableView {
     private final TableVersion version;
     private final TableWrites writes;
     private final WriteSetIndexes writeSetIndexes;
+    private final boolean isOverwritten;
 
-    VersionTableView(TableDef table, TableVersion version, WriteSet writeSet, WriteSetIndexes writeSetIndexes) {
+    VersionTableView(
+            TableDef table,
+            TableVersion version,
+            WriteSet writeSet,
+            WriteSetIndexes writeSetIndexes,
+            boolean isOverwritten) {
+        this.isOverwritten = isOverwritten;
         this.table = table;
         this.version = version;
         this.writes = writeSet.writesOf(table.id());
@@ -49,7 +56,9 @@ final class VersionTableView implements TableView {
 
     @Override
     public RowCursor scan(KeyRange range, boolean descending) {
-        Cursor<byte[]> rows = version.rows().cursor(range, descending);
+        Cursor<byte[]> rows = isOverwritten && range.from() == null && range.to() == null
+                ? version.rows().uncachedCursor(range, descending)
+                : version.rows().cursor(range, descending);
         return writes.isEmpty()
                 ? new PlainRowCursor(rows)
                 : new MergingRowCursor(rows, writes.rows().cursor(range, descending), descending);

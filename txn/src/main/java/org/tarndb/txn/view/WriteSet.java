@@ -7,6 +7,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.store.StoreLoader;
+import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.tree.Keys;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 
@@ -239,8 +242,11 @@ public final class WriteSet {
         return new Editor(tableId);
     }
 
-    /** A mutable copy of one table's changes. Not thread-safe. */
-    public final class Editor {
+    /**
+     * A mutable copy of one table's changes. After {@link #streamTo}, methods can throw DISK_FULL or IO_ERROR, and then
+     * {@link #build} throws that error again. Not thread-safe.
+     */
+    public final class Editor implements AutoCloseable {
         private final long tableId;
         private SortedStore rows;
         /** Null until the second write, because most statements write one row. */
@@ -248,6 +254,11 @@ public final class WriteSet {
         /** An upper bound of the keys in a batch. Rows usually arrive in ascending order, and then need no search. */
         private byte @Nullable [] upperBound;
 
+        /** Receives the rows in place of the batch, until one at or below the upper bound is read or written. */
+        private @Nullable StoreLoader stream;
+
+        private boolean isSequential = true;
+        private long streamedBytes;
         private long addedBytes;
         private long addedRows;
         private boolean isAdoptable;
@@ -267,7 +278,37 @@ public final class WriteSet {
             if (batch == null) {
                 return rows.get(rowKey);
             }
-            return Arrays.compareUnsigned(rowKey, upperBound) > 0 ? null : batch.get(rowKey);
+            return isAboveAll(rowKey) ? null : endSequence().get(rowKey);
+        }
+
+        private boolean isAboveAll(byte[] rowKey) {
+            return upperBound == null || Keys.compare(rowKey, upperBound) > 0;
+        }
+
+        /** Returns whether the rows have only been appended, apart from the first. */
+        public boolean isSequential() {
+            return isSequential;
+        }
+
+        /** Lets a new editor append its rows directly to runs, for as long as it {@link #isSequential}. */
+        public void streamTo(StoreSpace changeSpace) {
+            startBatch();
+            stream = changeSpace.loader(0);
+        }
+
+        private void startBatch() {
+            batch = rows.edit();
+            upperBound = rows.upperBound();
+        }
+
+        /** Returns the batch, which then has all rows. */
+        private StoreEditor endSequence() {
+            isSequential = false;
+            if (stream != null) {
+                batch = stream.buildOver(rows).edit();
+                close();
+            }
+            return Objects.requireNonNull(batch);
         }
 
         /**
@@ -277,16 +318,19 @@ public final class WriteSet {
          */
         public Editor put(byte[] rowKey, byte @Nullable [] oldRow, byte[] row) {
             if (batch == null && addedBytes > 0) {
-                batch = rows.edit();
-                upperBound = rows.upperBound();
+                startBatch();
             }
             if (batch == null) {
                 rows = rows.put(rowKey, row);
-            } else if (Arrays.compareUnsigned(rowKey, upperBound) > 0) {
+            } else if (!isAboveAll(rowKey)) {
+                endSequence().put(rowKey, row);
+            } else if (stream == null) {
                 batch.insert(rowKey, row);
                 upperBound = rowKey;
             } else {
-                batch.put(rowKey, row);
+                stream.add(rowKey, row);
+                upperBound = rowKey;
+                streamedBytes += ENTRY_BYTES + rowKey.length + row.length;
             }
             addedBytes += ENTRY_BYTES + rowKey.length + row.length;
             addedRows += TableWrites.addedRows(oldRow, row);
@@ -294,14 +338,30 @@ public final class WriteSet {
             return this;
         }
 
-        public long addedBytes() {
-            return addedBytes;
+        /** Returns the size of the rows that the editor has added to the heap. */
+        public long heapBytes() {
+            return addedBytes - streamedBytes;
         }
 
-        /** Returns the write set with the edited rows. Reads no file. */
+        /** Returns the number of rows that are on their way to runs. Thread-safe; the value may be stale. */
+        public long streamedRows() {
+            StoreLoader current = stream;
+            return current == null ? 0 : current.size();
+        }
+
+        /** Returns the write set with the edited rows. */
         public WriteSet build() {
-            SortedStore edited = batch == null ? rows : batch.build();
+            SortedStore edited = batch == null ? rows : endSequence().build();
             return with(tableId, new TableWrites(ownBase(tableId), edited, addedRows, isAdoptable), addedBytes);
+        }
+
+        /** Deletes the files of an editor that is discarded instead of built. */
+        @Override
+        public void close() {
+            if (stream != null) {
+                stream.close();
+                stream = null;
+            }
         }
     }
 }
