@@ -65,6 +65,10 @@ public final class Parameters {
         return types[index];
     }
 
+    public boolean hasSameTypes(Parameters other) {
+        return Arrays.equals(types, other.types);
+    }
+
     public @Nullable Object value(int index) {
         return values[index];
     }

@@ -469,10 +469,19 @@ final class DefaultPreparedSql implements PreparedSql {
 
     @Override
     public @Nullable Parameters combine(List<Parameters> batch) {
-        return planned.plan() instanceof TableModify modify
-                        && modify.insertsIndependentRow()
-                        && batch.stream().allMatch(this::accepts)
+        return planned.plan() instanceof TableModify modify && modify.insertsIndependentRow() && acceptsAll(batch)
                 ? Parameters.ofBatch(batch)
                 : null;
+    }
+
+    private boolean acceptsAll(List<Parameters> batch) {
+        Parameters previous = null;
+        for (Parameters entry : batch) {
+            if ((previous == null || !entry.hasSameTypes(previous)) && !accepts(entry)) {
+                return false;
+            }
+            previous = entry;
+        }
+        return true;
     }
 }

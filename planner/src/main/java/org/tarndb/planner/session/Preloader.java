@@ -11,7 +11,7 @@ import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Threads;
 
 /**
- * A short-lived thread that loads the caches, the parser and the optimizer while the first database of the JVM
+ * A short-lived thread that loads the caches, the parser and possibly the optimizer while the first database of the JVM
  * opens. Class loading dominates the time of the first statements.
  */
 final class Preloader implements AutoCloseable {
@@ -35,7 +35,8 @@ final class Preloader implements AutoCloseable {
             new TableChecks.Cache();
             new PlanCache(1);
             StatementTable.tag(new SqlParser().parse("SELECT a FROM t WHERE b = 1"));
-            if (!closed) {
+            // On two processors, this would delay the first statements, whose compilation already occupies the second.
+            if (!closed && Runtime.getRuntime().availableProcessors() > 2) {
                 CalciteLoader.load();
             }
         } catch (RuntimeException | Error e) {

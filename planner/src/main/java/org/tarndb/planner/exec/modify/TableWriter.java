@@ -174,6 +174,7 @@ public final class TableWriter {
     }
 
     /** Performs actions for one source row. */
+    // Not split up: the JIT compiler would otherwise compile the whole path of a row again for each caller.
     void process(@Nullable Object[] source, List<Action> actions) {
         current.source = source;
         current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
@@ -196,8 +197,17 @@ public final class TableWriter {
                     if (action.kind() == Action.Kind.INSERT) {
                         insertRow(assign(
                                 action, new @Nullable Object[table.columns().size()]));
+                    } else if (action.kind() != Action.Kind.NOTHING && view != null) {
+                        @Nullable Object[] old = Objects.requireNonNull(current.viewRow);
+                        fireInstead(
+                                action.kind(),
+                                old,
+                                action.kind() == Action.Kind.DELETE ? null : assign(action, old.clone()));
                     } else if (action.kind() != Action.Kind.NOTHING) {
-                        updateOrDelete(action);
+                        change(
+                                action,
+                                (byte[]) Objects.requireNonNull(current.source[KEY]),
+                                Objects.requireNonNull(current.oldRow));
                     }
                     if (plan.operation() == Operation.MERGE) {
                         return;
@@ -231,18 +241,6 @@ public final class TableWriter {
             if ((column.value().isConstant() && !hasDomain) == constants) {
                 plan.target().assign(column, current, values, context);
             }
-        }
-    }
-
-    private void updateOrDelete(Action action) {
-        if (view != null) {
-            @Nullable Object[] old = Objects.requireNonNull(current.viewRow);
-            fireInstead(action.kind(), old, action.kind() == Action.Kind.DELETE ? null : assign(action, old.clone()));
-        } else {
-            change(
-                    action,
-                    (byte[]) Objects.requireNonNull(current.source[KEY]),
-                    Objects.requireNonNull(current.oldRow));
         }
     }
 
