@@ -124,6 +124,9 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     }
 
     private void requireAllSet() throws SQLException {
+        if (parameters.isComplete()) {
+            return;
+        }
         int index = 0;
         for (int i = 0; i < parameters.count(); i++) {
             index = outputMarkers().nextClearBit(index) + 1;

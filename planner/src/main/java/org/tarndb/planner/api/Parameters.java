@@ -65,6 +65,16 @@ public final class Parameters {
         return types[index];
     }
 
+    /** Returns whether every parameter is set. */
+    public boolean isComplete() {
+        for (SqlType type : types) {
+            if (type == null) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     public boolean hasSameTypes(Parameters other) {
         return Arrays.equals(types, other.types);
     }

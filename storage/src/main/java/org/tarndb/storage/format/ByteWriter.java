@@ -72,7 +72,13 @@ public final class ByteWriter {
 
     /** Writes the length as a varint, followed by the bytes. */
     public ByteWriter putBytes(byte[] bytes) {
-        return putVarint(bytes.length).putRaw(bytes);
+        if (part.length - length - Varint.MAX_INT_BYTES < bytes.length) {
+            return putVarint(bytes.length).putRaw(bytes);
+        }
+        int start = Varint.put(part, length, bytes.length);
+        System.arraycopy(bytes, 0, part, start, bytes.length);
+        length = start + bytes.length;
+        return this;
     }
 
     /** Writes bytes without their length. */

@@ -32,7 +32,10 @@ final class EntryBatch {
     }
 
     void clear() {
-        values = new byte[Math.min(values.length, 2 * size + 1)][];
+        boolean retainsValues = heapBytes > (long) size * ENTRY_BYTES + keyOffsets[size];
+        if (retainsValues) {
+            values = new byte[Math.min(values.length, 2 * size + 1)][];
+        }
         size = 0;
         heapBytes = 0;
     }

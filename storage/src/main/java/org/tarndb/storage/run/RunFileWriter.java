@@ -63,8 +63,9 @@ final class RunFileWriter {
                 endPartition();
             }
         }
-        if (hashes.length < hashCount + batch.size - from) {
-            hashes = Arrays.copyOf(hashes, 2 * hashCount + batch.size);
+        int maxEntries = Math.min(batch.size - from, BLOCK_BYTES + 1); // Only one key can be empty.
+        if (hashes.length < hashCount + maxEntries) {
+            hashes = Arrays.copyOf(hashes, 2 * hashCount + maxEntries);
         }
         int next = fillBlock(batch, from, (int) Math.min(BLOCK_BYTES, Math.max(0, targetBytes - sizeBytes())));
         entries += next - from;

@@ -1,6 +1,7 @@
 package org.tarndb.storage.tree;
 
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.tree.Node.Owner;
@@ -96,8 +97,7 @@ public final class TreeEditor<V> {
         if (right == null) {
             path.countInsertion(path.depth());
         } else {
-            Split split = new Split(right.key(0), right);
-            NotInlined.run(() -> addToParents(split));
+            addToParents(new Split(right.key(0), right));
         }
         appending = atEnd && right == null;
         slack = Math.min(slack + 1, MAX_SLACK);
@@ -110,7 +110,10 @@ public final class TreeEditor<V> {
         int depth = path.depth();
         Split split = leafSplit;
         while (split != null && depth > 0) {
-            split = insertChild(--depth, split);
+            int parent = --depth;
+            Split child = split;
+            split = NotInlined.get(() -> Optional.ofNullable(insertChild(parent, child)))
+                    .orElse(null);
         }
         path.countInsertion(depth);
         if (split != null) {

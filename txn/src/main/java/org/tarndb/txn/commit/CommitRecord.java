@@ -125,15 +125,18 @@ public final class CommitRecord {
             }
             Cursor<byte[]> rows = writeSet.writes(i).cursor();
             while (rows.next()) {
-                boolean deleted = rows.value() == WriteSet.DELETED;
-                writer.putBytes(rows.key()).putBoolean(deleted);
-                if (!deleted) {
-                    writer.putBytes(rows.value());
-                }
+                writeRow(writer, rows.key(), rows.value());
                 if (sink != null) {
                     writer.drainTo(sink);
                 }
             }
+        }
+    }
+
+    private static void writeRow(ByteWriter writer, byte[] key, byte[] row) {
+        writer.putBytes(key).putBoolean(row == WriteSet.DELETED);
+        if (row != WriteSet.DELETED) {
+            writer.putBytes(row);
         }
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.planner.exec.modify;
 
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -132,6 +133,11 @@ public final class RowAssembler {
                     case BIGINT, TEXT -> to.precision() == SqlType.UNSPECIFIED;
                     case VARCHAR ->
                         to.precision() == SqlType.UNSPECIFIED || ((String) value).length() <= to.precision();
+                    case DECIMAL ->
+                        value instanceof BigDecimal number
+                                && number.scale() == to.scale()
+                                && number.scale() >= 0
+                                && number.precision() <= to.precision();
                     default -> false;
                 };
     }
