@@ -29,8 +29,8 @@ import org.tarndb.storage.testkit.PostgresServer;
 
 /**
  * Creates objects with stored SQL, and renames and alters what they use. The new names come from a small set, so that
- * they collide with former names, aliases and parameters. The definitions and results must match PostgreSQL's, also
- * after reopening the database and after restoring a dump.
+ * they collide with former names, aliases and parameters, and functions gain overloads. The definitions and results
+ * must match PostgreSQL's, also after reopening the database and after restoring a dump.
  *
  * <p>{@code -Dseeds=100} runs more sequences, and {@code -Dseed=N} selects the first.
  */
@@ -50,6 +50,9 @@ class RandomRenameTest {
             CREATE FUNCTION f(p int) RETURNS int IMMUTABLE RETURN f.p + 1
             CREATE FUNCTION g(p text) RETURNS int IMMUTABLE RETURN length(p)
             CREATE FUNCTION h() RETURNS SETOF c BEGIN ATOMIC SELECT r FROM t ORDER BY a; END
+            CREATE FUNCTION n(VARIADIC p numeric[]) RETURNS text IMMUTABLE RETURN 'variadic'
+            CREATE FUNCTION w(anycompatible, anycompatible) RETURNS text IMMUTABLE LANGUAGE sql AS $$SELECT 'any'$$
+            CREATE FUNCTION y(p o, k int = 0, l int = 0) RETURNS text IMMUTABLE RETURN 'defaults'
             CREATE FUNCTION skip() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END'
             INSERT INTO t VALUES (0, 1, 2, 'lo', '(3,hi)'), (0, 4, 5, 'hi', '(6,lo)')
             INSERT INTO u VALUES (1, 0, 7), (5, 0, 8)
@@ -85,6 +88,11 @@ class RandomRenameTest {
             ALTER TABLE {t} ADD CONSTRAINT c# CHECK (({t.r}).{c.y} = '{'lo}' OR {t.b} < 9)
             ALTER TABLE {u} ADD CONSTRAINT c# CHECK ({f}({u.d}) > {g}('a'::text))
             ALTER TABLE {t} ADD c# int GENERATED ALWAYS AS ({f}(({t.r}).{c.x})) STORED
+            CREATE VIEW v# AS SELECT {n}({u.d}, 2) AS k, {w}({u.d}, 2.5) AS l, {y}({u.d}) AS m, {f}({u.d}::{o}) AS n FROM {u}
+            CREATE VIEW v# AS SELECT {n}(1) AS k, {y}(1, l => 2) AS l, cardinality(ARRAY[1]) AS m
+            CREATE FUNCTION r#(p int, k text = {w}(1, 2.5)) RETURNS text RETURN k || {n}(p, p) || {y}(p)
+            CREATE INDEX i# ON {u} ({n}({u.d}, 1)) WHERE {w}({u.d}, 2.5) = 'any'
+            ALTER TABLE {u} ADD c# text DEFAULT {n}(1, 2) CONSTRAINT c# CHECK ({y}({u.d}) = 'defaults')
             ALTER TABLE {u} ALTER {u.a} SET DEFAULT nextval('{'q}')
             CREATE TRIGGER g# BEFORE UPDATE ON {t} FOR EACH ROW WHEN ((new.{t.r}).{c.y} = '{'lo}') EXECUTE FUNCTION skip()
             """.lines().toList();
@@ -96,6 +104,11 @@ class RandomRenameTest {
             ALTER TABLE {t} DROP spare
             ALTER TABLE {u} DROP spare
             ALTER TABLE {t} ALTER {t.b} TYPE bigint
+            CREATE FUNCTION {n}(int, int) RETURNS text IMMUTABLE RETURN 'two'
+            CREATE FUNCTION {w}(int, numeric) RETURNS text IMMUTABLE RETURN 'mixed'
+            CREATE FUNCTION {y}(int) RETURNS text IMMUTABLE RETURN 'base'
+            CREATE FUNCTION {f}({o}) RETURNS int IMMUTABLE RETURN 99
+            CREATE FUNCTION cardinality(int[]) RETURNS int RETURN 99
             """.lines().toList();
 
     private static final String DEFINITIONS = """
@@ -168,13 +181,16 @@ class RandomRenameTest {
                         "INDEX {k}",
                         "FUNCTION {f}(int)",
                         "FUNCTION {g}(text)",
-                        "FUNCTION {h}()"),
+                        "FUNCTION {h}()",
+                        "FUNCTION {n}(numeric[])",
+                        "FUNCTION {w}(anycompatible, anycompatible)",
+                        "FUNCTION {y}({o}, int, int)"),
                 random);
-        String key = object.replaceAll(".*\\{|}.*", "");
+        String key = object.replaceAll("^[^{]*\\{|}.*", "");
         // In Tarn, a type cannot have the name of a sequence or an index.
         name = key.matches("[qk]") ? key + random.nextInt(3) : name;
         String sql = "ALTER " + object + " RENAME TO " + name;
-        switch (random.nextInt(10)) {
+        switch (random.nextInt(12)) {
             case 0, 1, 2 -> {
                 key = pick(List.of("t.a", "t.b", "t.m", "t.r", "u.a", "u.d", "c.x", "c.y"), random);
                 sql = (key.startsWith("c")
@@ -197,7 +213,7 @@ class RandomRenameTest {
                 }
                 return;
             }
-            case 6, 7 -> {
+            case 6, 7, 8 -> {
                 run(pick(CHANGES, random).replace("?", name), tarn, postgres);
                 return;
             }

@@ -6,10 +6,18 @@ import org.jspecify.annotations.Nullable;
 /**
  * One or more identifiers joined by dots: {@code name}, {@code schema.name}, {@code schema.table.column}.
  *
- * @param signature the parameter list with which a DDL statement selects one overload of a routine, or null
+ * @param signature what selects one overload of a routine: a parameter list in DDL, a {@link RoutineId}, or null
  */
 public record QualifiedName(
         List<Identifier> parts, @Nullable Node signature, Position position) implements Node {
+    /** The comment {@code tarn:id} before the last part of a called name. Only stored SQL gives it a meaning. */
+    public record RoutineId(long id, Position position) implements Node {
+        @Override
+        public String toString() {
+            return "/* tarn:id " + id + " */ ";
+        }
+    }
+
     public QualifiedName {
         parts = List.copyOf(parts);
         if (parts.isEmpty()) {

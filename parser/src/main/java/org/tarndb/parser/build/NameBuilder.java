@@ -74,9 +74,12 @@ final class NameBuilder {
 
     /** Builds the name of a function. It keeps a {@code pg_catalog} qualifier, which excludes stored functions. */
     QualifiedName called(FunctionNameContext context) {
-        return context.identifier().isEmpty()
-                ? QualifiedName.of(identifier(context.getStart()))
-                : new QualifiedName(identifiers(context.identifier()), source.position(context));
+        if (context.identifier().isEmpty()) {
+            return QualifiedName.of(identifier(context.getStart()));
+        }
+        List<Identifier> parts = identifiers(context.identifier());
+        return new QualifiedName(
+                parts, source.routineId(parts.get(parts.size() - 1).position()), source.position(context));
     }
 
     /**

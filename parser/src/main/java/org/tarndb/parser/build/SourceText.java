@@ -1,15 +1,19 @@
 package org.tarndb.parser.build;
 
 import java.util.Arrays;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName.RoutineId;
 import org.tarndb.parser.error.ParseException;
 
 /** The text being parsed. It maps tokens to positions. */
 public final class SourceText {
+    private static final Pattern ROUTINE_ID = Pattern.compile("/\\* tarn:id (\\d{1,18}) \\*/ ");
 
     private final String text;
 
@@ -43,6 +47,18 @@ public final class SourceText {
     /** Returns whether some text, such as a comment, directly precedes a position. */
     boolean follows(Position position, String prefix) {
         return text.startsWith(prefix, position.offset() - prefix.length());
+    }
+
+    /** Returns the routine ID that directly precedes a position, or null. */
+    @Nullable
+    RoutineId routineId(Position position) {
+        if (!follows(position, "*/ ")) {
+            return null;
+        }
+        Matcher comment = ROUTINE_ID
+                .matcher(text)
+                .region(Math.max(0, text.lastIndexOf("/*", position.offset())), position.offset());
+        return comment.matches() ? new RoutineId(Long.parseLong(comment.group(1)), position) : null;
     }
 
     /** Returns the text from the start of one node to the start of another. */

@@ -90,12 +90,11 @@ final class SqlBuffer {
     }
 
     SqlBuffer name(QualifiedName name) {
-        String separator = "";
-        for (Identifier part : name.parts()) {
-            add(separator).name(part);
-            separator = ".";
-        }
-        return this;
+        name.parts()
+                .subList(0, name.parts().size() - 1)
+                .forEach(part -> name(part).add("."));
+        return add(name.signature() instanceof QualifiedName.RoutineId id ? id.toString() : "")
+                .name(name.last());
     }
 
     /** Appends a parenthesized name list, or nothing if the list is empty. */

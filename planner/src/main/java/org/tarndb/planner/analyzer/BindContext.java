@@ -113,8 +113,8 @@ public final class BindContext {
     /** The search path and user of the statement, which apply to the bodies of functions even in stored SQL. */
     private SearchPath sessionPath;
 
-    /** The test for the routines and extensions that the current stored SQL may use, or null outside stored SQL. */
-    private @Nullable Predicate<SchemaObject> storedCalls;
+    /** The test for the extensions that the current stored SQL may use, or null outside stored SQL. */
+    private @Nullable Predicate<SchemaObject> storedUses;
 
     /** The context of the statement into which this one's function body is inlined, or this context. */
     private BindContext root = this;
@@ -163,7 +163,7 @@ public final class BindContext {
     public static BindContext ofStoredSql(Catalog catalog) {
         BindContext context = of(catalog, SearchPath.of(Catalog.DEFAULT_SCHEMA));
         context.sessionPath = SearchPath.of();
-        context.storedCalls = routine -> true;
+        context.storedUses = extension -> true;
         return context;
     }
 
@@ -193,7 +193,7 @@ public final class BindContext {
     /** Treats the whole statement as stored SQL. Unlike {@link #inStoredSql}, it keeps the tree. */
     public BindContext forStoredSql() {
         names = names.forStoredSql();
-        storedCalls = routine -> true;
+        storedUses = extension -> true;
         return this;
     }
 
@@ -302,18 +302,17 @@ public final class BindContext {
      * schema, and it has a {@link #tree} of its own.
      */
     public <T> T inStoredSql(Supplier<T> analysis) {
-        return inStoredSql(routine -> true, analysis);
+        return inStoredSql(extension -> true, analysis);
     }
 
-    /** Analyzes stored SQL whose calls ignore the overloads that have been created since it was bound. */
+    /** Analyzes stored SQL whose operators ignore the extensions that it did not use when it was bound. */
     public <T> T inStoredSql(StoredSql sql, Supplier<T> analysis) {
-        return inStoredSql(routine -> sql.uses().contains(ObjectAddress.of(routine)), analysis);
+        return inStoredSql(extension -> sql.uses().contains(ObjectAddress.of(extension)), analysis);
     }
 
-    /** Analyzes stored SQL whose calls consider only some routines. */
-    public <T> T inStoredSql(Predicate<SchemaObject> calls, Supplier<T> analysis) {
-        Predicate<SchemaObject> outerCalls = storedCalls;
-        storedCalls = calls;
+    private <T> T inStoredSql(Predicate<SchemaObject> uses, Supplier<T> analysis) {
+        Predicate<SchemaObject> outerUses = storedUses;
+        storedUses = uses;
         NameResolver outerNames = names;
         ResolvedTree outerTree = tree;
         names = names.forStoredSql();
@@ -323,7 +322,7 @@ public final class BindContext {
         } finally {
             names = outerNames;
             tree = outerTree;
-            storedCalls = outerCalls;
+            storedUses = outerUses;
         }
     }
 
@@ -332,7 +331,7 @@ public final class BindContext {
         variables = visible == null ? null : new VariableBinder(visible, this);
         StoredSql body = visible == null ? null : visible.body();
         if (body != null) {
-            storedCalls = routine -> body.uses().contains(ObjectAddress.of(routine));
+            storedUses = extension -> body.uses().contains(ObjectAddress.of(extension));
         }
     }
 
@@ -365,7 +364,7 @@ public final class BindContext {
 
     /** Returns whether stored SQL is being analyzed, in which an unqualified function is always built in. */
     boolean isStoredSql() {
-        return storedCalls != null;
+        return storedUses != null;
     }
 
     /** Returns whether the SQL has already been checked for USAGE on the schemas that its literals name. */
@@ -380,10 +379,6 @@ public final class BindContext {
             names.path().requireUsage(parts, names.catalog());
             root.privileges.addSchema(names.path().expand(parts.get(parts.size() - 2)));
         }
-    }
-
-    boolean mayCall(RoutineDef routine) {
-        return storedCalls == null || storedCalls.test(routine);
     }
 
     /** Records a call that runs nested statements. They may write even below a stable function, so it is not lazy. */
@@ -559,7 +554,7 @@ public final class BindContext {
     }
 
     private ExtensionScope extensions() {
-        return new ExtensionScope(names, storedCalls == null && root.isPartial ? object -> true : storedCalls);
+        return new ExtensionScope(names, storedUses == null && root.isPartial ? object -> true : storedUses);
     }
 
     private static boolean isHelper(QualifiedName function) {

@@ -430,7 +430,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (target != null && !exists(node.name(), bound)) {
             // A cast function also accepts the types that convert to its parameter implicitly.
             SqlType source = PgSignatures.castParameter(function, bound.get(0).type());
-            tree.record(arguments.get(0)).storedCast = source;
+            tree.record(arguments.get(0)).target = ParameterTypes.declaration(source);
             return cast(coercer.coerce(bound.get(0), source), target);
         }
         if (function.equals("nullif") && mixesSystemStrings(Exprs.types(bound))) {

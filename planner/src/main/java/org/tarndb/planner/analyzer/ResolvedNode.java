@@ -29,9 +29,6 @@ public final class ResolvedNode {
      */
     public @Nullable ColumnDef target;
 
-    /** The cast that stored SQL adds to an argument, so that later overloads cannot change the call. */
-    public @Nullable SqlType storedCast;
-
     /** The explicit form of a {@code *}, of a call or field in the other notation, or of the columns of an INSERT. */
     public @Nullable List<Expression> expansion;
 

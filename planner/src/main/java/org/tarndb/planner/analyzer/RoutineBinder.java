@@ -94,26 +94,26 @@ public final class RoutineBinder {
         this.path = path;
     }
 
-    /** Returns the binder for a call, or null if no stored routine has its name. */
+    /** Returns the binder for a call, or null if it cannot denote a stored routine. Stored SQL calls by ID. */
     public static @Nullable RoutineBinder of(BindContext context, FunctionCall node) {
         QualifiedName name = node.name();
         String last = name.last().text();
-        if (name.isSimple() && (context.isStoredSql() || isConstruct(name))) {
+        NameResolver names = context.names();
+        if (context.isStoredSql()) {
+            return name.signature() instanceof QualifiedName.RoutineId called
+                            && names.catalog().object(called.id()) instanceof RoutineDef routine
+                    ? new RoutineBinder(context, node, Collections.singletonList(List.of(routine)))
+                    : null;
+        } else if (isConstruct(name)) {
             return null;
         }
-        NameResolver names = context.names();
         if (name.parts().size() > 2) {
             names.resolve(name); // Checks the name of the database.
         }
         List<@Nullable List<RoutineDef>> path = new ArrayList<>();
         boolean found = false;
-        // Stored SQL is fully qualified, and may name the temporary schema of any session.
-        for (String schema : context.isStoredSql()
-                ? List.of(name.texts().get(name.parts().size() - 2))
-                : PgRoutines.schemasFor(name.texts(), names.path(), names.catalog())) {
-            List<RoutineDef> routines = names.catalog().routines(new ObjectName(schema, last)).stream()
-                    .filter(context::mayCall)
-                    .toList();
+        for (String schema : PgRoutines.schemasFor(name.texts(), names.path(), names.catalog())) {
+            List<RoutineDef> routines = names.catalog().routines(new ObjectName(schema, last));
             if (!routines.isEmpty() && !names.path().hasUsage(schema, names.catalog())) {
                 throw errorAt(name, ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for schema " + schema);
             }
@@ -126,7 +126,7 @@ public final class RoutineBinder {
                 path.add(null);
             }
         }
-        if (!found && !context.isStoredSql()) {
+        if (!found) {
             SearchPath searched = names.path();
             context.privileges()
                     .addBuiltIn(catalog -> Routines.visible(new NameResolver(catalog, searched), name)
@@ -193,21 +193,39 @@ public final class RoutineBinder {
         return routine.isAggregate() ? CallKind.AGGREGATE : routine.returnsSet() ? CallKind.SET_RETURNING : null;
     }
 
-    private @Nullable RoutineMatch choose(List<Expr> values, boolean procedure) {
-        List<ColumnDef> types = new ArrayList<>();
+    /**
+     * Returns whether arguments of some types select a routine, or a built-in function if the routine is null.
+     *
+     * @param variadic whether the last type is that of a VARIADIC array
+     */
+    public boolean chooses(@Nullable RoutineDef routine, List<ColumnDef> types, boolean variadic) {
+        try {
+            RoutineMatch match =
+                    RoutineMatch.choose(site(types, variadic, false), path, context.functions(node.name()));
+            return match == null ? routine == null : match.routine().equals(routine);
+        } catch (TarnException ambiguous) {
+            return false;
+        }
+    }
+
+    private RoutineMatch.CallSite site(List<ColumnDef> types, boolean variadic, boolean procedure) {
         List<String> names = new ArrayList<>();
-        boolean variadic = false;
         for (Expression argument : node.arguments()) {
             if (argument instanceof NamedArgument named) {
                 Stream.ofNullable(named.name()).map(Identifier::text).forEach(names::add);
                 variadic = named.variadic();
-                argument = named.value();
             }
+        }
+        return new RoutineMatch.CallSite(node.name().toString(), types, names, variadic, procedure);
+    }
+
+    private @Nullable RoutineMatch choose(List<Expr> values, boolean procedure) {
+        List<ColumnDef> types = new ArrayList<>();
+        for (Expression argument : values(node)) {
             types.add(new ColumnDef("", values.get(types.size()).type(), true, null)
                     .withDomain(context.tree().domainOf(argument)));
         }
-        RoutineMatch.CallSite site =
-                new RoutineMatch.CallSite(node.name().toString(), types, names, variadic, procedure);
+        RoutineMatch.CallSite site = site(types, false, procedure);
         RoutineMatch match = RoutineMatch.choose(site, path, context.functions(node.name()));
         if (match == null && (procedure || !includesBuiltIns())) {
             throw StatementErrors.locate(node, site.undefined());
@@ -244,12 +262,6 @@ public final class RoutineBinder {
                 continue;
             }
             target = isExpanded(match, position) ? RoutineMatch.elementOf(target) : target;
-            if (i < nodes.size()
-                    && definition.parameters().get(position).pseudo() == null
-                    && target.domain() == null
-                    && !all.get(i).type().unconstrained().equals(target.type().unconstrained())) {
-                context.tree().record(nodes.get(i)).storedCast = target.type();
-            }
             if (i < nodes.size()) {
                 context.tree().record(nodes.get(i)).target = target;
             }

@@ -9,7 +9,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 
 /** A printer of stored SQL. {@code pretty} omits the parentheses that precedence makes unnecessary. */
 public interface Definitions {
-    /** Prints the text as it is stored, which Tarn's own dumps use. */
+    /** Prints the text as it is stored, for statements that copy a definition within the database. */
     Definitions STORED = new Definitions() {
         @Override
         public String expression(String sql, @Nullable SchemaObject owner, @Nullable ColumnDef target, boolean pretty) {

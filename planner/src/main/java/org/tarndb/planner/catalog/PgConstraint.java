@@ -34,11 +34,6 @@ public record PgConstraint(
         boolean onDomain,
         @Nullable TriggerDef trigger) {
 
-    /** Returns the clause that declares a constraint of a domain. */
-    public static String ofDomain(CheckDef check) {
-        return check.condition().equals(DomainDef.NOT_NULL) ? "NOT NULL" : "CHECK (" + check.sql() + ")";
-    }
-
     /** Returns {@code pg_constraint.contype}. */
     public char type() {
         if (trigger != null) {

@@ -4,16 +4,13 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Query;
-import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
-import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.BindContext;
@@ -32,7 +29,6 @@ import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
@@ -50,16 +46,34 @@ import org.tarndb.storage.type.TextStyle;
  * @param style the style in which constants are printed
  * @param sources supplies the system views that a query may read
  */
-public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<PlanContext> sources)
+public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<PlanContext> sources, Purpose purpose)
         implements Definitions {
     private static final Pattern SMALL_NUMBER = Pattern.compile("\\d{1,9}");
 
+    /** The use of the text, which decides how a call is named. */
+    public enum Purpose {
+        DISPLAY,
+        /** The text is read under any search path, so a built-in function that shares its name is qualified. */
+        DUMP,
+        /** The text is stored again, so a routine keeps its ID. */
+        STORAGE
+    }
+
+    /** Returns a printer whose text does not depend on the settings of a session. */
+    public Deparser forDump() {
+        return new Deparser(names, ZoneOffset.UTC, TextStyle.DEFAULT, sources, Purpose.DUMP);
+    }
+
     /** Writes out the implicit casts in a stored expression of a table. The result can be stored again. */
     public static Expression withImplicitCasts(String sql, TableDef table, PgObjects objects) {
-        Deparser deparser =
-                new Deparser(new PgNames(objects, SearchPath.of()), ZoneOffset.UTC, TextStyle.DEFAULT, () -> {
+        Deparser deparser = new Deparser(
+                new PgNames(objects, SearchPath.of()),
+                ZoneOffset.UTC,
+                TextStyle.DEFAULT,
+                () -> {
                     throw TarnException.internal("an expression of a table contains a query");
-                });
+                },
+                Purpose.STORAGE);
         return new SqlParser().parseExpression(deparser.expression(sql, table, null, false));
     }
 
@@ -72,7 +86,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         BindContext context = context(owner);
         ExpressionBinder binder = new ExpressionBinder(context, scopeOf(owner), "a stored expression");
         Output out = new Output(pretty, true);
-        return context.inStoredSql(routine -> mayCall(owner, routine), () -> {
+        return context.inStoredSql(() -> {
             context.withCompleteTree();
             if (target == null) {
                 binder.bindOperand(node);
@@ -82,14 +96,6 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
             return out.add(new QueryDeparser(this, context, out, owner).expressions.assigned(node, target))
                     .toString();
         });
-    }
-
-    /** Excludes the overloads that are newer than an expression, which the owner of the expression does not use. */
-    private boolean mayCall(@Nullable SchemaObject owner, SchemaObject routine) {
-        Catalog catalog = names.objects().catalog();
-        Predicate<SchemaObject> isUsed = overload -> catalog.dependentsOf(ObjectAddress.of(overload)).stream()
-                .anyMatch(edge -> owner == null || edge.dependent().id() == owner.id());
-        return isUsed.test(routine) || catalog.routines(routine.name()).stream().noneMatch(isUsed);
     }
 
     @Override
@@ -106,10 +112,9 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
             new QueryDeparser(this, context, out, view).query(query, labels, List.of(), true);
             return out;
         }));
-        return (printed ? out : " " + stored.text()) + ";";
+        return (printed ? out : " " + StoredSql.withoutIds(stored.text())) + ";";
     }
 
-    /** Leaves a statement that PostgreSQL does not allow in a body, such as CALL, as it is stored. */
     @Override
     public String body(RoutineDef routine) {
         List<ColumnDef> inputs =
@@ -120,10 +125,6 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         out.add(atomic ? "BEGIN ATOMIC\n" : "");
         for (ScriptStatement statement : ScriptSplitter.split(routine.body().text())) {
             Statement node = new SqlParser().parse(statement.text());
-            if (!(node instanceof Query || node instanceof DmlStatement || node instanceof WithStatement)) {
-                out.add(" " + statement.text() + ";\n");
-                continue;
-            }
             BindContext context = context(routine);
             boolean printed = tryPrint(() -> context.inStoredSql(
                     routine.body(),
@@ -138,13 +139,13 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
                         return out.add(atomic ? ";\n" : "");
                     })));
             if (!printed) {
-                return Definitions.STORED.body(routine);
+                return StoredSql.withoutIds(Definitions.STORED.body(routine));
             }
         }
         return out + (atomic ? "END" : "");
     }
 
-    /** Returns false if PostgreSQL has no form for the SQL, such as AS OF. It is then shown as it is stored. */
+    /** Returns false if PostgreSQL has no form for the SQL. It is then shown as it is stored. */
     private static boolean tryPrint(Runnable printer) {
         try {
             printer.run();

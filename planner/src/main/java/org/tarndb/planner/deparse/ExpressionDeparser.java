@@ -63,6 +63,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionDomains;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.analyzer.ResolvedTree;
+import org.tarndb.planner.analyzer.RoutineBinder;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.function.Coercions;
@@ -75,8 +76,10 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ExtensionDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.SqlReference;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.OidAlias;
@@ -1180,14 +1183,21 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         String name = node.name().last().text();
         RoutineDef routine = tree.routineOf(node.name());
         if (routine != null) {
-            List<Term> given =
-                    node.arguments().stream().map(this::routineArgument).toList();
+            List<Term> given = RoutineBinder.values(node).stream()
+                    .map(value -> implicitRow(
+                            value,
+                            term(value),
+                            Objects.requireNonNull(tree.of(value).target).type()))
+                    .toList();
             List<Term> arguments = arguments(node, given);
-            String printed = functionName(routine.name().schema(), name, names.isVisible(routine), arguments);
             int variadic = routine.inputs().stream()
                     .map(RoutineDef.Parameter::mode)
                     .toList()
                     .indexOf(RoutineDef.Mode.VARIADIC);
+            String printed = deparser.purpose() == Deparser.Purpose.STORAGE
+                    ? names.quote(routine.name().schema()) + "." + SqlReference.Name.mark(routine.id())
+                            + names.quote(name)
+                    : functionName(routine.name().schema(), name, denotes(node, arguments, variadic, routine));
             return call(node, printed, given, arguments, variadic);
         }
         List<Term> given = terms(node.arguments());
@@ -1243,11 +1253,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         String schema =
                 qualifier == null ? Catalog.PG_CATALOG : qualifier.last().text();
         boolean visible = names.prefix(schema).isEmpty()
-                && names.findRoutines(names.quote(name)).stream()
-                        .noneMatch(other -> other.inputOids().equals(oidsOf(arguments))
-                                && names.precedes(other.name().schema(), schema));
-        String printed =
-                name.equals("unnest") && given.size() > 1 ? "UNNEST" : functionName(schema, name, visible, arguments);
+                && !(names.precedes(Catalog.PG_CATALOG, schema) && isBuiltIn(name, arguments))
+                && denotes(node, arguments, -1, null);
+        String printed = name.equals("unnest") && given.size() > 1 ? "UNNEST" : functionName(schema, name, visible);
         ResolvedCall overload = tree.of(node.name()).call;
         return call(node, printed, given, arguments, overload == null ? -1 : overload.variadicStart());
     }
@@ -1263,11 +1271,39 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         return name.text().equals("position") && !name.quoted() ? "POSITION((1) IN (0))" : node.syntax();
     }
 
-    /** Returns the name of a function, with its schema if it is not visible or a built-in function hides it. */
-    private String functionName(String schema, String name, boolean visible, List<Term> arguments) {
-        boolean bare = visible && !(names.precedes(Catalog.PG_CATALOG, schema) && isBuiltIn(name, arguments));
-        return (bare ? "" : names.quote(SearchPath.isTemporary(schema) ? SearchPath.TEMPORARY_ALIAS : schema) + ".")
+    private String functionName(String schema, String name, boolean visible) {
+        return (visible ? "" : names.quote(SearchPath.isTemporary(schema) ? SearchPath.TEMPORARY_ALIAS : schema) + ".")
                 + names.quote(name);
+    }
+
+    /**
+     * Returns whether the printed call denotes a routine without its schema.
+     *
+     * @param variadic the position from which the arguments are collected in an array, or -1
+     * @param routine null for a built-in function
+     */
+    private boolean denotes(FunctionCall node, List<Term> arguments, int variadic, @Nullable RoutineDef routine) {
+        Catalog catalog = names.objects().catalog();
+        String name = node.name().last().text();
+        if (routine == null && deparser.purpose() == Deparser.Purpose.DUMP) {
+            return catalog.schemas().stream()
+                    .allMatch(schema ->
+                            catalog.routines(new ObjectName(schema, name)).isEmpty());
+        }
+        List<ColumnDef> types =
+                new ArrayList<>(arguments.stream().map(Term::type).toList());
+        boolean collects = variadic >= 0
+                && variadic < types.size()
+                && node.arguments().stream().noneMatch(NamedArgument.class::isInstance);
+        if (collects) {
+            types.subList(variadic, types.size()).clear();
+            types.add(Objects.requireNonNull(tree.of(node.name()).routine)
+                    .inputs()
+                    .get(variadic));
+        }
+        FunctionCall unqualified = FunctionCall.of(new Identifier(name, true, node.position()), node.arguments());
+        RoutineBinder binder = RoutineBinder.of(BindContext.of(catalog, names.path()), unqualified);
+        return binder == null ? routine == null : binder.chooses(routine, types, collects);
     }
 
     /** Returns whether a built-in function has exactly these parameter types. */
@@ -1278,16 +1314,14 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             return PgSignatures.parameterTypes(call, types).stream()
                             .map(type -> of(type).typeOid())
                             .toList()
-                            .equals(oidsOf(arguments))
+                            .equals(arguments.stream()
+                                    .map(term -> term.type.typeOid())
+                                    .toList())
                     && IntStream.range(0, types.size())
                             .allMatch(i -> call.definition().pseudoTypeOf(i) == null);
         } catch (TarnException e) {
             return false;
         }
-    }
-
-    private static List<Long> oidsOf(List<Term> terms) {
-        return terms.stream().map(term -> term.type.typeOid()).toList();
     }
 
     /** Returns whether PostgreSQL has a function with the name of a type that converts another type to it. */
@@ -1374,27 +1408,5 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         return IntStream.range(0, given.size())
                 .mapToObj(i -> converted(node.arguments().get(i), given.get(i)))
                 .toList();
-    }
-
-    /** Returns the argument of a routine, without the forms in which stored SQL writes its implicit conversion. */
-    private Term routineArgument(Expression argument) {
-        Expression node = argument instanceof NamedArgument named ? named.value() : argument;
-        ColumnDef target = tree.of(node).target;
-        if (target == null) {
-            return term(node);
-        }
-        if (node instanceof Cast cast) {
-            ColumnDef type = typeOf(cast);
-            if (cast.operand() instanceof FunctionCall call
-                    && call.name().texts().equals(List.of("coalesce"))
-                    && call.arguments().size() == 1
-                    && call.arguments().get(0) instanceof ArrayConstructor array) {
-                return convert(term(array), type);
-            }
-            if (cast.operand() instanceof Cast inner && isSameType(typeOf(inner), type) && type.domain() == null) {
-                return implicitRow(inner.operand(), term(inner), type.type());
-            }
-        }
-        return implicitRow(node, term(node), target.type());
     }
 }

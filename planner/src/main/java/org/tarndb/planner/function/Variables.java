@@ -14,7 +14,7 @@ import org.tarndb.storage.catalog.StoredSql;
  * @param names the parameter index of each name, such as {@code total}, {@code block.total} or {@code $1}
  * @param declarations the type and domain of each parameter. The type of an unassigned record is UNKNOWN.
  * @param tables the transition tables of a trigger, by name
- * @param body the unquoted body that contains the statement and fixes the overloads of its calls, or null
+ * @param body the unquoted body that contains the statement, or null
  */
 public record Variables(
         Map<List<String>, Integer> names,

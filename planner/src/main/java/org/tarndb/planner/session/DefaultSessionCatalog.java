@@ -36,6 +36,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -106,7 +107,8 @@ final class DefaultSessionCatalog implements SessionCatalog {
                 names,
                 session.zone(),
                 session.style(),
-                () -> PlanContext.forAnalysis(confirmed(), session.engine()::systemViews));
+                () -> PlanContext.forAnalysis(confirmed(), session.engine()::systemViews),
+                Deparser.Purpose.DISPLAY);
     }
 
     /**
@@ -132,7 +134,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
             String expression = key.get(i).expression();
             stored.add(
                     expression != null
-                            ? expression
+                            ? StoredSql.withoutIds(expression)
                             : index.table().columns().get(key.get(i).ordinal()).name());
             printed.add(index.indexColumn(i, definitions, true));
         }

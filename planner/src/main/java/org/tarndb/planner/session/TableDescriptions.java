@@ -16,6 +16,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.view.ReadView;
 
@@ -110,7 +111,7 @@ final class TableDescriptions {
                 column.name(),
                 column.type(),
                 column.isReportedNullable(),
-                column.isGenerated() ? column.defaultSql() : column.displayedDefault(),
+                StoredSql.display(column.isGenerated() ? column.defaultSql() : column.displayedDefault()),
                 column.isAutoIncrement(),
                 column.isGenerated(),
                 comment,
@@ -132,7 +133,10 @@ final class TableDescriptions {
     private static TableInfo.Index describeIndex(TableDef table, IndexDef index) {
         List<TableInfo.KeyPart> key = index.columns().stream()
                 .map(part -> part.isExpression()
-                        ? new TableInfo.KeyPart(Objects.requireNonNull(part.expression()), null, part.descending())
+                        ? new TableInfo.KeyPart(
+                                StoredSql.withoutIds(Objects.requireNonNull(part.expression())),
+                                null,
+                                part.descending())
                         : describeKeyColumn(table, part.ordinal(), part.descending()))
                 .toList();
         return new TableInfo.Index(
@@ -140,7 +144,7 @@ final class TableDescriptions {
                 index.shape().primary(),
                 index.unique(),
                 key,
-                index.shape().predicate(),
+                StoredSql.display(index.shape().predicate()),
                 index.shape().method().sqlName());
     }
 

@@ -484,7 +484,7 @@ public final class InformationSchema {
                 .text(
                         "nulls_distinct",
                         index -> !index.shape.unique() ? null : index.shape.nullsDistinct() ? "YES" : "NO")
-                .text("filter_condition", index -> index.shape.predicate())
+                .text("filter_condition", index -> StoredSql.display(index.shape.predicate()))
                 .key(Key.NAME, "table_name");
     }
 

@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.statement.AggregateBody;
 import org.tarndb.parser.print.SqlPrinter;
@@ -203,8 +204,8 @@ final class RoutineViews {
                 .column(
                         "aggfnoid",
                         (a, scan) -> new NamedOid(oid(a.routine), scan.names().print(a.routine)))
-                .column("aggtransfn", (a, scan) -> function(a.routine, a.body.step(), scan))
-                .column("aggfinalfn", (a, scan) -> function(a.routine, a.body.finish(), scan))
+                .column("aggtransfn", (a, scan) -> function(a.body.step(), scan))
+                .column("aggfinalfn", (a, scan) -> function(a.body.finish(), scan))
                 .column(
                         "aggtranstype",
                         (a, scan) -> Optional.ofNullable(new PgNames(scan.objects(), SearchPath.DEFAULT)
@@ -215,18 +216,15 @@ final class RoutineViews {
                 .column("agginitval", a -> a.body.initialText());
     }
 
-    private static NamedOid function(RoutineDef aggregate, @Nullable FunctionCall call, ViewBuilder.Scan scan) {
+    private static NamedOid function(@Nullable FunctionCall call, ViewBuilder.Scan scan) {
         if (call == null) {
             return NamedOid.NONE;
         }
         String name = call.name().last().text();
-        return aggregate.body().uses().stream()
-                .flatMap(used -> Stream.ofNullable(scan.objects().routine(TypeOids.ofObject(used.id()))))
-                .filter(routine -> routine.name().name().equals(name)
-                        && routine.inputs().size() == call.arguments().size())
-                .map(routine -> new NamedOid(oid(routine), scan.names().print(routine)))
-                .findFirst()
-                .orElseGet(() -> new NamedOid(PgFunctions.find(name).orElse(0L), name));
+        return call.name().signature() instanceof QualifiedName.RoutineId called
+                        && scan.objects().catalog().object(called.id()) instanceof RoutineDef routine
+                ? new NamedOid(oid(routine), scan.names().print(routine))
+                : new NamedOid(PgFunctions.find(name).orElse(0L), name);
     }
 
     /**

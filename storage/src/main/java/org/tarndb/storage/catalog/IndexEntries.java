@@ -527,7 +527,7 @@ public sealed class IndexEntries permits TaskEntries {
                     names,
                     i,
                     column.expression() != null
-                            ? column.expression()
+                            ? StoredSql.withoutIds(column.expression())
                             : table.columns().get(column.ordinal()).name());
             append(texts, i, describe(codec().part(i).type(), values[i]));
         }

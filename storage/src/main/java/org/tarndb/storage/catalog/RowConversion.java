@@ -254,7 +254,9 @@ public final class RowConversion {
             List<RowExpression> conditions = new ArrayList<>();
             for (CheckDef check : checks) {
                 if (check.condition().callsRoutines()) {
-                    throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, check.sql() + " calls a stored function");
+                    throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            StoredSql.withoutIds(check.sql()) + " calls a stored function");
                 }
                 conditions.add(ComputedKey.compiler().compile(target, check.sql(), null, environment));
             }

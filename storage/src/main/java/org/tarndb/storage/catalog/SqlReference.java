@@ -72,7 +72,13 @@ public sealed interface SqlReference {
 
         @Override
         public String sql() {
-            return inLiteral ? quote(current).replace("'", "''") : quote(current);
+            boolean called = address.kind().isRoutine() && !ofSchema;
+            return inLiteral ? quote(current).replace("'", "''") : (called ? mark(address.id()) : "") + quote(current);
+        }
+
+        /** Returns the comment that selects a routine among the overloads of a called name. */
+        public static String mark(long routine) {
+            return "/* tarn:id " + routine + " */ ";
         }
     }
 

@@ -9,6 +9,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
@@ -21,6 +22,9 @@ import org.tarndb.storage.format.StoredAs;
 public final class StoredSql {
     /** The character that stands for the next reference in a template. DDL rejects it in the SQL itself. */
     public static final String PLACEHOLDER = "\0";
+
+    /** Matches quoted text, or else a {@link SqlReference.Name#mark}, whose ID it captures. */
+    private static final Pattern CALL = Pattern.compile("'[^']*'|\"[^\"]*\"|/\\* tarn:id (\\d+) \\*/ ");
 
     record Template(
             @Stored(1) String text,
@@ -62,7 +66,28 @@ public final class StoredSql {
                         .toList());
     }
 
-    /** Returns the SQL with the schema-qualified names that the references had when they were last resolved. */
+    /** Returns stored text as it is shown to users. Its calls may then denote other overloads. */
+    public static String withoutIds(String text) {
+        return CALL.matcher(text).replaceAll(match -> match.group(1) == null ? "$0" : "");
+    }
+
+    /** Behaves like {@link #withoutIds} for optional text. */
+    public static @Nullable String display(@Nullable String text) {
+        return text == null ? null : withoutIds(text);
+    }
+
+    /** Returns the IDs of the routines that stored text calls. */
+    public static Stream<Long> calledIds(String text) {
+        return CALL.matcher(text)
+                .results()
+                .flatMap(match -> Stream.ofNullable(match.group(1)))
+                .map(Long::valueOf);
+    }
+
+    /**
+     * Returns the SQL with the schema-qualified names that the references had when they were last resolved, and with
+     * the ID of each called routine.
+     */
     public String text() {
         String result = text;
         if (result == null) {

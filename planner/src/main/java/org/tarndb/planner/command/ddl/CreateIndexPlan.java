@@ -142,7 +142,8 @@ public final class CreateIndexPlan extends DdlCommand {
             throw new TarnException(
                     ErrorCode.OBJECT_IN_USE, "cannot convert index \"" + index.name() + "\" while it is being built");
         }
-        CreateIndex node = (CreateIndex) new SqlParser().parse(DdlGenerator.createIndex(table, index));
+        CreateIndex node =
+                (CreateIndex) new SqlParser().parse(new DdlGenerator(ddl.catalog()).createIndex(table, index));
         String comment = ddl.catalog().comment(ObjectAddress.index(index));
         ddl.drop(List.of(ObjectAddress.index(index)), false);
         return () -> {

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -91,9 +90,9 @@ public final class DdlScript {
 
     private final List<String> statements = new ArrayList<>();
 
-    private DdlScript(Catalog catalog, Stream<SchemaObject> objects, @Nullable Sequences sequences) {
-        this.catalog = catalog;
-        this.ddl = new DdlGenerator(catalog);
+    private DdlScript(DdlGenerator ddl, Stream<SchemaObject> objects, @Nullable Sequences sequences) {
+        this.catalog = ddl.catalog;
+        this.ddl = ddl;
         this.sequences = sequences;
         this.objects = new LinkedHashSet<>(sorted(objects));
         this.objects.forEach(object -> ObjectHandler.of(object).dump(object, this));
@@ -111,8 +110,8 @@ public final class DdlScript {
     }
 
     /** Returns the script for a table or view, with its sequences, indexes, constraints and comments. */
-    public static List<String> ofRelation(Catalog catalog, SchemaObject relation) {
-        DdlScript script = new DdlScript(catalog, withSequences(catalog, List.of(relation)), null);
+    public static List<String> ofRelation(DdlGenerator ddl, SchemaObject relation) {
+        DdlScript script = new DdlScript(ddl, withSequences(ddl.catalog, List.of(relation)), null);
         script.addContent(Section.OWNED_BY, Section.DEFERRED);
         script.addComments(false);
         script.addSection(Section.OPTIONS);
@@ -126,21 +125,20 @@ public final class DdlScript {
     }
 
     /** Behaves like {@link #ofDatabase} for some tables or views, but omits everything that they merely depend on. */
-    public static List<String> ofRelations(Catalog catalog, List<SchemaObject> relations, Sequences sequences) {
-        DdlScript script = new DdlScript(catalog, withSequences(catalog, relations), sequences);
+    public static List<String> ofRelations(DdlGenerator ddl, List<SchemaObject> relations, Sequences sequences) {
+        DdlScript script = new DdlScript(ddl, withSequences(ddl.catalog, relations), sequences);
         script.addContent(Section.values());
         script.addComments(false);
-        script.statements.addAll(AccessScript.ofObjects(catalog, script.objects));
+        script.statements.addAll(AccessScript.ofObjects(ddl.catalog, script.objects));
         script.addRefreshes();
         return script.statements;
     }
 
     /** Returns the script for all permanent objects. A COPY statement marks the place of each table's rows. */
-    public static List<String> ofDatabase(Catalog catalog, Sequences sequences) {
+    public static List<String> ofDatabase(DdlGenerator ddl, Sequences sequences) {
+        Catalog catalog = ddl.catalog;
         DdlScript script = new DdlScript(
-                catalog,
-                catalog.objects().stream().filter(object -> !object.name().isTemporary()),
-                sequences);
+                ddl, catalog.objects().stream().filter(object -> !object.name().isTemporary()), sequences);
         if (script.objects.stream().anyMatch(object -> object.kind().isRoutine())) {
             script.statements.add("SET check_function_bodies = off"); // A quoted body may use any later object.
         }
@@ -215,10 +213,10 @@ public final class DdlScript {
     }
 
     /** Returns the constraint clauses for the CREATE statement of an object, and defers the other checks. */
-    List<String> inlineChecks(SchemaObject object, List<CheckDef> checks, Function<CheckDef, String> definition) {
+    List<String> inlineChecks(SchemaObject object, List<CheckDef> checks) {
         List<String> inline = new ArrayList<>();
         for (CheckDef check : checks) {
-            String clause = DdlGenerator.constraint(check.name()) + definition.apply(check);
+            String clause = DdlGenerator.constraint(check.name()) + ddl.check(object, check);
             ObjectAddress address = ObjectAddress.of(ObjectKind.CONSTRAINT, object.id(), check.id());
             String statement = (object instanceof DomainDef ? "ALTER DOMAIN " : "ALTER TABLE ")
                     + DdlGenerator.name(object) + " ADD " + clause;

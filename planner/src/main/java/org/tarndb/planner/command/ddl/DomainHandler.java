@@ -17,7 +17,6 @@ import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -240,13 +239,13 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
         ObjectAddress defaultPart = ObjectAddress.of(domain).as(ObjectKind.DEFAULT);
         StoredSql value = domain.value().expression();
         if (value != null && !script.mayCloseCycle(domain, value)) {
-            create.append(DdlGenerator.defaultClause(value.text()));
+            create.append(script.ddl.defaultClause(domain, domain.value()));
         } else if (value != null) {
-            script.defer(defaultPart, alter + " SET" + DdlGenerator.defaultClause(value.text()));
+            script.defer(defaultPart, alter + " SET" + script.ddl.defaultClause(domain, domain.value()));
         } else if (domain.value().effectiveDefault() != null) {
             script.defer(defaultPart, alter + " DROP DEFAULT"); // CREATE DOMAIN copies the default of the base.
         }
-        script.inlineChecks(domain, domain.checks(), PgConstraint::ofDomain)
+        script.inlineChecks(domain, domain.checks())
                 .forEach(clause -> create.append("\n    ").append(clause));
         script.create(domain, create.toString());
     }

@@ -19,7 +19,6 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.expression.ArrayConstructor;
 import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
@@ -78,7 +77,6 @@ class ObjectReferences implements SqlRewriter {
     final NameResolver names;
     final ResolvedTree tree;
     private final Map<String, SqlReference> markers = new HashMap<>();
-    private final Set<Expression> withCast = Collections.newSetFromMap(new IdentityHashMap<>());
     private final Set<Expression> resolved = Collections.newSetFromMap(new IdentityHashMap<>());
     final List<ObjectAddress> uses = new ArrayList<>();
 
@@ -232,7 +230,7 @@ class ObjectReferences implements SqlRewriter {
         return name.texts().equals(List.of(Catalog.PG_CATALOG, last))
                 ? QualifiedName.of(
                         new Identifier(last, name.last().quoted() || Identifiers.isKeyword(last), name.position()))
-                : name;
+                : new QualifiedName(name.parts(), name.position()); // The user cannot supply a routine ID.
     }
 
     @Override
@@ -259,11 +257,6 @@ class ObjectReferences implements SqlRewriter {
 
     @Override
     public Expression expression(Expression expression) {
-        // With its casts written out, a call in a dump keeps its meaning even if more overloads exist by then.
-        SqlType converted = tree.of(expression).storedCast;
-        if (converted != null && withCast.add(expression)) {
-            expression = implicitCast(expression, converted);
-        }
         // A literal that is read as another type than a string has no collation.
         if (expression instanceof Cast cast
                 && cast.operand() instanceof Collate
@@ -310,20 +303,6 @@ class ObjectReferences implements SqlRewriter {
         return node instanceof RowConstructor row
                 ? new RowConstructor(tree.expand(row.values()), row.position())
                 : tree.expand(List.of(node)).get(0);
-    }
-
-    /**
-     * Writes out the conversion of an argument, in a form from which the deparser can recover the argument. COALESCE
-     * keeps the cast from applying to the elements of an array constructor, and a row is cast twice.
-     */
-    private static Cast implicitCast(Expression argument, SqlType type) {
-        Expression operand = argument;
-        if (argument instanceof ArrayConstructor) {
-            operand = FunctionCall.of(new Identifier("coalesce", false, argument.position()), List.of(argument));
-        } else if (type.compositeDef() != null && !(argument instanceof Literal)) {
-            operand = ColumnTypeDependents.cast(argument, type);
-        }
-        return ColumnTypeDependents.cast(operand, type);
     }
 
     /** Qualifies the names of users' objects in a literal of an OID alias type, or of an array of one. */

@@ -3,7 +3,6 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
-import java.util.Collections;
 import java.util.EnumMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -20,12 +19,9 @@ import org.tarndb.parser.ast.statement.SetVariable;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Routines;
 import org.tarndb.planner.analyzer.SettingValues;
-import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.function.SessionServices;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -137,38 +133,7 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
             throw new TarnException(ErrorCode.DUPLICATE_FUNCTION, routine.describe() + " already exists");
         }
         super.rename(ddl, routine, name);
-        requireDistinctCalls(ddl.schema().latestCatalog(), routine, name);
         afterNewName(ddl, routine);
-    }
-
-    /** Rejects a new name if stored SQL could confuse its calls of the routine with those of another overload. */
-    private static void requireDistinctCalls(Catalog catalog, RoutineDef routine, ObjectName name) {
-        for (RoutineDef other : catalog.routines(name)) {
-            if (other.id() != routine.id()
-                    && !(hasExactCalls(routine) && hasExactCalls(other))
-                    && !Collections.disjoint(callers(catalog, routine), callers(catalog, other))) {
-                throw new TarnException(
-                                ErrorCode.FEATURE_NOT_SUPPORTED,
-                                "cannot give " + routine.describe() + " the name of " + other.describe())
-                        .withDetail("A stored definition calls both, and its calls could become ambiguous.")
-                        .withHint("Drop the definition first, and create it again afterward.");
-            }
-        }
-    }
-
-    /** Returns whether the arguments of each stored call have exactly the types in the routine's signature. */
-    private static boolean hasExactCalls(RoutineDef routine) {
-        return routine.inputs().stream()
-                .allMatch(input -> input.pseudo() == null
-                        && input.mode() != RoutineDef.Mode.VARIADIC
-                        && input.value().domain() == null
-                        && input.value().expression() == null);
-    }
-
-    private static List<ObjectAddress> callers(Catalog catalog, RoutineDef routine) {
-        return catalog.dependentsOf(ObjectAddress.of(routine)).stream()
-                .map(Dependency::dependent)
-                .toList();
     }
 
     /** Applies the clauses other than AS and LANGUAGE. */
@@ -252,18 +217,18 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
                         || routine.inputs().stream()
                                 .map(RoutineDef.Parameter::value)
                                 .anyMatch(hasCyclicDefault))) {
-            script.create(routine, definition(routine, false));
+            script.create(routine, definition(routine, false, script));
             return;
         }
         // No order of creation works for a cycle, so the routine starts with an empty body and null defaults.
         RoutineDef empty = routine.withoutBody()
                 .withValues(value -> hasCyclicDefault.test(value) ? value.withDefault(new StoredSql("NULL")) : value);
-        script.create(routine, definition(empty, false));
-        script.replaceLater(routine, empty.uses(), definition(routine, true));
+        script.create(routine, definition(empty, false, script));
+        script.replaceLater(routine, empty.uses(), definition(routine, true, script));
     }
 
-    private static String definition(RoutineDef routine, boolean orReplace) {
-        return PgRoutines.definition(routine, orReplace, Definitions.STORED, RoutineHandler::typeName)
+    private static String definition(RoutineDef routine, boolean orReplace, DdlScript script) {
+        return PgRoutines.definition(routine, orReplace, script.ddl.definitions, RoutineHandler::typeName)
                 .strip();
     }
 

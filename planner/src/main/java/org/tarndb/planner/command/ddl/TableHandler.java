@@ -42,7 +42,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
                 script.defer(
                         ObjectAddress.column(table, column.name()).as(ObjectKind.DEFAULT),
                         "ALTER TABLE " + name + " ALTER " + quote(column.name()) + " SET"
-                                + DdlGenerator.defaultClause(value.text()));
+                                + script.ddl.defaultClause(table, column));
                 columns.add(column.withDefault(null));
             } else {
                 columns.add(column);
@@ -52,20 +52,19 @@ final class TableHandler extends ObjectHandler<TableDef> {
                 table,
                 table.checks().stream()
                         .filter(check -> !script.ddl.isImplied(table, check))
-                        .toList(),
-                check -> DdlGenerator.check(table, check));
+                        .toList());
         StoredSql query = table.query();
         script.create(
                 table,
                 query == null
                         ? script.ddl.createTable(table, columns, checks)
                         : "CREATE MATERIALIZED VIEW " + name + DdlGenerator.optionalColumnNames(columns) + " AS\n    "
-                                + script.catalog.queryOf(table) + "\n    WITH NO DATA");
+                                + script.ddl.definitions.query(table, false, 0) + "\n    WITH NO DATA");
         List<IndexDef> beforeKey = table.indexesBeforeKey();
         if (!beforeKey.isEmpty()) {
-            beforeKey.forEach(index -> script.create(table, DdlGenerator.createIndex(table, index)));
+            beforeKey.forEach(index -> script.create(table, script.ddl.createIndex(table, index)));
             script.create(
-                    table, DdlGenerator.addConstraint(table, table.primaryKeyName()) + DdlGenerator.primaryKey(table));
+                    table, DdlGenerator.addConstraint(table, table.primaryKeyName()) + script.ddl.primaryKey(table));
         }
         List<String> options = new ArrayList<>(table.parameters());
         if (table.option(TableOption.ENGINE) != null) {
@@ -92,7 +91,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
         }
         for (IndexDef index : table.indexes()) {
             if (!index.isReplacement() && !index.isOwnedByForeignKey() && !beforeKey.contains(index)) {
-                script.addKey(ObjectAddress.index(index), index.isActive(), DdlGenerator.createIndex(table, index));
+                script.addKey(ObjectAddress.index(index), index.isActive(), script.ddl.createIndex(table, index));
                 for (int i = 0; i < index.columns().size(); i++) {
                     ColumnTunings.actions(
                                     Integer.toString(i + 1),

@@ -9,6 +9,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
 import org.tarndb.parser.ast.statement.CreateTable;
@@ -60,17 +61,19 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
 
     /** Returns a statement with the columns, checks and primary key that the clause stands for. */
     CreateTable expand() {
+        DdlGenerator generator = new DdlGenerator(ddl.catalog());
         List<String> elements = new ArrayList<>();
         for (ColumnDef column : source.columns()) {
             elements.add(quote(column.name()) + " " + DdlGenerator.declaredType(column)
-                    + (column.nullable() ? "" : " NOT NULL") + valueClause(column));
+                    + (column.nullable() ? "" : " NOT NULL")
+                    + valueClause(column, generator.valueSource(source, column)));
         }
         if (source instanceof TableDef table) {
             for (CheckDef check : checks(table)) {
-                elements.add(DdlGenerator.constraint(check.name()) + DdlGenerator.check(table, check));
+                elements.add(DdlGenerator.constraint(check.name()) + generator.check(table, check));
             }
             if (table.hasPrimaryKey() && includes(Property.INDEXES)) {
-                elements.add(DdlGenerator.primaryKey(table));
+                elements.add(generator.primaryKey(table));
             }
         }
         return (CreateTable) new SqlParser().parse("CREATE TABLE t " + DdlGenerator.list(elements.stream()));
@@ -82,8 +85,7 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
                 .toList();
     }
 
-    private String valueClause(ColumnDef column) {
-        String value = DdlGenerator.valueSource(column);
+    private String valueClause(ColumnDef column, @Nullable String value) {
         if (value == null) {
             return "";
         }

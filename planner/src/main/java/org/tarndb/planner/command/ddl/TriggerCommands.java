@@ -23,7 +23,6 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Routines;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgTrigger;
 import org.tarndb.planner.constraint.TriggerConditions;
 import org.tarndb.planner.expr.Exprs;
@@ -350,7 +349,7 @@ public final class TriggerCommands {
             script.addTrigger(
                     address,
                     new PgTrigger(relation, trigger)
-                            .definition(script.catalog, DdlGenerator::name, Definitions.STORED, true));
+                            .definition(script.catalog, DdlGenerator::name, script.ddl.definitions, true));
             if (trigger.mode() != TriggerDef.Mode.ORIGIN) {
                 String action = trigger.mode() == TriggerDef.Mode.DISABLED ? "DISABLE" : "ENABLE " + trigger.mode();
                 script.addTrigger(

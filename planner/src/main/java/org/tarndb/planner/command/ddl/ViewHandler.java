@@ -60,13 +60,14 @@ final class ViewHandler extends ObjectHandler<ViewDef> {
         script.create(
                 view,
                 "CREATE VIEW " + name + DdlGenerator.optionalColumnNames(view.columns())
-                        + DdlGenerator.options(" WITH ", view.options()) + " AS\n    " + script.catalog.queryOf(view));
+                        + DdlGenerator.options(" WITH ", view.options()) + " AS\n    "
+                        + script.ddl.definitions.query(view, false, 0));
         for (ColumnDef column : view.columns()) {
             if (column.expression() != null) {
                 script.defer(
                         ObjectAddress.column(view, column.name()).as(ObjectKind.DEFAULT),
                         "ALTER VIEW " + name + " ALTER " + Identifiers.quote(column.name()) + " SET"
-                                + DdlGenerator.defaultClause(column.expression().text()));
+                                + script.ddl.defaultClause(view, column));
             }
         }
     }

@@ -51,23 +51,25 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
     @Override
     public Rows open(ReadView view, StatementContext context) {
         Catalog catalog = view.catalog();
+        DdlGenerator ddl =
+                new DdlGenerator(catalog, context.session().services().catalog());
         List<@Nullable Object[]> rows = switch (node.kind()) {
             case SHOW_TABLES -> tables(catalog);
-            case SHOW_INDEXES -> indexes(catalog);
-            case DESCRIBE -> describe(catalog);
-            case SHOW_CREATE_TABLE, SHOW_CREATE_VIEW -> statements(DdlScript.ofRelation(catalog, relation(catalog)));
-            case SHOW_CREATE_DATABASE -> statements(dump(catalog));
+            case SHOW_INDEXES -> indexes(catalog, ddl);
+            case DESCRIBE -> describe(catalog, ddl);
+            case SHOW_CREATE_TABLE, SHOW_CREATE_VIEW -> statements(DdlScript.ofRelation(ddl, relation(catalog)));
+            case SHOW_CREATE_DATABASE -> statements(dump(catalog, ddl));
         };
         return new ListRows(columns(), rows);
     }
 
-    private List<String> dump(Catalog catalog) {
+    private List<String> dump(Catalog catalog, DdlGenerator ddl) {
         List<SchemaObject> selected = node.tables().stream()
                 .map(new NameResolver(catalog, path)::requireRelation)
                 .toList();
         return selected.isEmpty()
-                ? DdlScript.ofDatabase(catalog, database.sequences())
-                : DdlScript.ofRelations(catalog, selected, database.sequences());
+                ? DdlScript.ofDatabase(ddl, database.sequences())
+                : DdlScript.ofRelations(ddl, selected, database.sequences());
     }
 
     private SchemaObject relation(Catalog catalog) {
@@ -97,17 +99,16 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
         return rows;
     }
 
-    private List<@Nullable Object[]> indexes(Catalog catalog) {
+    private List<@Nullable Object[]> indexes(Catalog catalog, DdlGenerator ddl) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (TableDef table : visible(catalog.tables())) {
             ObjectName name = table.name();
             if (table.hasPrimaryKey()) {
-                rows.add(row(
-                        name.schema(), table.primaryKeyName(), name.name(), "active", DdlGenerator.primaryKey(table)));
+                rows.add(row(name.schema(), table.primaryKeyName(), name.name(), "active", ddl.primaryKey(table)));
             }
             for (IndexDef index : table.indexes()) {
                 if (!index.isReplacement()) {
-                    String definition = (index.unique() ? "UNIQUE " : "") + DdlGenerator.shape(table, index.shape());
+                    String definition = (index.unique() ? "UNIQUE " : "") + ddl.shape(table, index.shape());
                     rows.add(row(
                             name.schema(),
                             index.name(),
@@ -120,7 +121,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
         return rows;
     }
 
-    private List<@Nullable Object[]> describe(Catalog catalog) {
+    private List<@Nullable Object[]> describe(Catalog catalog, DdlGenerator ddl) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         ObjectName name = new NameResolver(catalog, path).resolve(Objects.requireNonNull(node.name()));
         VirtualTable systemView = new InformationSchema(database).find(name);
@@ -136,7 +137,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
                     column.name(),
                     column.type().toString(),
                     column.nullable() ? "YES" : "NO",
-                    DdlGenerator.valueSource(column),
+                    ddl.valueSource(relation, column),
                     catalog.comment(ObjectAddress.column(relation, column.name()))));
         }
         return rows;

@@ -10,6 +10,7 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.tree.KeyRange;
@@ -63,7 +64,8 @@ public record TableScan(
         if (index != null) {
             String predicate = index.shape().predicate();
             source = (indexOnly ? "IndexOnlyScan " : "IndexScan ") + table.name() + " by " + index.name()
-                    + expressions(index) + (predicate == null ? "" : " of rows with " + predicate);
+                    + expressions(index)
+                    + (predicate == null ? "" : " of rows with " + StoredSql.withoutIds(predicate));
         }
         return source + " (" + TableColumns.names(table, columns) + ")"
                 + (bounds.isAll() ? "" : " key " + bounds) + order
@@ -78,7 +80,7 @@ public record TableScan(
         return " on "
                 + index.columns().stream()
                         .map(column -> column.expression() != null
-                                ? column.expression()
+                                ? StoredSql.withoutIds(column.expression())
                                 : table.columns().get(column.ordinal()).name())
                         .collect(Collectors.joining(", "));
     }
