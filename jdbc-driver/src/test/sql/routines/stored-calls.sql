@@ -15,7 +15,6 @@ SELECT pg_get_viewdef('v');
 -->  SELECT exact(1) AS a,\n    exact((1)::bigint) AS b,\n    public.exact(1) AS c,\n    exact(VARIADIC ARRAY[1]) AS d;
 CREATE TABLE t (a int CHECK (exact(a, a) = 'variadic'), b text DEFAULT exact(1, 2));
 CREATE FUNCTION body() RETURNS text RETURN exact(1, 2) || exact('a'::text);
-CREATE INDEX ON t (a) WHERE a > 0;
 CREATE FUNCTION exact(int, int) RETURNS text RETURN 'two';
 CREATE FUNCTION exact(text) RETURNS text RETURN 'text';
 CREATE TABLE copy (LIKE t INCLUDING ALL);
@@ -25,10 +24,7 @@ INSERT INTO t VALUES (1) RETURNING b, body();
 --> variadic|variadicpoly
 INSERT INTO copy VALUES (1) RETURNING b;
 --> variadic
-ALTER TABLE t ALTER a TYPE smallint;
---> ERROR 42725
-SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 't_a_check' ORDER BY 1;
---> CHECK ((exact(VARIADIC ARRAY[a, a]) = 'variadic'::text))
+SELECT DISTINCT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 't_a_check';
 --> CHECK ((exact(VARIADIC ARRAY[a, a]) = 'variadic'::text))
 -- The comment that holds the ID has no meaning in a statement.
 CREATE VIEW commented AS SELECT public./* tarn:id 1 */ exact(1), pg_catalog./* tarn:id 1 */ abs(-1), '/* tarn:id 1 */ ' x;

@@ -1,9 +1,30 @@
 -- Changes that would need stored SQL or indexes to be rewritten
 CREATE TYPE pt AS (x int, y int);
-CREATE TABLE t (id int PRIMARY KEY, p pt DEFAULT ROW(0, 0), a int[]);
+CREATE TABLE t (id int PRIMARY KEY, p pt DEFAULT '(0,0)'::text::pt, a int[]);
 ALTER TYPE pt ADD ATTRIBUTE z int;
 --> ERROR 0A000
 ALTER TABLE t ALTER p DROP DEFAULT;
+CREATE VIEW totals AS SELECT ROW(count(*), 1)::pt FROM t;
+ALTER TYPE pt DROP ATTRIBUTE x;
+--> ERROR 0A000
+DROP VIEW totals;
+CREATE DOMAIN required AS int NOT NULL;
+CREATE VIEW origin AS SELECT ROW(0, 0)::pt;
+ALTER TYPE pt ADD ATTRIBUTE z required;
+--> ERROR 0A000
+DROP VIEW origin;
+CREATE TABLE pairs (n int, p pt GENERATED ALWAYS AS (ROW(n, n)::pt) VIRTUAL);
+ALTER TYPE pt ADD ATTRIBUTE z int;
+--> ERROR 0A000
+DROP TABLE pairs;
+CREATE VIEW compared AS SELECT ROW(1, 2) IN (p, ROW(3, 4)) FROM t;
+ALTER TYPE pt ADD ATTRIBUTE z int;
+--> ERROR 0A000
+DROP VIEW compared;
+CREATE VIEW constant AS SELECT '(1,,)'::t;
+ALTER TABLE t ADD n int DEFAULT 5;
+--> ERROR 0A000
+DROP VIEW constant;
 ALTER TYPE pt RENAME ATTRIBUTE x TO a;
 CREATE INDEX complete ON t (id) WHERE p IS NOT NULL;
 ALTER TYPE pt ADD ATTRIBUTE z int;

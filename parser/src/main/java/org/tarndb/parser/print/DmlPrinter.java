@@ -40,7 +40,7 @@ final class DmlPrinter {
 
     private SqlBuffer insert(Insert node) {
         table("INSERT INTO ", node, false);
-        targets(out.insertedColumns(node, node.columns()));
+        targets(out.rewriter.insertedColumns(node, node.columns()));
         overriding(node.overriding());
         if (node.source() == null) {
             out.add(" DEFAULT VALUES");
@@ -150,7 +150,7 @@ final class DmlPrinter {
             out.add("UPDATE SET ").list(update.assignments(), this::assignment);
         } else if (branch.action() instanceof MergeAction.MergeInsert insert) {
             out.add("INSERT");
-            targets(out.insertedColumns(insert, insert.columns()));
+            targets(out.rewriter.insertedColumns(insert, insert.columns()));
             overriding(insert.overriding());
             if (insert.values().isEmpty()) {
                 out.add(" DEFAULT VALUES");

@@ -97,8 +97,8 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         String symbol = operator.substring(dot + 1).replace("?", "??");
         return dot < 0
                 ? symbol
-                : "OPERATOR(" + out.operatorSchema(operator.substring(0, dot), operator.substring(dot + 1)) + "."
-                        + symbol + ")";
+                : "OPERATOR(" + out.rewriter.operatorSchema(operator.substring(0, dot), operator.substring(dot + 1))
+                        + "." + symbol + ")";
     }
 
     /** Iterates over the left operands, because recursion could overflow the stack on a long chain. */
@@ -276,12 +276,12 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         return call(node);
     }
 
-    /** Prints ROW for fewer than two values, where parentheses alone would not parse as a row. */
     @Override
     public SqlBuffer visitRowConstructor(RowConstructor node) {
-        return out.add(node.values().size() < 2 ? "ROW(" : "(")
-                .list(node.values(), out::expression)
-                .add(")");
+        for (int i = 0; i < node.values().size(); i++) {
+            out.add(out.rewriter.delimiter(node, i)).expression(node.values().get(i));
+        }
+        return out.add(out.rewriter.delimiter(node, node.values().size()));
     }
 
     @Override

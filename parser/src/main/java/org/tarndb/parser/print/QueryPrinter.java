@@ -218,16 +218,16 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
 
     @Override
     public SqlBuffer visitDerivedTable(DerivedTable node) {
-        return alias(
-                out.addIf(node.lateral(), "LATERAL ")
-                        .addIf(node.join() != null, DerivedTable.MARK)
-                        .subquery(node.query()),
-                node.alias());
+        out.addIf(node.lateral(), "LATERAL ")
+                .addIf(node.join() != null, DerivedTable.MARK)
+                .subquery(node.query());
+        return alias(node.alias());
     }
 
     @Override
     public SqlBuffer visitJsonTable(JsonTable node) {
-        return alias(new JsonPrinter(out).table(node), node.alias());
+        new JsonPrinter(out).table(node);
+        return alias(node.alias());
     }
 
     @Override
@@ -272,10 +272,6 @@ final class QueryPrinter implements QueryVisitor<SqlBuffer>, TableReferenceVisit
     }
 
     private SqlBuffer alias(@Nullable TableAlias alias) {
-        return alias(out, alias);
-    }
-
-    private static SqlBuffer alias(SqlBuffer out, @Nullable TableAlias alias) {
         if (alias == null) {
             return out;
         }

@@ -5,7 +5,6 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Precedence;
@@ -15,7 +14,6 @@ import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
-import org.tarndb.parser.ast.statement.ColumnTarget;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
@@ -27,7 +25,7 @@ final class SqlBuffer {
     private final StringBuilder text = new StringBuilder();
     private final ExpressionPrinter expressions = new ExpressionPrinter(this);
     private final QueryPrinter queries = new QueryPrinter(this);
-    private final SqlRewriter rewriter;
+    final SqlRewriter rewriter;
 
     SqlBuffer() {
         this(new SqlRewriter() {});
@@ -78,15 +76,6 @@ final class SqlBuffer {
 
     SqlBuffer function(QualifiedName name) {
         return name(rewriter.function(name));
-    }
-
-    /** Returns the quoted schema of a qualified operator. */
-    String operatorSchema(String schema, String symbol) {
-        return rewriter.operatorSchema(schema, symbol);
-    }
-
-    List<ColumnTarget> insertedColumns(Node insert, List<ColumnTarget> listed) {
-        return rewriter.insertedColumns(insert, listed);
     }
 
     SqlBuffer name(QualifiedName name) {

@@ -1,8 +1,11 @@
 package org.tarndb.parser.print;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.UnaryOperator;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.BinaryExpression;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.type.TypeName;
@@ -54,6 +57,23 @@ public final class SqlPrinter {
     /** Returns the SQL text of a query or DML statement with some of its nodes replaced. */
     public static String rewrite(Statement statement, SqlRewriter rewriter) {
         return new SqlBuffer(rewriter).statement(statement).toString();
+    }
+
+    /** Returns an expression and those in it, also in subqueries. Each precedes its operands, and may be repeated. */
+    public static List<Expression> nodes(Expression root) {
+        List<Expression> nodes = new ArrayList<>();
+        rewrite(root, new SqlRewriter() {
+            @Override
+            public Expression expression(Expression node) {
+                nodes.add(node);
+                // The printer does not report the inner links of a chain of operators.
+                for (Expression link = node; link instanceof BinaryExpression binary; link = binary.left()) {
+                    nodes.add(binary.left());
+                }
+                return node;
+            }
+        });
+        return nodes;
     }
 
     /** Returns the SQL text of a type name. */

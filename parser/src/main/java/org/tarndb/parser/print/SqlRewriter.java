@@ -6,6 +6,7 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.TableFunction;
@@ -57,6 +58,12 @@ public interface SqlRewriter {
     /** Returns the expression to print instead of another, which must not have a lower precedence. */
     default Expression expression(Expression expression) {
         return expression;
+    }
+
+    /** Returns the text that precedes a value of a row constructor, or that ends the row if there is no such value. */
+    default String delimiter(RowConstructor row, int index) {
+        int size = row.values().size(); // Parentheses alone do not make a row of fewer than two values.
+        return (index > 0 ? "" : size < 2 ? "ROW(" : "(") + (index == size ? ")" : index > 0 ? ", " : "");
     }
 
     /** Returns the values to print for a row of VALUES. */

@@ -82,7 +82,7 @@ public final class Coercer {
             return converted;
         }
         if (expr instanceof Literal || expr.type().baseType().kind() == TypeKind.ROW) {
-            tree().addConstructor(type);
+            tree().addConversion(expr, type);
         }
         return DomainBinder.checkFields(converted, value.type(), context);
     }
@@ -409,9 +409,14 @@ public final class Coercer {
                 throw Casts.cannotCast(record, type)
                         .withDetail("Cannot cast type " + from + " to " + to + " in column " + (i + 1) + ".");
             }
+            if (isUntypedField(field) && field instanceof Literal literal && literal.value() != null) {
+                tree().literal(literal.value()).target =
+                        ColumnDef.of(type.fields().get(i));
+            }
             fields.add(field);
         }
-        return new RowValue(fields, record);
+        tree().setRowType(value, type);
+        return tree().share(value, new RowValue(fields, record));
     }
 
     /** Gives the outputs of a query their final types. See {@link QueryPlanner#plan(Query, List)}. */

@@ -111,7 +111,7 @@ public final class ExpressionBinder {
         if (node instanceof RowConstructor row && type.compositeDef() != null) {
             List<OutputColumn> fields = values(row, type.fields());
             fields.forEach(field -> context.coercer().addField(field.expr()));
-            return RowScope.rowOf(fields);
+            return context.tree().share(row, RowScope.rowOf(fields));
         }
         return bindOperand(node);
     }
@@ -271,6 +271,7 @@ public final class ExpressionBinder {
     /** Binds the values of a row constructor. An untyped one takes the type of its target, if there is one. */
     private List<OutputColumn> values(RowConstructor row, List<SqlType.Field> targets) {
         List<OutputColumn> values = new ArrayList<>();
+        int calls = context.tree().nonScalarCalls;
         for (Expression value : row.values()) {
             if (value instanceof WholeRow all) {
                 List<OutputColumn> columns = expand(all.table(), all);
@@ -289,6 +290,7 @@ public final class ExpressionBinder {
                         .withDomain(context.tree().domainOf(value)));
             }
         }
+        context.tree().record(row).hasNonScalarCall = context.tree().nonScalarCalls > calls;
         return values;
     }
 

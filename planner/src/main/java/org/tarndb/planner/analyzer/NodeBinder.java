@@ -317,7 +317,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     private Expr cast(Expr value, SqlType type) {
         Expr operand = coercer.requireConstructor(value, type, Coercions.Context.EXPLICIT);
         if (operand instanceof RowValue row && row.type().isPseudoType() && type.compositeDef() != null) {
-            tree.addConstructor(type);
+            tree.addConversion(row, type);
             List<Expr> fields = new ArrayList<>();
             type.fields().forEach(field -> fields.add(cast(row.children().get(fields.size()), field.type())));
             return DomainBinder.checkFields(new RowValue(fields, type), row.type(), context);
@@ -345,6 +345,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         }
         CallKind kind = binder.kindOf(node);
         if (kind != null) {
+            tree.nonScalarCalls++;
             List<Expression> arguments = new ArrayList<>(node.arguments());
             node.withinGroup().forEach(key -> arguments.add(key.expression()));
             return withDomain(node, context.functionName(node), arguments, binder.nonScalarCall(node, kind));
@@ -803,7 +804,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             coercer.addField(value.expr());
             fields.add(value.map(coercer::resolveField).withLabel("f" + (fields.size() + 1)));
         }
-        return RowScope.rowOf(fields);
+        return tree.share(node, RowScope.rowOf(fields));
     }
 
     @Override

@@ -32,7 +32,7 @@ public final class ResolvedNode {
     /** The explicit form of a {@code *}, of a call or field in the other notation, or of the columns of an INSERT. */
     public @Nullable List<Expression> expansion;
 
-    /** The type of an untyped literal. */
+    /** The type of an untyped literal, or the named type of a row constructor. */
     public @Nullable SqlType literalType;
 
     /** The text with which a literal keeps its value. See {@link Coercer#fixLiterals}. */
@@ -64,6 +64,9 @@ public final class ResolvedNode {
 
     /** Whether a select item only lists columns of an aliased join, which does not count as using them. */
     public boolean isListed;
+
+    /** Whether a row constructor contains a call on which the number of the query's rows may depend. */
+    public boolean hasNonScalarCall;
 
     /** The index of the output that a sort or grouping key denotes by name or position, or -1. */
     public int output = -1;

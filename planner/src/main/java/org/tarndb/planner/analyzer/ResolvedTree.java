@@ -59,6 +59,9 @@ public final class ResolvedTree {
 
     private @Nullable Unprintable unprintable;
 
+    /** The number of aggregate, window and set-returning calls that have been bound. */
+    int nonScalarCalls;
+
     /** Creates a tree, which is complete if it has a catalog. */
     ResolvedTree(@Nullable Catalog catalog) {
         this.catalog = catalog;
@@ -256,11 +259,27 @@ public final class ResolvedTree {
         return column;
     }
 
-    /** Records a literal or a record that is converted to a named row type. */
-    void addConstructor(SqlType type) {
+    /** Gives the plan or a copy of a row constructor the constructor's decisions, and returns it. */
+    public <T> T share(Object constructor, T equivalent) {
+        ResolvedNode node = constructor instanceof Node written && isComplete() ? of(written) : nodes.get(constructor);
+        if (node != null) {
+            nodes.put(equivalent, node);
+        }
+        return equivalent;
+    }
+
+    /** Records the named row type that a cast, an assignment or a call gives to the plan of a row constructor. */
+    void setRowType(Expr constructor, SqlType type) {
+        nodes.getOrDefault(constructor, discarded).literalType = type;
+    }
+
+    /** Records a value that is converted to a named row type. Only a literal or a {@link #setRowType} follows it. */
+    void addConversion(Expr value, SqlType type) {
+        boolean follows = Coercer.isUnknown(value) || type.equals(literal(value).literalType);
         type.withNestedTypes()
                 .flatMap(nested -> TypeDef.addressesOf(nested).stream())
-                .flatMap(address -> Stream.of(address, address.inRowValue()))
+                .flatMap(
+                        address -> Stream.of(address, address.inRowValue(), follows ? address : address.inColumnList()))
                 .forEach(this::use);
     }
 

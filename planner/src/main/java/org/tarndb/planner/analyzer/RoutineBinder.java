@@ -326,9 +326,13 @@ public final class RoutineBinder {
 
     public static Expr bindDefault(RoutineDef.Parameter parameter, Expression node, BindContext context) {
         ExpressionBinder binder = new ExpressionBinder(context, new RowScope(), "DEFAULT expressions");
-        return parameter.pseudo() == null
-                ? binder.bind(node, parameter.value().type().unconstrained())
-                : binder.bindOperand(node);
+        SqlType type = parameter.value().type().unconstrained();
+        if (parameter.pseudo() != null) {
+            return binder.bindOperand(node);
+        }
+        return type.compositeDef() == null
+                ? binder.bind(node, type)
+                : binder.bindAssigned(node, parameter.value().withDomain(null));
     }
 
     /** Converts an argument. The call checks a domain's length or precision, because a cast would truncate. */

@@ -621,17 +621,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private Term comparison(String operator, Term left, Term right) {
-        List<Term> operands = comparands(asValue(left, right), right);
+        List<Term> operands = comparands(left, right);
         return operation(
                 Form.PREDICATE, BOOLEAN, "", operands, " " + operatorName(operator, operands.get(0), null) + " ", "");
-    }
-
-    /**
-     * Adds a cast to a row constructor that would otherwise be compared field by field with a row or a subquery. New
-     * definitions cannot contain such a comparison, but existing ones must keep their meaning in a dump.
-     */
-    private Term asValue(Term left, Term right) {
-        return left.form == Form.ROW && (right.form == Form.ROW || right.form == Form.PREDICATE) ? labeled(left) : left;
     }
 
     /** Returns a term with a cast to its own type. */

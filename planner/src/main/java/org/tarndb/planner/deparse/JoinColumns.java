@@ -11,7 +11,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ArraySubquery;
-import org.tarndb.parser.ast.expression.BinaryExpression;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Exists;
 import org.tarndb.parser.ast.expression.Expression;
@@ -25,7 +24,6 @@ import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.expr.Expr;
@@ -131,13 +129,6 @@ final class JoinColumns {
                             call.withinGroup().stream().map(SortItem::expression))
                     .forEach(input -> visit(input, expand));
         }
-        // In a subquery, the computation of a grouped column would read ungrouped ones.
-        SqlRewriter inSubquery = visitor(node -> {
-            if (keys.stream().anyMatch(key -> isSameName(key, node))) {
-                decided.add(node);
-            }
-            expand.accept(node);
-        });
         results.forEach(result -> visit(result, node -> {
             keys.stream()
                     .filter(key -> !decided.contains(node) && isSameValue(key, node))
@@ -146,7 +137,14 @@ final class JoinColumns {
             if (equalKeys.containsKey(node)) {
                 visit(node, decided::add);
             }
-            Stream.ofNullable(subqueryOf(node)).forEach(query -> SqlPrinter.rewrite(query, inSubquery));
+            // In a subquery, the computation of a grouped column would read ungrouped ones.
+            Stream.ofNullable(subqueryOf(node))
+                    .forEach(query -> visit(new Exists(query, node.position()), inner -> {
+                        if (keys.stream().anyMatch(key -> isSameName(key, inner))) {
+                            decided.add(inner);
+                        }
+                        expand.accept(inner);
+                    }));
             expand.accept(node);
         }));
     }
@@ -184,22 +182,7 @@ final class JoinColumns {
         return node instanceof QuantifiedComparison comparison ? comparison.query() : null;
     }
 
-    /** Visits each node before its operands, possibly more than once. */
     private static void visit(Expression root, Consumer<Expression> action) {
-        SqlPrinter.rewrite(root, visitor(action));
-    }
-
-    private static SqlRewriter visitor(Consumer<Expression> action) {
-        return new SqlRewriter() {
-            @Override
-            public Expression expression(Expression node) {
-                action.accept(node);
-                // The printer does not report the inner links of a chain of operators.
-                for (Expression link = node; link instanceof BinaryExpression binary; link = binary.left()) {
-                    action.accept(binary.left());
-                }
-                return node;
-            }
-        };
+        SqlPrinter.nodes(root).forEach(action);
     }
 }

@@ -1117,26 +1117,16 @@ final class QueryDeparser {
 
     /** Returns whether an expression uses another FROM item of the current query. */
     private boolean isLateral(Expression argument) {
-        boolean[] lateral = {false};
-        SqlPrinter.rewrite(argument, new SqlRewriter() {
-            @Override
-            public Expression expression(Expression node) {
-                QualifiedName name = node instanceof ColumnReference column
-                        ? column.name()
-                        : node instanceof WholeRow row ? row.table() : null;
-                if (name == null) {
-                    return node;
-                }
-                TableReference source = tree.of(name).source;
-                while (source instanceof Join join) {
-                    source = join.left();
-                }
-                Alias item = source == null ? null : aliasFor(source);
-                lateral[0] |= item != null && item.depth == depth;
-                return node;
+        return SqlPrinter.nodes(argument).stream().anyMatch(node -> {
+            TableReference source = node instanceof ColumnReference column
+                    ? tree.of(column.name()).source
+                    : node instanceof WholeRow row ? tree.of(row.table()).source : null;
+            while (source instanceof Join join) {
+                source = join.left();
             }
+            Alias item = source == null ? null : aliasFor(source);
+            return item != null && item.depth == depth;
         });
-        return lateral[0];
     }
 
     /** Returns the calls of a FROM item. Those of {@code unnest} are combined if there are no others, or else split. */

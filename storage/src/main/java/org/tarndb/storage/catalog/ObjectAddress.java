@@ -56,15 +56,15 @@ public record ObjectAddress(
 
     /**
      * Returns the address on which stored SQL additionally depends if it selects this column from a row value, or if
-     * it lists the fields of this object's row type. Such SQL relies on the field's type or on the number of fields.
+     * it constructs a value of this object's row type. Such SQL relies on the types of the fields.
      */
     public ObjectAddress inRowValue() {
         return new ObjectAddress(kind, id, part, "row");
     }
 
     /**
-     * Returns the address on which stored SQL depends if it lists this column without using it: in the expansion of an
-     * aliased join.
+     * Returns the address on which stored SQL depends if it cannot follow the removal of this column, or a change in the
+     * number of this row type's fields.
      */
     public ObjectAddress inColumnList() {
         return new ObjectAddress(kind, id, part, "list");

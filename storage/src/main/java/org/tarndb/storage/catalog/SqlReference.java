@@ -3,9 +3,14 @@ package org.tarndb.storage.catalog;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.EnumDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -27,6 +32,11 @@ public sealed interface SqlReference {
 
     private static String quote(String name) {
         return ComputedKey.compiler().quote(name);
+    }
+
+    private static @Nullable CompositeDef rowType(long id, NameSource names) {
+        SchemaObject object = names.object(id);
+        return object == null ? null : object.rowType().compositeDef();
     }
 
     /**
@@ -83,9 +93,9 @@ public sealed interface SqlReference {
     }
 
     /**
-     * The content of a string literal that has enum labels, possibly inside arrays and rows.
+     * The content of a string literal that has enum labels or fields, possibly inside arrays and rows.
      *
-     * @param type the version of the type that maps the labels in {@code written} to their keys
+     * @param type the version of the type that maps the labels and fields in {@code written} to their IDs
      */
     @Stored(2)
     record Constant(
@@ -105,18 +115,22 @@ public sealed interface SqlReference {
 
         @Override
         public Constant resolve(NameSource names, Predicate<String> claim) {
-            SqlType relabeled = withCurrentLabels(type, names);
-            return relabeled == null
-                    ? this
-                    : new Constant(
-                            type, written, relabeled.format(type.parse(written, ZoneOffset.UTC), ZoneOffset.UTC));
+            SqlType latest = latest(type, names);
+            if (latest == null) {
+                return this;
+            } else if (latest.equals(type) && TypeDef.usedBy(List.of(type)).isEmpty()) {
+                return new Constant(type, written, written);
+            }
+            byte[] value = type.encode(type.parse(written, ZoneOffset.UTC));
+            return new Constant(type, written, latest.format(latest.decode(value, 0, value.length), ZoneOffset.UTC));
         }
 
         /**
-         * Returns a type that prints the same values with the current labels. Returns null if an enum or a label is not
-         * found, as in a read snapshot that is older than the SQL.
+         * Returns the type with the current labels and fields. Returns null if a type or a label is not found, as in a
+         * read snapshot that is older than the SQL.
          */
-        private static @Nullable SqlType withCurrentLabels(SqlType type, NameSource names) {
+        private static @Nullable SqlType latest(SqlType type, NameSource names) {
+            CompositeDef row = type.compositeDef();
             if (type.kind() == TypeKind.ENUM) {
                 return names.object(type.enumDef().id()) instanceof TypeDef found
                                 && found.definition()
@@ -124,27 +138,70 @@ public sealed interface SqlReference {
                                         .containsAll(type.enumDef().keys())
                         ? found.type()
                         : null;
-            }
-            if (TypeDef.usedBy(List.of(type)).isEmpty()) {
+            } else if (type.kind() == TypeKind.ARRAY && !type.isVector()) {
+                SqlType element = latest(type.element(), names);
+                return element == null ? null : SqlType.array(element);
+            } else if (row == null) {
                 return type;
             }
-            if (type.kind() == TypeKind.ARRAY) {
-                SqlType element = withCurrentLabels(type.element(), names);
-                return element == null ? null : SqlType.array(element);
+            // The catalog may not yet have refreshed the types that the row type embeds.
+            List<SqlType> types = row.fields().stream()
+                    .flatMap(field -> Stream.ofNullable(latest(field.type(), names)))
+                    .toList();
+            CompositeDef found = rowType(row.id(), names);
+            if (found == null || types.size() < row.fields().size()) {
+                return null;
             }
             List<SqlType.Field> fields = new ArrayList<>();
-            for (SqlType.Field field : type.fields()) {
-                SqlType changed = withCurrentLabels(field.type(), names);
-                if (changed != null) {
-                    fields.add(new SqlType.Field(field.name(), changed));
-                }
+            for (SqlType.Field field : found.fields()) {
+                int old = row.positionOf(found.numberOf(fields.size()));
+                fields.add(old < 0 ? field : new SqlType.Field(field.name(), types.get(old), field.domain()));
             }
-            return fields.size() < type.fields().size() ? null : SqlType.row(fields);
+            return SqlType.composite(new CompositeDef(
+                    found.id(), found.kind(), found.schema(), found.name(), fields, found.droppedNumbers()));
         }
 
         @Override
         public String sql() {
             return current.replace("'", "''");
+        }
+    }
+
+    /**
+     * The text before a value in a constructor of a named row type, or after the last value. It gives newer fields the
+     * value NULL. If its field has been dropped, the template is omitted up to the constructor's next delimiter.
+     *
+     * @param constructor the number that distinguishes the constructor from those that it contains
+     * @param number the number of the field that follows, or that would follow the last one
+     * @param current null if the field has been dropped
+     */
+    @Stored(4)
+    record Delimiter(
+            @Stored(1) int constructor,
+            @Stored(2) long type,
+            @Stored(3) int number,
+            @Stored(4) boolean last,
+            @Stored(value = 5, nullable = true) @Nullable String current)
+            implements SqlReference {
+        @Override
+        public Delimiter resolve(NameSource names, Predicate<String> claim) {
+            CompositeDef row = rowType(type, names);
+            if (row == null) {
+                return this;
+            }
+            int position = row.positionOf(number);
+            String text = last
+                    ? IntStream.range(0, row.fields().size())
+                            .filter(i -> row.numberOf(i) >= number)
+                            .mapToObj(i -> i == 0 ? "NULL" : ", NULL")
+                            .collect(Collectors.joining())
+                    : position < 0 ? null : position == 0 ? "" : ", ";
+            return new Delimiter(constructor, type, number, last, text);
+        }
+
+        @Override
+        public String sql() {
+            return Objects.requireNonNull(current);
         }
     }
 

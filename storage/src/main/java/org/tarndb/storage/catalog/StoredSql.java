@@ -93,8 +93,14 @@ public final class StoredSql {
         if (result == null) {
             String[] parts = template.text.split(PLACEHOLDER, -1);
             StringBuilder sql = new StringBuilder(parts[0]);
+            int omitted = -1; // The row constructor whose current value belongs to a dropped field
             for (int i = 1; i < parts.length; i++) {
-                sql.append(template.references.get(i - 1).sql()).append(parts[i]);
+                SqlReference reference = template.references.get(i - 1);
+                if (reference instanceof SqlReference.Delimiter next
+                        && (omitted < 0 || omitted == next.constructor())) {
+                    omitted = next.current() == null ? next.constructor() : -1;
+                }
+                sql.append(omitted < 0 ? reference.sql() + parts[i] : "");
             }
             result = sql.toString();
             text = result;

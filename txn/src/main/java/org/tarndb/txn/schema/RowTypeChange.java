@@ -3,12 +3,14 @@ package org.tarndb.txn.schema;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -19,7 +21,7 @@ import org.tarndb.txn.ddl.JobConflicts;
  * A change to a table, view or composite type, as it affects the users of its row type.
  *
  * <p>Stored values are never rewritten: they lack an added field, and readers skip a dropped one. Stored SQL follows
- * only the names. A change that would need more is rejected.
+ * the names, and its literals and constructors gain and lose fields. A change that would need more is rejected.
  */
 record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject after) {
     /** Locks and returns the users, and checks that they remain valid. Throws FEATURE_NOT_SUPPORTED. */
@@ -38,7 +40,7 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
                 dropped = true;
                 requireUnused(
                         ObjectAddress.column(before, i).inColumnList(),
-                        "has an alias that covers column \"" + old.name() + "\"");
+                        "lists column \"" + old.name() + "\" in an aliased join or beside an aggregate");
             }
             converted |= !column.type().equals(old.type()) || column.typeOid() != old.typeOid();
             if (!column.type().equals(old.type())) {
@@ -46,15 +48,20 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
             }
         }
         boolean added = after.columns().size() > before.columns().size();
-        if (added || dropped || converted) {
-            requireUnused(ObjectAddress.of(before).inRowValue(), "constructs a value of the type");
-        }
+        boolean constrained = false;
         if (added) {
             ColumnDef column = after.columns().get(after.columns().size() - 1);
-            converted = after instanceof TableDef
-                    && (column.effectiveDefault() != null
-                            || (column.scalarDomain() != null
-                                    && Objects.requireNonNull(column.domain()).hasConstraints()));
+            constrained = column.scalarDomain() != null
+                    && Objects.requireNonNull(column.domain()).hasConstraints();
+            converted |= after instanceof TableDef && (column.effectiveDefault() != null || constrained);
+        }
+        if (added || dropped || converted) {
+            boolean follows = !converted && !constrained;
+            requireUnused(ObjectAddress.of(before).inColumnList(), "converts a value to the type");
+            requireUnused(
+                    ObjectAddress.of(before).inRowValue(),
+                    "constructs a value of the type",
+                    user -> !follows || keepsResults(user));
         }
         Set<SchemaObject> users = schema.lockUsersOf(before);
         for (TableDef table : dropped || converted ? embeddingTables(users) : List.<TableDef>of()) {
@@ -107,9 +114,26 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
         }
     }
 
+    /** Returns whether the values of an expression are stored, although they must match a new evaluation. */
+    private boolean keepsResults(ObjectAddress user) {
+        return user.kind() == ObjectKind.INDEX
+                || (user.kind() == ObjectKind.DEFAULT
+                        && schema.latestCatalog().object(user.id()) instanceof TableDef table
+                        && table.columns()
+                                        .get(table.ordinalOfNumber(user.part()))
+                                        .generation()
+                                == ColumnDef.Generation.VIRTUAL);
+    }
+
     private void requireUnused(ObjectAddress address, String use) {
+        requireUnused(address, use, any -> true);
+    }
+
+    private void requireUnused(ObjectAddress address, String use, Predicate<ObjectAddress> counts) {
         Catalog catalog = schema.latestCatalog();
-        List<Dependency> dependents = catalog.dependentsOf(address);
+        List<Dependency> dependents = catalog.dependentsOf(address).stream()
+                .filter(edge -> counts.test(edge.dependent()))
+                .toList();
         if (!dependents.isEmpty()) {
             throw error(catalog.containerOf(dependents.get(0).dependent()).describe() + " " + use)
                     .withHint("Drop the dependent view, default or constraint first, and recreate it afterwards.");

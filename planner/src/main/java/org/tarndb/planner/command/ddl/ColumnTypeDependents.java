@@ -29,7 +29,6 @@ import org.tarndb.parser.ast.expression.UnaryExpression;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
@@ -198,21 +197,14 @@ final class ColumnTypeDependents {
         boolean integer = column.type().kind().isInteger();
         boolean sameOperands = operandType(column.type()).equals(operandType(newType))
                 && Collation.of(column.type()) == Collation.of(newType);
-        boolean[] keeps = {integer || sameOperands};
-        SqlPrinter.rewrite(root, new SqlRewriter() {
-            @Override
-            public Expression expression(Expression node) {
-                boolean sensitive = integer
-                        ? !ignoresIntegerSize(node)
-                        : node instanceof FunctionCall call
-                                && call.name().last().text().startsWith("pg_");
-                if (sensitive && RowExpressionService.columnNames(node).contains(column.name())) {
-                    keeps[0] = false;
-                }
-                return node;
-            }
-        });
-        return keeps[0];
+        return (integer || sameOperands)
+                && SqlPrinter.nodes(root).stream()
+                        .filter(node -> integer
+                                ? !ignoresIntegerSize(node)
+                                : node instanceof FunctionCall call
+                                        && call.name().last().text().startsWith("pg_"))
+                        .noneMatch(
+                                node -> RowExpressionService.columnNames(node).contains(column.name()));
     }
 
     /** Returns whether the operators that accept the values of one type accept those of another in the same way. */

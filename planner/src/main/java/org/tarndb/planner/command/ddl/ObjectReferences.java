@@ -27,6 +27,7 @@ import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
@@ -44,6 +45,7 @@ import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.builtin.OidCasts;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -59,6 +61,7 @@ import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -78,6 +81,7 @@ class ObjectReferences implements SqlRewriter {
     final ResolvedTree tree;
     private final Map<String, SqlReference> markers = new HashMap<>();
     private final Set<Expression> resolved = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final Map<RowConstructor, Integer> constructors = new IdentityHashMap<>();
     final List<ObjectAddress> uses = new ArrayList<>();
 
     /** The table that contains the expression. It is not yet in the catalog during CREATE TABLE. */
@@ -205,15 +209,39 @@ class ObjectReferences implements SqlRewriter {
 
     @Override
     public String string(String text) {
-        SqlType type = tree.literal(text).literalType;
+        ColumnDef field = tree.literal(text).target; // An untyped field of an argument is first read as text.
+        SqlType type = field == null ? tree.literal(text).literalType : field.type();
         if (type == null) {
             return text;
         }
         uses.addAll(TypeDef.addressesOf(type));
         String fixed = Objects.requireNonNullElse(tree.literal(text).fixedText, text);
-        return TypeDef.usedBy(List.of(type)).isEmpty()
+        return type.baseType().kind() != TypeKind.ENUM && type.baseType().compositeDef() == null
                 ? fixed
                 : marker(SqlReference.Constant.of(type, fixed)).text();
+    }
+
+    @Override
+    public String delimiter(RowConstructor row, int index) {
+        SqlType type = tree.of(row).literalType;
+        CompositeDef fields = type == null ? null : type.compositeDef();
+        if (type == null || fields == null) {
+            return SqlRewriter.super.delimiter(row, index);
+        } else if (row.values().stream()
+                .anyMatch(value ->
+                        value instanceof WholeRow || (value instanceof FieldSelection all && all.field() == null))) {
+            uses.add(TypeDef.addressesOf(type).get(0).inColumnList());
+            return SqlRewriter.super.delimiter(row, index);
+        }
+        boolean last = index == row.values().size();
+        int number = fields.numberOf(index);
+        if (!last && tree.of(row).hasNonScalarCall) {
+            uses.add(ObjectAddress.of(ObjectKind.COLUMN, fields.id(), number).inColumnList());
+        }
+        int constructor = constructors.computeIfAbsent(row, unused -> constructors.size());
+        Identifier delimiter = marker(
+                new SqlReference.Delimiter(constructor, fields.id(), number, last, index == 0 || last ? "" : ", "));
+        return (index == 0 ? "ROW(" : "") + delimiter.text() + (last ? ")" : "");
     }
 
     /** Removes the schema of a built-in function, and qualifies the name of any other. */
@@ -301,7 +329,7 @@ class ObjectReferences implements SqlRewriter {
     /** Returns an equivalent expression that names the columns that it takes from a FROM item. */
     Expression expand(Expression node) {
         return node instanceof RowConstructor row
-                ? new RowConstructor(tree.expand(row.values()), row.position())
+                ? tree.share(row, new RowConstructor(tree.expand(row.values()), row.position()))
                 : tree.expand(List.of(node)).get(0);
     }
 
