@@ -145,7 +145,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         return out + (atomic ? "END" : "");
     }
 
-    /** Returns false if PostgreSQL has no form for the SQL. It is then shown as it is stored. */
+    /** Returns false if PostgreSQL has no form for the SQL, such as AS OF. It is then shown as it is stored. */
     private static boolean tryPrint(Runnable printer) {
         try {
             printer.run();

@@ -43,7 +43,6 @@ import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.query.LockClause;
 import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
-import org.tarndb.parser.ast.query.NamedTable.AsOf;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.QueryExpression.CommonTable;
@@ -79,7 +78,6 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.type.SqlType;
 
 /** The printer of queries and column names. */
@@ -1047,11 +1045,6 @@ final class QueryDeparser {
                                     : commonTables.contains(parts.get(1))
                                             ? names.quote(parts.get(0)) + "." + names.quote(parts.get(1))
                                             : names.printRelation(new ObjectName(parts.get(0), parts.get(1))));
-            if (table.asOf() instanceof AsOf.SystemTime time) {
-                out.add(" FOR SYSTEM_TIME AS OF " + StoredSql.withoutIds("(" + SqlPrinter.print(time.time()) + ")"));
-            } else if (table.asOf() instanceof AsOf.AtCsn point) {
-                out.add(" AS OF CSN " + StoredSql.withoutIds("(" + SqlPrinter.print(point.csn()) + ")"));
-            }
         } else if (aliased != null) {
             int size = aliases.size();
             aliases.addAll(Objects.requireNonNull(hidden.get(aliased)));
