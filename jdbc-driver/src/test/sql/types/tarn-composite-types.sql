@@ -17,6 +17,15 @@ CREATE TABLE pairs (n int, p pt GENERATED ALWAYS AS (ROW(n, n)::pt) VIRTUAL);
 ALTER TYPE pt ADD ATTRIBUTE z int;
 --> ERROR 0A000
 DROP TABLE pairs;
+CREATE FUNCTION shown(n int) RETURNS text IMMUTABLE RETURN ROW(n, n)::pt::text;
+CREATE INDEX by_function ON t (shown(id));
+ALTER TYPE pt ADD ATTRIBUTE z int;
+--> ERROR 0A000
+DROP FUNCTION shown CASCADE;
+CREATE INDEX by_constant ON t (id) WHERE p = '(1,1)';
+ALTER TYPE pt DROP ATTRIBUTE y;
+--> ERROR 0A000
+DROP INDEX by_constant;
 CREATE VIEW compared AS SELECT ROW(1, 2) IN (p, ROW(3, 4)) FROM t;
 ALTER TYPE pt ADD ATTRIBUTE z int;
 --> ERROR 0A000

@@ -11,6 +11,7 @@ import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -116,9 +117,15 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
 
     /** Returns whether the values of an expression are stored, although they must match a new evaluation. */
     private boolean keepsResults(ObjectAddress user) {
+        Catalog catalog = schema.latestCatalog();
+        if (catalog.object(user.id()) instanceof RoutineDef routine) {
+            return catalog.tables().stream()
+                    .flatMap(table -> table.filledIndexes().stream())
+                    .anyMatch(index -> index.index().shape().routines(catalog).contains(routine));
+        }
         return user.kind() == ObjectKind.INDEX
                 || (user.kind() == ObjectKind.DEFAULT
-                        && schema.latestCatalog().object(user.id()) instanceof TableDef table
+                        && catalog.object(user.id()) instanceof TableDef table
                         && table.columns()
                                         .get(table.ordinalOfNumber(user.part()))
                                         .generation()
