@@ -196,11 +196,18 @@ w: COMMIT
 
 -- TRUNCATE starts a migration too.
 m: CREATE TABLE t (id int); CREATE TABLE copy (id int)
-m: SET online_ddl = prefer; BEGIN; INSERT INTO copy TABLE t
+m: SET online_ddl = prefer; BEGIN; INSERT INTO copy TABLE t RETURNING id
+--> m: []
 w: INSERT INTO t VALUES (1)
 --> w: 1
 m: TRUNCATE t
 --> m: error 40001
+m: ROLLBACK; BEGIN; INSERT INTO copy TABLE t
+--> m: 1
+w: INSERT INTO t VALUES (2)
+--> w: 1
+m: TRUNCATE t; COMMIT; SELECT count(*) FROM copy
+--> m: [[2]]
 
 -- A DO block in auto-commit mode can read before its first statement.
 m: CREATE TABLE t (id int); CREATE SEQUENCE s; SET online_ddl = prefer
@@ -378,7 +385,7 @@ m: CREATE TABLE t (a int); CREATE TABLE l (a int); CREATE PROCEDURE p() LANGUAGE
 m: CREATE PROCEDURE q() LANGUAGE plpgsql AS 'BEGIN INSERT INTO l VALUES (2);COMMIT;END'
 m: CREATE FUNCTION h() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN CALL p();RETURN new;END'
 m: CREATE TRIGGER h AFTER INSERT ON t FOR EACH ROW EXECUTE FUNCTION h()
-m: SET online_ddl = prefer; BEGIN; CREATE TABLE n AS TABLE l; DROP PROCEDURE q
+m: SET online_ddl = prefer; BEGIN; CREATE TABLE n AS TABLE l LIMIT 9; DROP PROCEDURE q
 m: CREATE OR REPLACE PROCEDURE p() LANGUAGE sql AS 'INSERT INTO n VALUES (1)'
 a: INSERT INTO t VALUES (1)
 --> a waits
@@ -390,7 +397,7 @@ m: COMMIT
 --> a: 1
 --> b: error 40001
 --> c: error 40001
-m: BEGIN; DROP TABLE l; CREATE TABLE l AS TABLE n; DROP TABLE n
+m: BEGIN; DROP TABLE l; CREATE TABLE l AS TABLE n LIMIT 9; DROP TABLE n
 m: CREATE OR REPLACE PROCEDURE p() LANGUAGE sql AS 'INSERT INTO l VALUES (3)'
 a: INSERT INTO t VALUES (1)
 --> a waits
@@ -419,17 +426,17 @@ w: COMMIT
 m: CREATE TABLE t (id int); CREATE TABLE archive (id int); SET online_ddl = prefer
 m: BEGIN; CREATE TABLE IF NOT EXISTS archive (id int); INSERT INTO archive TABLE t
 w: INSERT INTO t VALUES (1)
---> w waits
-m: DELETE FROM t; COMMIT
 --> w: 1
-m: BEGIN; DROP INDEX IF EXISTS missing; TABLE t
+m: DELETE FROM t; COMMIT; TABLE archive
 --> m: [[1]]
+m: BEGIN; DROP INDEX IF EXISTS missing; TABLE t
+--> m: []
 w: INSERT INTO t VALUES (2)
 --> w waits
 m: COMMIT
 --> w: 1
 m: BEGIN; DO $$BEGIN CREATE TABLE archive (id int);EXCEPTION WHEN duplicate_table THEN NULL;END$$; SELECT count(*) FROM t
---> m: [[2]]
+--> m: [[1]]
 w: INSERT INTO t VALUES (3)
 --> w waits
 m: COMMIT
@@ -532,7 +539,7 @@ m: BEGIN; ALTER TABLE t ADD c int
 n: BEGIN; UPDATE t SET b = 1; ALTER TABLE t ALTER b SET NOT NULL
 --> n waits
 m: COMMIT
---> n: error 40001
+--> n: 0
 
 -- The size of a table is a read of its rows.
 m: CREATE TABLE t (a int); SET online_ddl = prefer; BEGIN

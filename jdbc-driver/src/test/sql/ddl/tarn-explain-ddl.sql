@@ -42,10 +42,10 @@ EXPLAIN REINDEX TABLE p /* ORDER BY */;
 -->   Writers: wait from the cut-over until the transaction ends
 EXPLAIN ALTER TABLE t DROP CONSTRAINT t_pkey /* ORDER BY */;
 --> ALTER TABLE
--->   Method: rejected
--->   Reason: The rows of a table that loses its primary key need new row IDs.
-ALTER TABLE t DROP CONSTRAINT t_pkey;
---> ERROR 0A000
+-->   Method: online
+-->   Work: apply "t_pkey" by rewriting table "t"  rows=0
+-->   Lock: ACCESS EXCLUSIVE on table "t" at the cut-over
+-->   Writers: wait from the cut-over until the transaction ends
 BEGIN;
 ALTER TABLE t ALTER a SET NOT NULL ONLINE;
 --> ERROR 25001

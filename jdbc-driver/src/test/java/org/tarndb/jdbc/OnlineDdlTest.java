@@ -179,20 +179,15 @@ class OnlineDdlTest {
                 "LOCK TABLE t; CREATE INDEX ON t (b)",
                 "LOCK TABLE p IN SHARE MODE; CREATE INDEX ON t (b)",
                 "DELETE FROM t WHERE id = 1; ALTER TABLE t ALTER a SET NOT NULL",
-                "ALTER TABLE t ADD n int; DELETE FROM t WHERE id = 1; CREATE INDEX ON p (id)",
+                "ALTER TABLE t ADD n int; DELETE FROM t WHERE id = 1 RETURNING id; CREATE INDEX ON p (id)",
                 "ALTER TABLE p ADD n int; SELECT 1 FROM p WHERE id = 1; ALTER TABLE t VALIDATE CONSTRAINT later",
                 "UPDATE t SET a = 2 WHERE a = 1; ALTER TABLE t ALTER a SET NOT NULL",
-                "SELECT 1; ALTER DOMAIN d ADD CHECK (VALUE > 0)",
-                "SELECT 1; ALTER DOMAIN d SET NOT NULL",
-                "ALTER DOMAIN d ADD CONSTRAINT c CHECK (VALUE > 0) NOT VALID; ALTER DOMAIN d VALIDATE CONSTRAINT c",
-                "INSERT INTO p VALUES (0); ALTER TABLE t ADD FOREIGN KEY (a) REFERENCES p",
-                "CREATE TABLE n (id int PRIMARY KEY); ALTER TABLE t ADD FOREIGN KEY (a) REFERENCES n",
                 "SELECT 1; REINDEX TABLE t",
                 "TRUNCATE p CASCADE; REINDEX TABLE t",
-                "ALTER TABLE t ADD n int; UPDATE t SET n = a",
-                "ALTER TABLE t ADD n int; DO $$BEGIN UPDATE t SET n = a WHERE b > ''::text || n; END$$",
+                "ALTER TABLE t ADD n int; UPDATE t SET n = (SELECT max(a) FROM t)",
+                "ALTER TABLE t ADD n int; DO $$BEGIN UPDATE t SET n = a WHERE b > ''::text || n; IF FOUND THEN END IF; END$$",
                 "ALTER TABLE t ADD n int; SELECT sum(a) FROM t",
-                "ALTER TABLE t RENAME TO old; CREATE TABLE t AS TABLE old",
+                "ALTER TABLE t RENAME TO old; CREATE TABLE t AS SELECT sum(a) FROM old",
                 "ALTER TABLE t ADD n int; COPY t TO STDOUT",
                 "ALTER TABLE t ADD n int; EXPLAIN ANALYZE DELETE FROM t"
             })
@@ -213,8 +208,12 @@ class OnlineDdlTest {
                 "SELECT current_schema(), count(*) FROM pg_class",
                 "SELECT reltuples FROM pg_class WHERE relname = 't'",
                 "SHOW search_path; SET lock_timeout = 0; SAVEPOINT s; RELEASE s",
-                "CREATE TABLE n (a int); INSERT INTO n SELECT id FROM p; CREATE INDEX ON n (a); REINDEX TABLE n",
-                "CREATE TABLE n AS TABLE p; EXPLAIN ANALYZE DELETE FROM n",
+                "CREATE TABLE n (a int); INSERT INTO n SELECT id FROM p; CREATE INDEX ON n (a); ANALYZE n",
+                "CREATE TABLE n AS TABLE p; EXPLAIN DELETE FROM n",
+                "CREATE TABLE n (t int REFERENCES t); INSERT INTO n VALUES (1)",
+                "CREATE TABLE n AS SELECT a FROM t WHERE id = 1",
+                "INSERT INTO t (a) VALUES (1.5); DELETE FROM t WHERE id = 2; ANALYZE t",
+                "ALTER DOMAIN d ADD CONSTRAINT c CHECK (VALUE > 0) NOT VALID; ALTER DOMAIN d VALIDATE CONSTRAINT c",
                 "CREATE TEMP TABLE n (a int); INSERT INTO n VALUES (1); ALTER TABLE n ALTER a TYPE text",
                 "CREATE VIEW v AS SELECT b FROM t JOIN p USING (id) WHERE a = 1; GRANT SELECT ON t TO PUBLIC",
                 "EXPLAIN SELECT * FROM t JOIN p USING (id) WHERE a > 5",
@@ -238,16 +237,16 @@ class OnlineDdlTest {
             strings = {
                 "SELECT setval('t_id_seq', (SELECT max(id) FROM t))",
                 "SELECT 1 FROM p WHERE id = (SELECT parent FROM t WHERE id = 1)",
-                "INSERT INTO t (a) VALUES (1.5)",
-                "DELETE FROM p WHERE id = 1",
-                "CREATE TABLE n (t int REFERENCES t); INSERT INTO n VALUES (1)",
+                "INSERT INTO t (a) VALUES (1.5) RETURNING id",
+                "DELETE FROM p WHERE id = 1 RETURNING id",
+                "CREATE TABLE n (t int REFERENCES t); INSERT INTO n VALUES (1); TABLE n LIMIT 1",
                 "CREATE VIEW v AS TABLE t; SELECT a FROM v WHERE id = 1",
                 "DECLARE c CURSOR FOR SELECT a FROM t WHERE id < 5; FETCH c",
-                "CREATE TABLE n AS SELECT a FROM t WHERE id = 1",
+                "CREATE TABLE n AS SELECT a FROM t WHERE id < 5 LIMIT 1",
                 "EXECUTE earlier"
             })
     void statementThatUsesAlteredTableCutsOver(String statements) throws SQLException {
-        run(migration, "PREPARE earlier AS DELETE FROM t WHERE id = 2");
+        run(migration, "PREPARE earlier AS DELETE FROM t WHERE id = 2 RETURNING id");
         run(migration, "SET online_ddl = require; BEGIN; ALTER TABLE t ALTER a TYPE numeric USING a + 0.5");
         run(writer, "UPDATE t SET a = 7 WHERE id = 1");
         execute(statements);
@@ -273,6 +272,7 @@ class OnlineDdlTest {
                 CREATE TABLE big (id int PRIMARY KEY, parent int REFERENCES p ON DELETE CASCADE);
                 INSERT INTO big SELECT generate_series(1, 10001), 1""");
         run(migration, "SET online_ddl = require; BEGIN; ALTER TABLE big ADD z int; SAVEPOINT s");
+        execute("SELECT z FROM big WHERE id = 1"); // The read causes the cut-over.
         String message = assertState("0A000", () -> execute(statements)).getMessage();
         assertTrue(String.valueOf(message).startsWith("statement would block writers"), message);
 

@@ -428,7 +428,7 @@ public final class RowWriter {
     public LockedRow lockRow(TableDef planned, byte[] key, byte[] row, LockMode mode, LockWait wait) {
         TableDef table = lockTable(planned);
         int lockCount = transaction.owner().heldCount();
-        if (!statement.lockRow(table, LockKey.row(table.id(), key), mode, wait)) {
+        if (transaction.skipsRow(key) || !statement.lockRow(table, LockKey.row(table.id(), key), mode, wait)) {
             return new LockedRow(key, null);
         }
         byte[] own = transaction.ownRow(table.id(), key);
@@ -682,7 +682,7 @@ public final class RowWriter {
     }
 
     private boolean hasForeignKeys(TableDef table) {
-        return ForeignKeyEnforcer.appliesTo(statement.catalog(), table);
+        return ForeignKeyEnforcer.appliesTo(statement.catalog(), table) && !transaction.isInSandbox();
     }
 
     private ForeignKeyEnforcer foreignKeys() {

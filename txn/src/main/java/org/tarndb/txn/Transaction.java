@@ -21,6 +21,8 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.activity.SessionActivity;
+import org.tarndb.txn.backfill.Backfills;
+import org.tarndb.txn.backfill.DataStatement;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.commit.PendingCommit;
@@ -36,6 +38,7 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.schema.OnlineChanges;
 import org.tarndb.txn.statement.ConstraintModes;
+import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RowTracker;
@@ -64,6 +67,7 @@ public final class Transaction {
     private final Pin pin;
     private Durability durability = Durability.DEFAULT;
 
+    private long savepointUses;
     private boolean registered;
     private boolean journalsOutcome;
     private boolean writing;
@@ -277,9 +281,81 @@ public final class Transaction {
         });
     }
 
+    /**
+     * Executes a data statement without excluding writers, which makes the transaction a migration. The result stays
+     * private, and {@link #cutOver} repairs it to include the rows that have been written meanwhile.
+     *
+     * @param mustNotBlock whether the cut-over fails instead of recomputing a table while writers wait
+     * @param planner plans the statement, and may first create its target
+     * @return the number of rows that the statement affects at present
+     * @throws BlockingRequiredException if the statement needs its locks at once
+     */
+    public long executeBackfill(
+            String description, Cancellation cancellation, boolean mustNotBlock, StatementBody<DataStatement> planner) {
+        setOnlineDdl(true);
+        Backfills backfills = online().backfills();
+        backfills.setMustNotBlock(mustNotBlock);
+        return execute(description, cancellation, scope -> {
+            RunningStatement statement = scope.statement();
+            DdlRecorder recorder = statement.record(false);
+            DataStatement data = planner.run(scope);
+            long[] count = {0};
+            state.migration().runDdl(statement, () -> {
+                state.migration().beforeLock(cancellation);
+                count[0] = backfills.run(statement, recorder, data);
+            });
+            return count[0];
+        });
+    }
+
+    /** Returns why {@link #executeBackfill} would need its locks at once, or null. Takes no lock and reads no rows. */
+    public @Nullable String explainBackfill(
+            String description, Cancellation cancellation, StatementBody<DataStatement> planner) {
+        return explain(
+                        description,
+                        cancellation,
+                        false,
+                        false,
+                        scope -> online().backfills()
+                                .run(
+                                        scope.statement(),
+                                        Objects.requireNonNull(scope.statement().recorder()),
+                                        planner.run(scope)))
+                .blockingReason();
+    }
+
+    /** Makes the transaction a migration. Fails like {@link #execute}. */
+    public void startMigration(Cancellation cancellation) {
+        setOnlineDdl(true);
+        try {
+            state.migration().beforeLock(cancellation);
+        } catch (TarnException e) {
+            throw rollBackIfFatal(e);
+        }
+    }
+
+    /** Returns a number that grows with each effect that a rollback does not undo, other than gaps in sequences. */
+    public long lastingEffects() {
+        return state.lastingSideEffects();
+    }
+
+    /** Returns whether the running statement belongs to a stage, and works on private tables. */
+    public boolean isInSandbox() {
+        return state.isInSandbox();
+    }
+
+    public boolean hasStages() {
+        return !state.deferred().stages().isEmpty();
+    }
+
+    /** Returns a number that changes whenever the transaction reads a table, writes, or uses a savepoint. */
+    public long progress() {
+        return state.migration().opens() + state.statementNumber() + savepointUses;
+    }
+
     /** Sets whether DDL on a shared object makes the transaction a {@linkplain MigrationGuard migration}. */
     public void setOnlineDdl(boolean enabled) {
-        state.migration().setEnabled(enabled, OnlineChanges::cutOver);
+        state.migration().setEnabled(enabled, statement -> online().cutOver(statement));
     }
 
     public MigrationGuard migration() {
@@ -342,13 +418,19 @@ public final class Transaction {
      * Returns the plan of a DDL statement, without waiting for locks or reading rows. The transaction may be read-only.
      *
      * @param plansJobs whether to find out if jobs can read the rows
+     * @param provisional whether stages may read them instead, as in {@link #executeProvisional}
      */
-    public DdlPlan explain(String description, Cancellation cancellation, boolean plansJobs, StatementBody<?> ddl) {
+    public DdlPlan explain(
+            String description,
+            Cancellation cancellation,
+            boolean plansJobs,
+            boolean provisional,
+            StatementBody<?> ddl) {
         register();
         return run(
                 description,
                 cancellation,
-                scope -> online().explain(scope.statement(), plansJobs, () -> ddl.run(scope)));
+                scope -> online().explain(scope.statement(), plansJobs, provisional, () -> ddl.run(scope)));
     }
 
     /** Returns the IDs of the tables, views, sequences and types whose writers the transaction excludes. */
@@ -382,7 +464,7 @@ public final class Transaction {
     public void cutOver(Cancellation cancellation) {
         if (!state.deferred().isEmpty()) {
             execute("the cut-over of its schema changes", cancellation, scope -> {
-                OnlineChanges.cutOver(scope.statement());
+                online().cutOver(scope.statement());
                 return true;
             });
         }
@@ -396,9 +478,15 @@ public final class Transaction {
     }
 
     private void removeUndoneJobs() {
+        if (state.isInSandbox()) {
+            return;
+        }
         state.migration().onUndo();
         if (online != null) {
             online.removeUndone();
+            if (!active) {
+                online.backfills().close();
+            }
         }
     }
 
@@ -613,6 +701,7 @@ public final class Transaction {
     /** Sets a savepoint. One that a running statement sets is valid only until that statement writes again or ends. */
     public Savepoint savepoint() {
         suspendOuterStatement();
+        savepointUses++;
         return new Savepoint(this, state.mark(), state.owner().heldCount());
     }
 
@@ -623,6 +712,7 @@ public final class Transaction {
             throw new TarnException(
                     ErrorCode.INVALID_SAVEPOINT, "savepoint belongs to another transaction or statement");
         }
+        savepointUses++;
         state.restore(savepoint.mark());
         removeUndoneJobs();
         state.releaseLocksAfter(savepoint.lockCount());
@@ -826,6 +916,7 @@ public final class Transaction {
             state.decideNotifications(false);
             removeUndoneJobs(); // Other DDL would otherwise get the locks and still find the jobs.
             end();
+            removeUndoneJobs();
             pin.close();
             state.releaseMemory();
             count(context.aborts);

@@ -1,7 +1,6 @@
 package org.tarndb.txn;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -612,14 +611,8 @@ class CutOverTest {
     }
 
     @Test
-    void needsBlockingFormForWrittenTableOrLostKey() {
+    void needsBlockingFormForWrittenTable() {
         Transaction migration = db.begin();
-        assertNotNull(provisionally(
-                        migration,
-                        schema -> schema.alterTable(
-                                db.table(), new TableAlteration.ChangePrimaryKey(List.of(), "T_PKEY")))
-                .failure(BlockingRequiredException.class));
-        assertFalse(migration.hasChanges());
         submit(() -> insert(migration, 5, 5L)).result();
         assertNotNull(provisionally(migration, Alteration.DIVIDE_B::apply).failure(BlockingRequiredException.class));
         submit(migration::commit).result();

@@ -27,6 +27,7 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.memory.MemoryAccount;
 import org.tarndb.txn.memory.QueryMemory;
+import org.tarndb.txn.schema.OnlineDdl;
 
 /**
  * The plan for EXPLAIN, which returns one row per line of plan text. It accepts the parameters of the explained
@@ -77,6 +78,8 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name)
             lines.addAll(ddl.explain(session, options.costs()));
         } else if (explained instanceof CreateTableAsPlan copy) {
             lines.add(copy.explainWriters(session));
+        } else if (explained instanceof DmlPlan && session.onlineDdl() != OnlineDdl.OFF) {
+            lines.add(session.explainWriters(options.statement()));
         }
         return lines;
     }

@@ -29,6 +29,7 @@ public final class SessionRowEvaluator implements RowEvaluator {
     private final TableChecks.Cache checks;
     private final BooleanSupplier inReplicaRole;
     private final TriggerEvaluator triggers;
+    private final Supplier<Settings> settings;
     private final Function<Boolean, IndexEvaluator> indexes;
     private final Supplier<? extends EvaluationContext> context;
     /** The assembler of the table that a referential action last updated. */
@@ -46,12 +47,19 @@ public final class SessionRowEvaluator implements RowEvaluator {
             Supplier<? extends EvaluationContext> context,
             BooleanSupplier inReplicaRole,
             TriggerEvaluator triggers,
-            Function<Boolean, IndexEvaluator> indexes) {
+            Function<Boolean, IndexEvaluator> indexes,
+            Supplier<Settings> settings) {
+        this.settings = settings;
         this.indexes = indexes;
         this.checks = checks;
         this.context = context;
         this.inReplicaRole = inReplicaRole;
         this.triggers = triggers;
+    }
+
+    @Override
+    public Settings captureSettings() {
+        return settings.get();
     }
 
     @Override

@@ -155,5 +155,8 @@ public interface NestedStatements {
 
         /** Reads the remaining rows of the running loops, which outlast the transaction. */
         void beforeTransactionEnd();
+
+        /** Returns whether the routine may act on the number of rows that one of its statements has changed. */
+        boolean readsRowCount();
     }
 }

@@ -73,7 +73,7 @@ final class DefaultQueryPlanner implements QueryPlanner {
         compilation().with(with);
     }
 
-    private QueryCompilation compilation() {
+    QueryCompilation compilation() {
         if (compilation == null) {
             compilation = compilations.get();
         }

@@ -71,6 +71,11 @@ public final class QueryPlanners {
                 useFastPath);
     }
 
+    /** Returns the part of a new planner that represents every query in relational algebra. */
+    public static QueryCompilation withoutFastPath(QueryPlanner planner) {
+        return ((DefaultQueryPlanner) planner).compilation();
+    }
+
     public InformationSchema systemViews() {
         InformationSchema views = systemViews;
         if (views == null) {

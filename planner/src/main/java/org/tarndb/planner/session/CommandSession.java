@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.JobProgress;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.command.ddl.DdlCommand;
@@ -198,9 +199,14 @@ final class CommandSession implements SessionControl {
 
     @Override
     public DdlPlan explain(boolean plansJobs, boolean alone, Consumer<StatementScope> ddl) {
-        TransactionCall<Boolean, DdlPlan> explain =
-                (transaction, sql, cancellation, attempt) -> transaction.explain(sql, cancellation, plansJobs, attempt);
+        TransactionCall<Boolean, DdlPlan> explain = (transaction, sql, cancellation, attempt) ->
+                transaction.explain(sql, cancellation, plansJobs, plansJobs && !alone, attempt);
         return session.executor().inTransaction(null, alone, description(), cancellation(), authorized(ddl), explain);
+    }
+
+    @Override
+    public String explainWriters(Statement write) {
+        return session.executor().backfills().explainWriters(write, prepared, context());
     }
 
     @Override

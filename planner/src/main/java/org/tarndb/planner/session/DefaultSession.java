@@ -123,7 +123,8 @@ public final class DefaultSession implements Session {
                         () -> executor().currentContext(),
                         () -> settings().isReplica(),
                         triggers,
-                        indexes::evaluator),
+                        indexes::evaluator,
+                        () -> executor().backfills().captureSettings()),
                 this::runDeferredWork,
                 () -> afterTransaction(false));
         this.settings = new SessionSettings(

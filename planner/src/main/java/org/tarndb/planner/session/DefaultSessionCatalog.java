@@ -72,6 +72,16 @@ final class DefaultSessionCatalog implements SessionCatalog {
         return session.transaction().latestCatalog();
     }
 
+    /** Returns an action that restores the results of {@code currval} and {@code lastval}. */
+    Runnable saveCurrentValues() {
+        Map<Long, Long> values = Map.copyOf(currentValues);
+        long sequenceId = lastSequenceId;
+        return () -> {
+            currentValues.putAll(values);
+            lastSequenceId = sequenceId;
+        };
+    }
+
     /** Forgets the results of {@code currval} and {@code lastval}. */
     void discardSequenceValues() {
         currentValues.clear();

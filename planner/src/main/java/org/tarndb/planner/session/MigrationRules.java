@@ -1,6 +1,7 @@
 package org.tarndb.planner.session;
 
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Analyze;
@@ -17,6 +18,7 @@ import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.schema.OnlineDdl;
@@ -85,28 +87,43 @@ final class MigrationRules {
     /** Opens the tables that a statement reads, unless it would scan all of one whose writers must not wait. */
     void openTables(PlannedStatement planned, Cancellation cancellation) {
         Transaction transaction = session.current();
-        if (required) {
-            Set<Long> blocked = new HashSet<>(session.blockedTableIds());
-            blocked.addAll(transaction.deferredObjectIds());
-            rejectScans(planned.plan().operators(), blocked, false);
+        TableDef scanned = required ? findBlockedScan(planned) : null;
+        if (scanned != null) {
+            throw DdlCommand.wouldBlock(
+                    "It scans " + scanned.describe() + " after a schema change in the same transaction.");
         }
         session.openDefinitions(planned, false, cancellation);
+        if (transaction.hasStages()
+                && SessionBackfills.relatedTableIds(planned).anyMatch(transaction.deferredObjectIds()::contains)) {
+            transaction.cutOver(cancellation);
+        }
         planned.sizes().forEach(size -> transaction.open(size.table(), cancellation));
     }
 
+    /** Returns a table that a statement scans completely while its writers wait, or null. */
+    @Nullable
+    TableDef findBlockedScan(PlannedStatement planned) {
+        Set<Long> blocked = new HashSet<>(session.blockedTableIds());
+        blocked.addAll(session.current().deferredObjectIds());
+        return findScan(planned.plan().operators(), blocked, false);
+    }
+
     /** @param limited whether a LIMIT stops reading the node's rows early */
-    private static void rejectScans(@Nullable Plan node, Set<Long> blockedIds, boolean limited) {
+    private static @Nullable TableDef findScan(@Nullable Plan node, Set<Long> tableIds, boolean limited) {
         if (node instanceof TableScan scan) {
-            if (scan.bounds().isAll()
-                    && blockedIds.contains(scan.table().id())
-                    && !(limited && scan.filter() == null)) {
-                throw DdlCommand.wouldBlock(
-                        "It scans " + scan.table().describe() + " after a schema change in the same transaction.");
-            }
-        } else if (node != null && !(node instanceof AsOf)) {
-            boolean stops = node instanceof Limit limit ? limit.fetch() != null : limited && node instanceof Project;
-            node.inputs().forEach(input -> rejectScans(input, blockedIds, stops));
+            return scan.bounds().isAll() && tableIds.contains(scan.table().id()) && !(limited && scan.filter() == null)
+                    ? scan.table()
+                    : null;
         }
+        if (node == null || node instanceof AsOf) {
+            return null;
+        }
+        boolean stops = node instanceof Limit limit ? limit.fetch() != null : limited && node instanceof Project;
+        return node.inputs().stream()
+                .map(input -> findScan(input, tableIds, stops))
+                .filter(Objects::nonNull)
+                .findFirst()
+                .orElse(null);
     }
 
     /** Throws if a writer waits for a table that the migration has read, while a job runs. */
@@ -120,14 +137,20 @@ final class MigrationRules {
         return writeListener;
     }
 
+    /** Returns whether rows count toward the limits. The rounds of a backfill have limits of their own. */
+    private boolean countsRows() {
+        Transaction transaction = required ? session.writing() : null;
+        return required && (transaction == null || !transaction.isInSandbox());
+    }
+
     void onRead(int rows) {
-        if (required) {
+        if (countsRows()) {
             read = check(read + rows, "reads");
         }
     }
 
     private void onWrite() {
-        if (required) {
+        if (countsRows()) {
             written = check(written + 1, "writes");
         }
     }

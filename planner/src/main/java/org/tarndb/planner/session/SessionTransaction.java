@@ -23,6 +23,7 @@ import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.command.ddl.TableCommands;
+import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.Catalog;
@@ -40,6 +41,7 @@ import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.activity.SessionActivity;
+import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
@@ -248,6 +250,9 @@ final class SessionTransaction {
         beginUnit(CommitUnit.SCRIPT);
         try {
             deferredWork.accept(cancellation);
+            if (open != null && open.hasStages()) {
+                open.cutOver(cancellation); // Its repairs run statements in this session.
+            }
         } catch (RuntimeException | Error e) {
             rollback();
             throw e;
@@ -780,6 +785,14 @@ final class SessionTransaction {
     /** Rejects a nested statement that would see the incomplete rows of a table that its caller is rewriting. */
     void requireNoRewrite(PlannedStatement statement) {
         Transaction transaction = writing();
+        if (transaction != null
+                && transaction.isInSandbox()
+                && (statement.plan() instanceof CommandPlan
+                        || !statement.sizes().isEmpty()
+                        || !statement.sources().isEmpty()
+                        || !statement.targets().isEmpty())) {
+            throw new BlockingRequiredException("A function or trigger uses a table or runs a command.");
+        }
         TableDef table = transaction == null ? null : transaction.rewrittenTable();
         if (table != null && statement.usesTable(table.id())) {
             throw new TarnException(

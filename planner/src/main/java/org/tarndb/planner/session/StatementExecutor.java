@@ -27,6 +27,8 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.command.CallPlan;
+import org.tarndb.planner.command.ddl.CreateTableAsPlan;
+import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.statement.CommandPlan;
@@ -120,6 +122,9 @@ final class StatementExecutor {
     private final ExternalAccess access;
     private final ExternalAccess readOnlyAccess;
     private final StatementContext.Host host;
+
+    /** Created when the session first runs a statement under {@code online_ddl}. */
+    private @Nullable SessionBackfills backfills;
 
     // The client's options for its next statements.
     final StatementContext.CopyStreams copyStreams = new StatementContext.CopyStreams();
@@ -223,7 +228,9 @@ final class StatementExecutor {
                     outcome = command(prepared, context);
                 } else {
                     StatementBody<Result> body = writeBody(prepared, context, mode, limit);
-                    outcome = inTransaction(prepared, false, prepared.sql(), cancellation, body, Transaction::execute);
+                    outcome = mayBeStage(plan)
+                            ? backfills().write(prepared, context, () -> write(prepared, context, body))
+                            : write(prepared, context, body);
                 }
                 if (prepared.planned().plan() instanceof ExportPlan export) {
                     try (Rows rows = Objects.requireNonNull(outcome.rows())) {
@@ -404,13 +411,42 @@ final class StatementExecutor {
                 && (statement instanceof DoBlock || statement instanceof CallProcedure)) {
             transaction.beginNested(context); // The reads before its first DDL must belong to the transaction.
         }
+        if (!mayBeStage(plan)) {
+            openTables(prepared, context);
+        }
+        return plan;
+    }
+
+    private boolean mayBeStage(StatementPlan plan) {
+        return settings.onlineDdl() != OnlineDdl.OFF && (plan instanceof DmlPlan || plan instanceof CreateTableAsPlan);
+    }
+
+    SessionBackfills backfills() {
+        if (backfills == null) {
+            backfills = new SessionBackfills(session, this);
+        }
+        return backfills;
+    }
+
+    /** Takes the locks that a migration needs to run a statement in its ordinary form. */
+    void openTables(DefaultPreparedSql prepared, StatementContext context) {
+        MigrationRules rules = transaction.migrationRules();
         if (rules.appliesTo(prepared)) {
             try (Pin pin = engine.database().stores().pin()) {
                 preparer.revalidate(prepared, transaction.view(), context);
                 rules.openTables(prepared.planned(), context.cancellation());
             }
         }
-        return plan;
+    }
+
+    /** Returns whether a running routine can act on the error or the row count of the running statement. */
+    boolean dependsOnOutcome() {
+        return subtransactions > 0
+                || (!activations.isEmpty() && activations.peek().readsRowCount());
+    }
+
+    private Result write(DefaultPreparedSql prepared, StatementContext context, StatementBody<Result> body) {
+        return inTransaction(prepared, false, prepared.sql(), context.cancellation(), body, Transaction::execute);
     }
 
     private static TarnException notReadOnly(DefaultPreparedSql prepared) {
@@ -460,8 +496,7 @@ final class StatementExecutor {
     private Result query(DefaultPreparedSql prepared, ReadView view, StatementContext context, Mode mode, long limit) {
         if (!(preparer.currentPlan(prepared, view, context) instanceof QueryPlan plan)) {
             // A view has been replaced with one that locks rows.
-            StatementBody<Result> body = writeBody(prepared, context, mode, limit);
-            return inTransaction(prepared, false, prepared.sql(), context.cancellation(), body, Transaction::execute);
+            return write(prepared, context, writeBody(prepared, context, mode, limit));
         }
         context.cancellation().throwIfCancelled(); // The cancel may have arrived during planning.
         context.setView(view);
@@ -557,6 +592,15 @@ final class StatementExecutor {
         try (Pin pin = engine.database().stores().pin()) {
             plan = (CommandPlan) preparer.currentPlan(prepared, preparer.planningView(prepared.parsed()), context);
         }
+        if (plan instanceof CreateTableAsPlan copy && mayBeStage(plan)) {
+            Result staged = backfills().createTableAs(prepared, context, copy);
+            if (staged != null) {
+                return staged;
+            }
+            openTables(prepared, context);
+        } else if (backfills != null && plan instanceof DdlCommand && settings.onlineDdl() != OnlineDdl.OFF) {
+            backfills.stageRecentWrites(context);
+        }
         return plan.execute(new CommandSession(session, prepared, context));
     }
 
@@ -617,12 +661,16 @@ final class StatementExecutor {
 
     /** Runs an action that may call routines as a statement of the open transaction. */
     void runInternal(String description, Cancellation parent, Consumer<StatementScope> action) {
+        runInternal(description, parent, new Parameters(0), action);
+    }
+
+    void runInternal(String description, Cancellation parent, Parameters parameters, Consumer<StatementScope> action) {
         // A routine can loop forever, even in a commit that is not a statement and so has no cancellation or timeout.
         Cancellation cancellation = session.newCancellation();
         long limitNanos = running == null ? limitNanos(0) : 0;
         StatementContext outer = running;
         Phase before = phase;
-        StatementContext context = newContext(new Parameters(0), cancellation);
+        StatementContext context = newContext(parameters, cancellation);
         context.enter(outer, false);
         running = context;
         phase = before == Phase.IDLE ? Phase.ATOMIC : before;

@@ -246,12 +246,16 @@ final class MigrationSchedule {
             windows.entrySet()
                     .removeIf(open -> open.getValue()[0] <= position
                             && position <= open.getValue()[1]
-                            && probe(connection, open.getKey()).equals(open.getKey().outcomes));
+                            && comparable(open.getKey(), probe(connection, open.getKey()))
+                                    .equals(comparable(open.getKey(), open.getKey().outcomes)));
             if (i < prepared.size()
                     && prepared.get(i).failure.isEmpty()
                     && !prepared.get(i).statements.isEmpty()) {
                 Attempt commit = prepared.get(i);
-                assertEquals(replay(connection, commit, "COMMIT"), commit.outcomes, commit::toString);
+                assertEquals(
+                        comparable(commit, replay(connection, commit, "COMMIT")),
+                        comparable(commit, commit.outcomes),
+                        commit::toString);
             }
         }
         assertEquals(workload.contents(connection), contents);
@@ -263,6 +267,15 @@ final class MigrationSchedule {
         assertEquals(serial.keySet(), actual.keySet());
         serial.forEach((name, value) -> assertTrue(
                 actual.getOrDefault(name, 0L) >= value, () -> "sequences " + actual + " are behind " + serial));
+    }
+
+    /** Removes the update counts of a migration, which may come from an earlier state (invariant M2). */
+    private List<String> comparable(Attempt attempt, List<String> outcomes) {
+        boolean isMigration = !onlineDdl.equals("off")
+                && attempt.statements.stream().anyMatch(sql -> sql.matches("(?s)(ALTER|CREATE|DO|DROP|TRUNCATE) .*"));
+        return outcomes.stream()
+                .map(outcome -> isMigration && outcome.matches("\\d+") ? "count" : outcome)
+                .toList();
     }
 
     private static Map<String, Long> positions(String outcome) {

@@ -123,6 +123,33 @@ public final class Catalog implements NameSource {
         return all;
     }
 
+    /**
+     * Returns the tables that hold the rows of unfinished backfills. They are stored like other tables, but are not
+     * schema objects.
+     */
+    public List<TableDef> shadows() {
+        return graph.shadows().values();
+    }
+
+    /** Returns a copy with a shadow table added. {@link #withoutObject} removes it. */
+    public Catalog withShadow(TableDef table) {
+        return new Catalog(
+                schemas,
+                graph.withShadow(table),
+                Math.max(lastObjectId, table.id()),
+                properties,
+                publications,
+                comments,
+                access);
+    }
+
+    /** Returns the {@link #tables} followed by the {@link #shadows}. */
+    public Collection<TableDef> storedTables() {
+        return graph.shadows().isEmpty()
+                ? tables()
+                : Stream.concat(tables().stream(), shadows().stream()).toList();
+    }
+
     /** Returns the IDs of the objects that another catalog lacks or may define differently. Skips what both share. */
     public List<Long> idsNotSharedWith(Catalog other) {
         return graph.outlines().idsNotIn(other.graph.outlines());
@@ -137,8 +164,9 @@ public final class Catalog implements NameSource {
         return !graph.deferring().isEmpty();
     }
 
+    /** Returns the table or {@linkplain #shadows shadow table} with an ID, or null. */
     public @Nullable TableDef table(long id) {
-        return object(id) instanceof TableDef table ? table : null;
+        return object(id) instanceof TableDef table ? table : graph.shadows().get(id);
     }
 
     public @Nullable TableDef table(ObjectName name) {

@@ -23,7 +23,8 @@ public final class CatalogCodec {
             @Stored(6) Map<ObjectAddress, String> comments,
             @Stored(7) AccessControl access,
             @Stored(8) List<Long> schemaIds,
-            @Stored(9) Map<Long, List<String>> arrayNames)
+            @Stored(9) Map<Long, List<String>> arrayNames,
+            @Stored(10) List<TableDef> shadows)
             implements Supplier<Catalog> {
         StoredCatalog(Catalog catalog) {
             this(
@@ -35,7 +36,8 @@ public final class CatalogCodec {
                     catalog.comments(),
                     catalog.access(),
                     catalog.schemas().stream().map(catalog::schemaId).toList(),
-                    catalog.irregularArrayNames());
+                    catalog.irregularArrayNames(),
+                    catalog.shadows());
         }
 
         @Override
@@ -46,14 +48,12 @@ public final class CatalogCodec {
             }
             SortedMap<String, PublicationDef> byName = new TreeMap<>();
             publications.forEach(publication -> byName.put(publication.name(), publication));
+            ObjectGraph graph = ObjectGraph.of(objects, arrayNames);
+            for (TableDef shadow : shadows) {
+                graph = graph.withShadow(shadow);
+            }
             return new Catalog(
-                    ids,
-                    ObjectGraph.of(objects, arrayNames),
-                    lastObjectId,
-                    new TreeMap<>(properties),
-                    byName,
-                    AddressMap.of(comments),
-                    access);
+                    ids, graph, lastObjectId, new TreeMap<>(properties), byName, AddressMap.of(comments), access);
         }
     }
 

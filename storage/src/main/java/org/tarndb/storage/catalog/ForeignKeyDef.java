@@ -77,6 +77,11 @@ public record ForeignKeyDef(
         return onDeleteParts.stream().map(columns::get).toList();
     }
 
+    /** Returns the ordinals of the columns that ON DELETE SET NULL or SET DEFAULT assigns. */
+    public List<Integer> assignedOnDelete() {
+        return onDeleteParts.isEmpty() ? columns : onDeleteColumns();
+    }
+
     /** Rearranges a list with one item for each column of the referenced key into the order of the declaration. */
     public <T> List<T> inDeclaredOrder(List<T> items) {
         return declaredOrder.isEmpty()

@@ -26,7 +26,8 @@ record ObjectGraph(
         IdIndex<Long, Long> embedders,
         IdMap<List<ForeignKeyReference>> references,
         IdMap<TableDef> altered,
-        IdMap<TableDef> deferring) {
+        IdMap<TableDef> deferring,
+        IdMap<TableDef> shadows) {
     /** Creates a graph. {@code arrayNames} holds the result of {@link Catalog#irregularArrayNames}. */
     static ObjectGraph of(List<SchemaObject> objects, Map<Long, List<String>> arrayNames) {
         ObjectGraph graph = new ObjectGraph(
@@ -35,6 +36,7 @@ record ObjectGraph(
                 new IdIndex<>(),
                 new IdIndex<>(),
                 new IdIndex<>(),
+                IdMap.empty(),
                 IdMap.empty(),
                 IdMap.empty(),
                 IdMap.empty());
@@ -134,7 +136,21 @@ record ObjectGraph(
                                                 .anyMatch(trigger ->
                                                         trigger.deferral().isDeferrable())
                                 ? table
-                                : null));
+                                : null),
+                shadows.with(id, null));
+    }
+
+    ObjectGraph withShadow(TableDef table) {
+        return new ObjectGraph(
+                outlines,
+                names,
+                dependents,
+                containers,
+                embedders,
+                references,
+                altered,
+                deferring,
+                shadows.with(table.id(), table));
     }
 
     private IdMap<List<ForeignKeyReference>> referencesWith(long id, @Nullable SchemaObject object) {

@@ -158,6 +158,17 @@ public final class TableDef implements SchemaObject {
                 .schemas(schemas);
     }
 
+    /** Returns a table with another ID that stores rows like this one, but has no indexes, constraints or triggers. */
+    public TableDef rowsOnly(long newId) {
+        return new Builder(newId, name)
+                .columns(columns)
+                .primaryKey(primaryKey, primaryKeyName)
+                .options(options)
+                .droppedColumnNumbers(droppedColumnNumbers)
+                .schemas(schemas)
+                .build();
+    }
+
     private KeyCodec primaryKeyCodec() {
         return KeyCodec.of(
                 primaryKey.stream()

@@ -45,7 +45,7 @@ public final class Checkpoint {
     record Base(long number, DatabaseVersion version) {
         static Base of(long number, DatabaseVersion source) {
             DatabaseVersion version = source;
-            for (TableDef table : source.catalog().tables()) {
+            for (TableDef table : source.catalog().storedTables()) {
                 if (Objects.requireNonNull(source.table(table.id())).hasRuns()) {
                     version = version.withoutTable(table.id());
                 }
@@ -86,7 +86,7 @@ public final class Checkpoint {
     }
 
     static boolean needsBase(DatabaseVersion version) {
-        return version.catalog().tables().size() >= MIN_BASE_TABLES;
+        return version.catalog().storedTables().size() >= MIN_BASE_TABLES;
     }
 
     /** Returns this checkpoint's base if it still holds most of a later version, or else null. */
@@ -95,7 +95,7 @@ public final class Checkpoint {
         return base != null
                         && base.version.catalog() == later.catalog()
                         && base.version.tablesNotSharedWith(later).size()
-                                <= later.catalog().tables().size() / TABLES_PER_CHANGED
+                                <= later.catalog().storedTables().size() / TABLES_PER_CHANGED
                 ? base
                 : null;
     }
@@ -171,7 +171,7 @@ public final class Checkpoint {
     /** Writes the catalog, the memtables and references to the runs. */
     public void write(ByteWriter out) {
         writeCommit(out).putBytes(CatalogCodec.encode(version.catalog()));
-        for (TableDef table : version.catalog().tables()) {
+        for (TableDef table : version.catalog().storedTables()) {
             writeTable(out, table, Objects.requireNonNull(version.table(table.id())));
         }
     }
@@ -301,7 +301,7 @@ public final class Checkpoint {
             version = readTables(in, in.getCount(), base.version, directory);
         } else {
             version = emptyVersion(catalog, csn);
-            version = readTables(in, version.catalog().tables().size(), version, directory);
+            version = readTables(in, version.catalog().storedTables().size(), version, directory);
         }
         return new Checkpoint(sequence, version.withCommit(csn, commitMicros), properties, base);
     }

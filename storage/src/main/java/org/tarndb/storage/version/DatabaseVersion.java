@@ -212,7 +212,7 @@ public final class DatabaseVersion {
     }
 
     void forEachTable(Consumer<TableVersion> action) {
-        for (TableDef table : catalog().tables()) {
+        for (TableDef table : catalog().storedTables()) {
             TableVersion data = table(table.id());
             if (data != null) {
                 action.accept(data);
@@ -286,7 +286,7 @@ public final class DatabaseVersion {
     /** Returns a copy in which the indexes that are not active yet have no entries, so that their builds start over. */
     public DatabaseVersion withBuildsRestarted() {
         DatabaseVersion version = this;
-        for (TableDef table : catalog().tables()) {
+        for (TableDef table : catalog().storedTables()) {
             for (IndexDef index : table.storedIndexes()) {
                 TableVersion data = version.table(table.id());
                 if (data != null && !index.isActive()) {

@@ -45,7 +45,7 @@ public record NamedStore(
         if (all == null) {
             List<NamedStore> stores = new ArrayList<>();
             Consumer<NamedStore> add = stores::add;
-            version.catalog().tables().forEach(table -> of(version, table).forEach(add));
+            version.catalog().storedTables().forEach(table -> of(version, table).forEach(add));
             all = Collections.unmodifiableList(stores);
             version.stores = all;
         }

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreTransitions;
 
 /** The rows of a table, their large values and the entries of its indexes in one version. Immutable. */
 public final class TableVersion {
@@ -126,6 +127,30 @@ public final class TableVersion {
                 Arrays.stream(indexes)
                         .filter(index -> table.index(index.indexId()) != null)
                         .toArray(IndexVersion[]::new));
+    }
+
+    /** Returns a copy whose stores later dumps and compactions of this version's stores do not affect. */
+    public TableVersion fork() {
+        LargeValues values = largeValues;
+        for (int column : largeValues.columnIds()) {
+            values = values.with(column, StoreTransitions.fork(largeValues.store(column)));
+        }
+        return new TableVersion(
+                StoreTransitions.fork(rows),
+                values,
+                Arrays.stream(indexes)
+                        .map(index -> index.withEntries(StoreTransitions.fork(index.entries())))
+                        .toArray(IndexVersion[]::new));
+    }
+
+    /** Estimates the heap size of the rows and entries that this version does not share with another, if any. */
+    public long bytesNotIn(@Nullable TableVersion other) {
+        long bytes = rows.bytesNotIn(other == null ? SortedStore.empty() : other.rows);
+        for (IndexVersion index : indexes) {
+            IndexVersion shared = other == null ? null : other.index(index.indexId());
+            bytes += index.entries().bytesNotIn(shared == null ? SortedStore.empty() : shared.entries());
+        }
+        return bytes;
     }
 
     public TableVersion withoutIndex(long indexId) {

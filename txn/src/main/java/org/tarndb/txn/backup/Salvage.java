@@ -136,7 +136,7 @@ public final class Salvage {
             }
             SortSpace space = new SortSpace(sorts, new MemoryAccount(Long.MAX_VALUE), stores);
             version.catalog().tablesWithJobs().forEach(this::removeJobs);
-            version.catalog().tables().forEach(table -> matchLargeValues(table, space));
+            version.catalog().storedTables().forEach(table -> matchLargeValues(table, space));
             version.catalog().tables().forEach(table -> buildIndexes(table, space));
             version.catalog().tables().forEach(this::checkForeignKeys);
             recovery.checkpointCopy(version.withCsnsOf(recovery.version()));
@@ -149,7 +149,7 @@ public final class Salvage {
     /** Returns a version with the readable rows, in which no index has been built. */
     private DatabaseVersion copyRows(DatabaseVersion damaged, StoreManager stores) {
         DatabaseVersion copy = damaged;
-        for (TableDef table : damaged.catalog().tables()) {
+        for (TableDef table : damaged.catalog().storedTables()) {
             SortedStore stored =
                     Objects.requireNonNull(damaged.table(table.id())).rows();
             List<KeyRange> lost = new ArrayList<>();

@@ -94,6 +94,26 @@ public final class ChangeApplier {
                         applier.applyRows(base.withTable(tableId, data), table, rows, builtIndexIds, null), tableId);
     }
 
+    /** Applies a write set's rows for one table to a private version of that table. Throws like {@link #apply}. */
+    public static TableVersion applyRows(
+            TableDef table,
+            TableVersion data,
+            WriteSet rows,
+            boolean checksUniqueness,
+            SortSpace sorts,
+            Runnable cancellationCheck) {
+        TableWrites writes = rows.writesOf(table.id());
+        if (writes.isEmpty()) {
+            return data;
+        }
+        ChangeApplier applier = new ChangeApplier(Changes.ofRows(rows), !checksUniqueness, sorts);
+        applier.cancellationCheck = cancellationCheck;
+        DatabaseVersion version = DatabaseVersion.empty()
+                .withCatalog(Catalog.empty().withShadow(table))
+                .withTable(table.id(), data);
+        return requireTable(applier.applyRows(version, table, writes, Set.of(), null), table.id());
+    }
+
     /** Empties the truncated tables, which completes the entries of any index that is being built on them. */
     private DatabaseVersion truncate(DatabaseVersion base) {
         DatabaseVersion version = base;
@@ -110,6 +130,12 @@ public final class ChangeApplier {
 
     private DatabaseVersion applyTo(DatabaseVersion base, @Nullable PrefetchedRows[] prefetched) {
         DatabaseVersion version = changes.writeSet().hasTruncations() ? truncate(base) : base;
+        for (int i = 0; i < changes.catalogChanges().size(); i++) {
+            if (changes.catalogChanges().get(i) instanceof CatalogChange.AdoptRows adopt
+                    && base.catalog().object(adopt.tableId()) instanceof TableDef table) {
+                version = version.withTable(table.id(), emptyTable(table));
+            }
+        }
         for (int i = 0; i < changes.catalogChanges().size(); i++) {
             CatalogChange change = changes.catalogChanges().get(i);
             version = separateRows(version, apply(version, change), change.tableId());
@@ -183,6 +209,25 @@ public final class ChangeApplier {
         DatabaseVersion changed = version.withCatalog(catalog);
         if (change instanceof CatalogChange.CreateTable create) {
             return changed.withTable(create.table().id(), emptyTable(create.table()));
+        }
+        if (change instanceof CatalogChange.CreateShadow create) {
+            TableVersion source = create.sourceId() == CatalogChange.NO_TABLE
+                    ? TableVersion.empty()
+                    : requireTable(version, create.sourceId())
+                            .retainIndexes(create.table())
+                            .fork();
+            return changed.withTable(
+                    create.tableId(),
+                    source.withLargeValues(source.largeValues().retainColumns(create.table())));
+        }
+        if (change instanceof CatalogChange.AdoptRows adopt
+                && !changes.writeSet().isTruncated(adopt.tableId())) {
+            TableVersion table = requireTable(version, adopt.shadowId());
+            for (IndexDef index :
+                    Objects.requireNonNull(catalog.table(adopt.tableId())).indexes()) {
+                table = table.withIndex(build(catalog, index, table));
+            }
+            return changed.withTable(adopt.tableId(), table);
         }
         if (change instanceof CatalogChange.DropTable drop) {
             return changed.withoutTable(drop.tableId());

@@ -84,7 +84,8 @@ final class ChangesPreparation implements Preparation {
             Durability durability,
             @Nullable ActiveTransaction transaction,
             @Nullable ReadSet reads,
-            @Nullable Catalog checkedCatalog) {
+            @Nullable Catalog checkedCatalog,
+            boolean endsTransaction) {
         this.allRows = all.writeSet();
         this.sorts = transaction == null ? SortSpace.HEAP : transaction.sorts();
         this.cancellation = transaction == null ? Cancellation.never() : transaction.abortSignal();
@@ -96,13 +97,13 @@ final class ChangesPreparation implements Preparation {
         this.spilled = spool == null ? List.of() : new ArrayList<>();
         this.durability = durability;
         this.reads = reads;
-        this.notifications = transaction == null ? null : transaction.notifications();
+        this.notifications = transaction == null || !endsTransaction ? null : transaction.notifications();
         this.checkedCatalog = checkedCatalog;
         // Catalog changes could invalidate prefetched rows.
         this.small = changes.writeSet().size() <= SMALL_ROWS
                 && invertedEntries <= SMALL_INVERTED_ENTRIES
                 && (changes.catalogChanges().isEmpty() || !writesRuns(pipeline.tip(), null));
-        this.id = transaction == null ? null : transaction.id();
+        this.id = transaction == null || !endsTransaction ? null : transaction.id();
 
         for (int i = 0; spool != null && i < allRows.tableCount(); i++) {
             if (allRows.writes(i).hasRuns()) {
@@ -137,12 +138,13 @@ final class ChangesPreparation implements Preparation {
             Durability durability,
             @Nullable ActiveTransaction transaction,
             @Nullable ReadSet reads,
-            @Nullable Catalog checkedCatalog) {
-        ChangesPreparation preparation =
-                new ChangesPreparation(pipeline, changes, durability, transaction, reads, checkedCatalog);
+            @Nullable Catalog checkedCatalog,
+            boolean endsTransaction) {
+        ChangesPreparation preparation = new ChangesPreparation(
+                pipeline, changes, durability, transaction, reads, checkedCatalog, endsTransaction);
         try {
             preparation.encode(pipeline, changes);
-            return preparation.run(pipeline, transaction);
+            return preparation.run(pipeline, endsTransaction ? transaction : null);
         } catch (RuntimeException | Error e) {
             preparation.release();
             throw e;

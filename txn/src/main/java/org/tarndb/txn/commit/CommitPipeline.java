@@ -194,7 +194,7 @@ public final class CommitPipeline implements Journal.Listener {
      */
     public PendingCommit prepare(
             Changes changes, Durability durability, @Nullable ActiveTransaction transaction, @Nullable ReadSet reads) {
-        return ChangesPreparation.prepare(this, changes, durability, transaction, reads, null);
+        return ChangesPreparation.prepare(this, changes, durability, transaction, reads, null, true);
     }
 
     /**
@@ -209,7 +209,18 @@ public final class CommitPipeline implements Journal.Listener {
             @Nullable ActiveTransaction transaction,
             @Nullable ReadSet reads,
             Catalog checkedCatalog) {
-        return ChangesPreparation.prepare(this, changes, durability, transaction, reads, checkedCatalog);
+        return ChangesPreparation.prepare(this, changes, durability, transaction, reads, checkedCatalog, true);
+    }
+
+    /** Prepares a commit of its own for a transaction that continues. It uses the transaction's temporary space. */
+    public PendingCommit prepareFor(ActiveTransaction transaction, Changes changes) {
+        requireWritable();
+        transaction.abortSignal().throwIfCancelled();
+        try {
+            return ChangesPreparation.prepare(this, changes, Durability.DEFAULT, transaction, null, null, false);
+        } finally {
+            flush();
+        }
     }
 
     /** Prepares changes without validating a read set. */

@@ -1,5 +1,6 @@
 package org.tarndb.txn.commit;
 
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -92,12 +93,14 @@ abstract sealed class LargeValueChanges {
         }
     }
 
-    /** Changes that become layers of runs. New values arrive in key order, and the deleted keys are sorted first. */
+    /** Changes that become layers of runs. A transaction's own values arrive in key order. The deleted keys, and the values that a backfill copies, are sorted first. */
     static final class Spilled extends LargeValueChanges implements AutoCloseable {
         private final SortSpace sorts;
         private final StoreSpace space;
         private final Runnable cancellationCheck;
         private final Map<Integer, StoreLoader> inserted = new HashMap<>();
+        private final Map<Integer, byte[]> lastKeys = new HashMap<>();
+        private final Map<Integer, StoreEditor> unordered = new HashMap<>();
         private final Map<Integer, StoreEditor> deleted = new HashMap<>();
 
         Spilled(TableDef table, boolean checksReferences, SortSpace sorts, Runnable cancellationCheck) {
@@ -109,15 +112,25 @@ abstract sealed class LargeValueChanges {
 
         @Override
         void insert(LargeValue value) {
-            inserted.computeIfAbsent(value.columnId(), id -> space.loader(0)).add(value.key(), value.toBytes());
+            if (Arrays.compareUnsigned(value.key(), lastKeys.get(value.columnId())) > 0) {
+                lastKeys.put(value.columnId(), value.key());
+                inserted.computeIfAbsent(value.columnId(), id -> space.loader(0))
+                        .add(value.key(), value.toBytes());
+            } else {
+                collect(unordered, value, value.toBytes());
+            }
         }
 
         @Override
         void delete(LargeValue value) {
-            StoreEditor keys = deleted.computeIfAbsent(
+            collect(deleted, value, SortedStore.NO_VALUE);
+        }
+
+        private void collect(Map<Integer, StoreEditor> editors, LargeValue value, byte[] content) {
+            StoreEditor editor = editors.computeIfAbsent(
                     value.columnId(), id -> SortedStore.empty().edit());
-            keys.insert(value.key(), SortedStore.NO_VALUE);
-            deleted.put(value.columnId(), sorts.spillIfLarge(keys, space, cancellationCheck));
+            editor.insert(value.key(), content);
+            editors.put(value.columnId(), sorts.spillIfLarge(editor, space, cancellationCheck));
         }
 
         /** Returns a function that links the layers into a version. It accesses no file. */
@@ -125,15 +138,21 @@ abstract sealed class LargeValueChanges {
             Map<Integer, UnaryOperator<SortedStore>> insertions = new HashMap<>();
             Map<Integer, UnaryOperator<SortedStore>> deletions = new HashMap<>();
             inserted.forEach((id, loader) -> insertions.put(id, loader.buildLayer()));
-            deleted.forEach((id, keys) -> deletions.put(id, writeTombstones(keys.build())));
-            return values -> apply(insertions, apply(deletions, values));
+            deleted.forEach((id, keys) -> deletions.put(id, writeLayer(keys.build())));
+            Map<Integer, UnaryOperator<SortedStore>> copies = new HashMap<>();
+            unordered.forEach((id, values) -> copies.put(id, writeLayer(values.build())));
+            return values -> apply(copies, apply(insertions, apply(deletions, values)));
         }
 
-        private UnaryOperator<SortedStore> writeTombstones(SortedStore keys) {
+        private UnaryOperator<SortedStore> writeLayer(SortedStore keys) {
             try (StoreLoader layer = space.loader(0)) {
                 for (Cursor<byte[]> key = keys.cursor(KeyRange.all()); key.next(); ) {
                     cancellationCheck.run();
-                    layer.delete(key.key());
+                    if (key.value() == SortedStore.NO_VALUE) {
+                        layer.delete(key.key());
+                    } else {
+                        layer.add(key.key(), key.value());
+                    }
                 }
                 return layer.buildLayer();
             }

@@ -57,7 +57,7 @@ final class ReferentialActions {
 
         /** Returns the columns that the action assigns, given the newest definition of the foreign key. */
         List<Integer> assignedColumns(ForeignKeyDef current) {
-            return newRow == null && !current.onDeleteParts().isEmpty() ? current.onDeleteColumns() : current.columns();
+            return newRow == null ? current.assignedOnDelete() : current.columns();
         }
     }
 

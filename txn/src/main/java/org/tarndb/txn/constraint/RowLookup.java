@@ -62,11 +62,21 @@ record RowLookup(
     @Nullable
     FoundRow firstIn(DatabaseVersion version) {
         TableVersion found = version.table(table.id());
+        return found == null ? null : firstIn(found);
+    }
+
+    @Nullable
+    FoundRow firstIn(TableVersion data) {
         List<FoundRow> first = new ArrayList<>(1);
-        if (found != null) {
-            search(found, entriesIn(found), SortedStore.empty(), () -> {}, row -> !first.add(row));
-        }
+        search(data, entriesIn(data), SortedStore.empty(), () -> {}, row -> !first.add(row));
         return first.isEmpty() ? null : first.get(0);
+    }
+
+    void forEachIn(TableVersion data, Consumer<FoundRow> action) {
+        search(data, entriesIn(data), SortedStore.empty(), () -> {}, row -> {
+            action.accept(row);
+            return true;
+        });
     }
 
     /** Returns whether the index exists and is fully built in the version. */

@@ -527,6 +527,61 @@ public sealed interface CatalogChange {
         }
     }
 
+    /** Marks a table whose rows the transaction changes in stages, which cannot maintain another session's build. */
+    @Stored(43)
+    record Backfill(@Stored(1) long tableId) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            if (isBeingBuilt(catalog)) {
+                throw new TarnException(
+                        ErrorCode.SCHEMA_CHANGED,
+                        "an index or foreign key of "
+                                + requireTable(catalog, tableId).describe() + " is being built");
+            }
+            return catalog;
+        }
+
+        /** Returns whether an index of the table, or a foreign key on either side, is being built. */
+        public boolean isBeingBuilt(Catalog catalog) {
+            TableDef table = requireTable(catalog, tableId);
+            return !table.indexes().stream().allMatch(IndexDef::isActive)
+                    || !table.foreignKeys().stream().allMatch(ForeignKeyDef::isActive)
+                    || !catalog.referencesTo(tableId).stream()
+                            .allMatch(reference -> reference.key().isActive());
+        }
+    }
+
+    /**
+     * Creates a {@linkplain Catalog#shadows shadow table}.
+     *
+     * @param sourceId the table whose rows it starts with, or {@link #NO_TABLE}
+     */
+    @Stored(44)
+    record CreateShadow(
+            @Stored(1) TableDef table, @Stored(2) long sourceId) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withShadow(table);
+        }
+
+        @Override
+        public long tableId() {
+            return table.id();
+        }
+    }
+
+    /**
+     * Gives a table the rows of a shadow table, and rebuilds its indexes. The earlier changes of the same commit find
+     * the table empty.
+     */
+    @Stored(45)
+    record AdoptRows(@Stored(1) long tableId, @Stored(2) long shadowId) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog;
+        }
+    }
+
     /** Removes a failed or canceled job. */
     @Stored(41)
     record DropJob(@Stored(1) long tableId, @Stored(2) long jobId) implements CatalogChange {

@@ -35,7 +35,7 @@ public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stor
     }
 
     /** Reserves up to {@code sortBytes} for sorting an estimated number of rows. */
-    SortMemory reserve(long rows, long sortBytes) {
+    public SortMemory reserve(long rows, long sortBytes) {
         if (files == SortFiles.NONE) {
             return SortMemory.reserve(memory, Long.MAX_VALUE / 4);
         }

@@ -33,8 +33,8 @@ record CheckpointProperties(
         ByteWriter writer = new ByteWriter();
         writer.putByte(VERSION);
         state.outcomes().write(writer);
-        writer.putVarint(version.catalog().tables().size());
-        for (TableDef table : version.catalog().tables()) {
+        writer.putVarint(version.catalog().storedTables().size());
+        for (TableDef table : version.catalog().storedTables()) {
             writer.putVarint(table.id()).putVarint(version.rowsCsn(table.id()));
         }
         Map<Long, SequencePosition> sequencePositions = version.sequencePositions();

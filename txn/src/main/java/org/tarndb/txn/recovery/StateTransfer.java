@@ -69,7 +69,7 @@ public final class StateTransfer implements AutoCloseable {
                 .putVarint(version.commitMicros())
                 .putBytes(CatalogCodec.encode(version.catalog()))
                 .putBytes(CheckpointProperties.encode(state));
-        for (TableDef table : version.catalog().tables()) {
+        for (TableDef table : version.catalog().storedTables()) {
             TableVersion data = Objects.requireNonNull(version.table(table.id()));
             boolean temporary = table.name().isTemporary();
             stores.add(temporary ? SortedStore.empty() : data.rows());
@@ -139,7 +139,7 @@ public final class StateTransfer implements AutoCloseable {
                     .withCommit(csn, commitMicros)
                     .withCatalog(catalog)
                     .withSequencePositions(properties.sequencePositions());
-            for (TableDef table : catalog.tables()) {
+            for (TableDef table : catalog.storedTables()) {
                 version = version.withTable(table.id(), readTable(table, header))
                         .withRowsCsn(table.id(), properties.rowsCsns().getOrDefault(table.id(), csn));
             }

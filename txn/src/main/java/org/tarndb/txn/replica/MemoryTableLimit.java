@@ -47,7 +47,7 @@ final class MemoryTableLimit implements CommitPipeline.Limit {
 
     private static long sizeBytes(DatabaseVersion version) {
         long bytes = 0;
-        for (TableDef table : version.catalog().tables()) {
+        for (TableDef table : version.catalog().storedTables()) {
             bytes += sizeBytes(version, table);
         }
         return bytes;

@@ -80,7 +80,8 @@ public final class ConstraintEditor {
     public void checkRows(TableDef table, RowCheck condition) {
         schema.lockToScan(table);
         if (schema.defers(table, DdlPlan.Work.Kind.CHECK, table.name().name())) {
-            schema.requireBlocking("A job cannot check the constraints of a domain.");
+            schema.recorder().requireStages("A job cannot check the constraints of a domain.");
+            schema.recorder().addCondition(table.id(), condition);
         } else {
             checkRows(statement.tip(), table, condition::reads, condition);
         }
@@ -184,12 +185,13 @@ public final class ConstraintEditor {
                 .migration()
                 .beforeScan(Objects.requireNonNull(statement.catalog().table(key.referencedTableId())));
         if (statement.defers(table.id())) {
-            return;
+            schema.recorder().addValidation(key);
+        } else if (statement.defers(key.referencedTableId()) && hasRows(table)) {
+            schema.recorder().requireStages("The transaction has already written or locked " + table.describe() + ".");
+            schema.recorder().addValidation(key);
+        } else {
+            ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
         }
-        if (statement.defers(key.referencedTableId()) && hasRows(table)) {
-            schema.requireBlocking("The transaction has already written or locked " + table.describe() + ".");
-        }
-        ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
     }
 
     private boolean hasRows(TableDef table) {

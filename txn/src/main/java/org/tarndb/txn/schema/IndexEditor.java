@@ -98,7 +98,7 @@ public final class IndexEditor {
                     ErrorCode.OBJECT_NOT_IN_STATE, "cannot reindex \"" + name + "\" while it is being built");
         }
         if (schema.defers(table, DdlPlan.Work.Kind.INDEX, name)) {
-            schema.requireBlocking("Only REINDEX ... ONLINE rebuilds an index in the background.");
+            schema.recorder().requireBlocking("Only REINDEX ... ONLINE rebuilds an index in the background.");
             return;
         }
         if (index.shape().fill() != null) {

@@ -94,7 +94,7 @@ final class JobPlanner {
         }
     }
 
-    /** Returns the jobs that the tables of a recorded statement need. Fails like {@link DdlRecorder#requireBlocking}. */
+    /** Returns the jobs that the tables of a recorded statement need. Fails like {@link DdlRecorder#requireStages}. */
     static List<Plan> plan(RunningStatement statement, DdlRecorder recorder) {
         List<Plan> plans = new ArrayList<>();
         for (long id : List.copyOf(recorder.locks().keySet())) {
@@ -120,7 +120,7 @@ final class JobPlanner {
         List<IndexDef> indexes =
                 target.indexes().stream().filter(this::hasNewKeys).toList();
         if (newKeys && !target.hasPrimaryKey()) {
-            recorder.requireBlocking("The rows of a table that loses its primary key need new row IDs.");
+            recorder.requireStages("The rows of a table that loses its primary key need new row IDs.");
             return null;
         }
         List<IndexEntries> fills = target.filledIndexes().stream()
@@ -195,12 +195,12 @@ final class JobPlanner {
             if (differsIn(seen, object)
                     && (uses.stream().anyMatch(used -> used.id() == object.id())
                             || routines.stream().anyMatch(routine -> mayName(routine, object)))) {
-                recorder.requireBlocking(
+                recorder.requireStages(
                         "An indexed function uses " + object.describe() + ", which the transaction has changed.");
             }
         }
         if (!routines.equals(routinesOf(fills, seen))) {
-            recorder.requireBlocking("An indexed function may call a function that the transaction has dropped.");
+            recorder.requireStages("An indexed function may call a function that the transaction has dropped.");
         }
         return carried;
     }
@@ -223,6 +223,7 @@ final class JobPlanner {
         return object instanceof TableDef table && found instanceof TableDef old
                 ? !table.hasSameDefinition(old)
                         || statement.changes().writeSet().contains(table.id())
+                        || statement.transaction().deferred().isStaged(table.id())
                 : !object.equals(found);
     }
 
@@ -257,7 +258,7 @@ final class JobPlanner {
             if (e.code() != ErrorCode.FEATURE_NOT_SUPPORTED) {
                 throw e;
             }
-            recorder.requireBlocking("A job cannot repeat an expression: " + e.primaryMessage() + ".");
+            recorder.requireStages("A job cannot repeat an expression: " + e.primaryMessage() + ".");
         }
         return conversion;
     }
@@ -408,12 +409,13 @@ final class JobPlanner {
         if (columns == null
                 || committedParent == null
                 || statement.changes().writeSet().contains(parent.id())
+                || statement.transaction().deferred().isStaged(parent.id())
                 || !(enforced || statement.transaction().deferred().covers(parent.id()))
                 || (!key.referencesPrimaryKey() && committedParent.index(key.referencedIndexId()) == null)
                 || !committedParent
                         .referencedColumns(key)
                         .equals(committedColumns(parent, parent.referencedColumns(key)))) {
-            recorder.requireBlocking(
+            recorder.requireStages(
                     "Foreign key \"" + key.name() + "\" uses values or a key that the transaction has changed.");
         } else if (!enforced) {
             addTemporaryKey(key, columns);

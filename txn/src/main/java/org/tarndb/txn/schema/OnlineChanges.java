@@ -23,6 +23,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.backfill.Backfills;
 import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.constraint.ReferenceScan;
@@ -42,20 +43,29 @@ import org.tarndb.txn.statement.TransactionState;
 public final class OnlineChanges {
     private final TransactionState transaction;
     private final Jobs jobs;
+    private final Backfills backfills;
     private final List<Job> provisional = new ArrayList<>();
 
     public OnlineChanges(TransactionState transaction, Jobs jobs) {
         this.transaction = transaction;
         this.jobs = jobs;
+        this.backfills = new Backfills(transaction);
+    }
+
+    public Backfills backfills() {
+        return backfills;
     }
 
     /** Runs DDL without locks or passes over rows, undoes it, and returns what it would do. */
-    public DdlPlan explain(RunningStatement statement, boolean plansJobs, Runnable ddl) {
+    public DdlPlan explain(RunningStatement statement, boolean plansJobs, boolean allowsStages, Runnable ddl) {
         TransactionState.Mark before = transaction.mark();
         DdlRecorder recorder = statement.record(true);
-        apply(statement, ddl);
-        if (plansJobs) {
-            JobPlanner.plan(statement, recorder);
+        if (allowsStages) {
+            planProvisional(statement, recorder, ddl);
+        } else if (plansJobs) {
+            plan(statement, recorder, ddl);
+        } else {
+            apply(statement, ddl);
         }
         DdlPlan plan = recorder.plan();
         transaction.restore(before);
@@ -71,6 +81,19 @@ public final class OnlineChanges {
     private List<JobPlanner.Plan> plan(RunningStatement statement, DdlRecorder recorder, Runnable ddl) {
         apply(statement, ddl);
         return JobPlanner.plan(statement, recorder);
+    }
+
+    /** Runs DDL and returns its jobs, or runs its stages and returns nothing. */
+    private List<JobPlanner.Plan> planProvisional(RunningStatement statement, DdlRecorder recorder, Runnable ddl) {
+        TransactionState.Mark before = transaction.mark();
+        recorder.allowStages();
+        apply(statement, ddl);
+        List<JobPlanner.Plan> plans = recorder.needsStages() ? List.of() : JobPlanner.plan(statement, recorder);
+        if (!recorder.needsStages()) {
+            return plans;
+        }
+        backfills.runDdl(statement, recorder, before);
+        return List.of();
     }
 
     /** Moves the changes of DDL to a new job. Returns null, and leaves them in the transaction, if it needs none. */
@@ -132,7 +155,7 @@ public final class OnlineChanges {
 
     /** Runs DDL, and then the provisional jobs that it needs. */
     public void build(RunningStatement statement, JobSettings settings, Consumer<JobStatus> listener, Runnable ddl) {
-        for (JobPlanner.Plan plan : plan(statement, statement.record(false), ddl)) {
+        for (JobPlanner.Plan plan : planProvisional(statement, statement.record(false), ddl)) {
             Job job = register(statement, plan, plan.job().withOptions(settings.toOptions()));
             provisional.add(job);
             transaction.setChanges(transaction.changes().withJob(job.tableId(), job.id()));
@@ -147,11 +170,12 @@ public final class OnlineChanges {
         checkConstantKeys(statement);
     }
 
-    /** Takes the deferred locks, and makes the transaction read the stores of its jobs. */
-    public static void cutOver(RunningStatement statement) {
-        TransactionState transaction = statement.transaction();
+    /** Takes the deferred locks, and makes the transaction read the stores of its jobs and stages. */
+    public void cutOver(RunningStatement statement) {
         DeferredDdl deferred = transaction.deferred();
+        backfills.catchUp(statement);
         statement.lockTables(deferred.locks());
+        Runnable adoptStages = backfills.finish(statement);
         checkConstantKeys(statement);
         for (long id : deferred.locks().keySet()) {
             SchemaObject object = statement.catalog().object(id);
@@ -164,6 +188,7 @@ public final class OnlineChanges {
         }
         transaction.advanceReadVersion(statement.tip());
         transaction.setDeferred(DeferredDdl.NONE);
+        adoptStages.run();
     }
 
     /** Completes a deferred {@link SchemaEditor#continueSequence}. */
@@ -199,6 +224,9 @@ public final class OnlineChanges {
         TransactionState transaction = statement.transaction();
         DatabaseVersion tip = statement.tip();
         Changes changes = transaction.changes();
+        if (!transaction.deferred().stages().isEmpty()) {
+            return; // Stages check these keys.
+        }
         for (TableDef committed : tip.catalog().tablesWithJobs()) {
             CatalogChange.CutOver cutOver = changes.cutOverOf(committed.id());
             TableDef target = statement.catalog().table(committed.id());

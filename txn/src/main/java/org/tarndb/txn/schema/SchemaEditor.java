@@ -105,6 +105,16 @@ public final class SchemaEditor {
         return statement.recorder() != null;
     }
 
+    /** Reserves the committed tables among some IDs as inputs of a stage, before the statement takes weaker locks. */
+    public void reserveInputs(Collection<Long> tableIds) {
+        for (long id : tableIds) {
+            if (statement.tip().catalog().object(id) instanceof TableDef table
+                    && !table.name().isTemporary()) {
+                recorder().deferLock(table, LockMode.SHARE_ROW_EXCLUSIVE);
+            }
+        }
+    }
+
     /** Returns a new object ID. */
     public long nextId() {
         return transaction.context().nextObjectId();
@@ -350,7 +360,9 @@ public final class SchemaEditor {
 
     /** Replaces a locked sequence and copies its counter, so that a rollback also undoes the values drawn meanwhile. */
     public void continueSequence(SequenceDef sequence, SequencePosition position) {
-        if (statement.defers(sequence.id()) || transaction.context().sequences.isUsedByJob(sequence)) {
+        if (statement.defers(sequence.id())
+                || transaction.context().sequences.isUsedByJob(sequence)
+                || transaction.migration().isUsedByStage(sequence)) {
             replaceObject(sequence); // Others keep drawing values until the cut-over.
             return;
         }
@@ -592,7 +604,7 @@ public final class SchemaEditor {
         transaction.beforeRowChange();
         for (TableDef table : tables) {
             if (statement.defers(table.id())) {
-                requireBlocking("TRUNCATE needs its locks at once.");
+                recorder().requireBlocking("TRUNCATE needs its locks at once.");
             }
             requireNoPendingEvents(table);
             statement.requireUnaltered(table);
@@ -644,9 +656,9 @@ public final class SchemaEditor {
         return recorder != null && recorder.defer(table, kind, name);
     }
 
-    /** Reports that no job can do the pass that {@link #defers} has just accepted. */
-    void requireBlocking(String reason) {
-        Objects.requireNonNull(statement.recorder()).requireBlocking(reason);
+    /** Returns the recorder of a statement for which {@link #defers} has returned true. */
+    DdlRecorder recorder() {
+        return Objects.requireNonNull(statement.recorder());
     }
 
     /** Blocks writers and waits for prepared commits, so that validation sees no row that might still roll back. */

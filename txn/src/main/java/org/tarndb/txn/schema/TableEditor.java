@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
@@ -162,8 +163,9 @@ final class TableEditor {
         Set<ForeignKeyReference> keys = foreignKeysOn(statement.currentTable(table), ordinal);
         TableAlteration.Using using = changed.using();
         if (deferred && using != null && using.sql() == null) {
-            schema.requireBlocking(
-                    "The new values of column \"" + column.name() + "\" are volatile or come from a stored function.");
+            schema.recorder()
+                    .requireStages("The new values of column \"" + column.name()
+                            + "\" are volatile or come from a stored function.");
         }
         keys.forEach(this::suspend);
         rewrite(
@@ -175,8 +177,9 @@ final class TableEditor {
         if (deferred
                 && !keys.isEmpty()
                 && (using != null || !RowConversion.preservesValues(before.type(), column.type()))) {
-            schema.requireBlocking(
-                    "Column \"" + column.name() + "\" is part of a foreign key and may get other values.");
+            schema.recorder()
+                    .requireStages(
+                            "Column \"" + column.name() + "\" is part of a foreign key and may get other values.");
         }
         keys.forEach(key -> restore(key, original));
     }
@@ -242,11 +245,13 @@ final class TableEditor {
         if (!step.after().rowChecks().isEmpty()) {
             transaction.evaluator().checkOf(step.after()); // Even a NOT VALID constraint must still compile.
         }
+        UnaryOperator<byte[]> converter =
+                using == null ? step.converter(null, null) : step.converter(using.value(), using.type());
         if (rows == null) {
             transaction.setDeferred(transaction.deferred().withRewrite(step));
+            schema.recorder().addRewrite(new DdlRecorder.Rewrite(step, converter));
         } else {
-            rows.rewrite(
-                    step, using == null ? step.converter(null, null) : step.converter(using.value(), using.type()));
+            rows.rewrite(step, converter);
         }
     }
 

@@ -7,7 +7,6 @@ import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
-import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
@@ -17,7 +16,6 @@ import org.tarndb.txn.commit.ChangeApplier;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.statement.RowCheck;
 import org.tarndb.txn.statement.RunningStatement;
-import org.tarndb.txn.statement.StatementValues;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -116,13 +114,10 @@ final class TableRewriter {
             byte[] key = newKey(after, row, rows.key());
             check.check(key, row);
             after.checkKeyLength(key.length);
-            if (!after.filledIndexes().isEmpty()) {
-                row = after.withIndexFills(row, table.layout().fills(rows.row()));
-                row = statement
-                        .values()
-                        .fill(after, row, transaction.evaluator().indexEvaluator(true));
+            if (transaction.ownRow(table.id(), key) != null) {
+                throw DuplicateKeys.primaryKeyViolation(after, key);
             }
-            put(after, key, row);
+            statement.putRow(table, key, null, statement.values().toStored(table, rows.row(), after, key, row));
             pollCancellation(i);
         }
 
@@ -155,19 +150,6 @@ final class TableRewriter {
                                     "cannot rewrite " + table.describe() + " while " + object + " is being built")
                             .withHint("Wait for the build to finish, or cancel it.");
                 });
-    }
-
-    private void put(TableDef after, byte[] key, byte[] row) {
-        if (transaction.ownRow(table.id(), key) != null) {
-            throw DuplicateKeys.primaryKeyViolation(after, key);
-        }
-        StatementValues.Separated separated = statement.values().separate(after, key, null, row);
-        byte[] stored = separated == null ? row : separated.row();
-        if (!after.filledIndexes().isEmpty()) {
-            stored = after.withIndexFills(stored, after.layout().fills(row));
-        }
-        statement.putRow(
-                table, key, null, separated == null ? stored : LargeValue.attachAll(stored, separated.added()));
     }
 
     /** Applies the changes on a trial basis, because converted values may collide or make an index expression fail. */

@@ -20,7 +20,7 @@ public final class TransientObjects {
     private TransientObjects() {}
 
     /**
-     * Drops the provisional jobs and temporary schemas left by a crash or an earlier leader, without waiting for the
+     * Drops the provisional jobs, shadow tables and temporary schemas left by a crash or an earlier leader, without waiting for the
      * commit. Call this before the first write, so that a repeated migration does not conflict with its earlier jobs.
      */
     public static void dropAll(CommitPipeline pipeline) {
@@ -32,6 +32,7 @@ public final class TransientObjects {
                 }
             }
         }
+        pipeline.tip().catalog().shadows().forEach(shadow -> changes.add(new CatalogChange.DropTable(shadow.id())));
         prepare(pipeline, changes);
         dropSchemas(pipeline, SearchPath::isTemporary);
     }

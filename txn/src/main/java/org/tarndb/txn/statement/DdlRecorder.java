@@ -1,10 +1,17 @@
 package org.tarndb.txn.statement;
 
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.ddl.BlockingRequiredException;
@@ -17,12 +24,20 @@ import org.tarndb.txn.lock.LockMode;
  * that exclude writers to the cut-over. Not thread-safe.
  */
 public final class DdlRecorder {
+    /** A rewrite, with the function that converts a row in the transaction's session. */
+    public record Rewrite(RowConversion.Step step, UnaryOperator<byte[]> converter) {}
+
     private final RunningStatement statement;
     private final TransactionState transaction;
     private final boolean explains;
     private final SortedMap<Long, LockMode> locks = new TreeMap<>();
     private final List<DdlPlan.Work> work = new ArrayList<>();
+    private final List<Rewrite> rewrites = new ArrayList<>();
+    private final Map<Long, List<RowCheck>> conditions = new HashMap<>();
+    private final Set<Long> validatedKeyIds = new HashSet<>();
     private @Nullable String blockingReason;
+    private boolean allowsStages;
+    private boolean needsStages;
 
     DdlRecorder(RunningStatement statement, boolean explains) {
         this.statement = statement;
@@ -61,6 +76,17 @@ public final class DdlRecorder {
         return true;
     }
 
+    /** Leaves the lock on a table to the cut-over, or returns false if the transaction is already using the table. */
+    public boolean deferLock(TableDef table, LockMode mode) {
+        long id = table.id();
+        if (!isShared(id)) {
+            transaction.setDeferred(transaction.deferred().withLock(id, mode));
+        } else if (canDefer(id)) {
+            statement.lock(LockKey.table(id), mode);
+        }
+        return transaction.deferred().covers(id);
+    }
+
     private boolean canDefer(long id) {
         return transaction.deferred().covers(id)
                 || (isShared(id)
@@ -77,7 +103,7 @@ public final class DdlRecorder {
 
     /** Records a pass over the rows of a locked table. Returns false if the caller must make it now. */
     public boolean defer(TableDef table, DdlPlan.Work.Kind kind, String name) {
-        if (!isShared(table.id())) {
+        if (!isShared(table.id()) && !transaction.deferred().isStaged(table.id())) {
             return explains;
         }
         work.add(new DdlPlan.Work(table.id(), kind, name));
@@ -85,6 +111,56 @@ public final class DdlRecorder {
             requireBlocking("The transaction has already written or locked " + table.describe() + ".");
         }
         return true;
+    }
+
+    /** Lets stages do the work that jobs cannot. They belong to a transaction, so an ONLINE statement has none. */
+    public void allowStages() {
+        allowsStages = true;
+    }
+
+    /** Reports that no job can do the statement's work. Acts like {@link #requireBlocking} unless stages are allowed. */
+    public void requireStages(String reason) {
+        needsStages = true;
+        if (!allowsStages) {
+            requireBlocking(reason);
+        }
+    }
+
+    /** Returns whether stages must do the work, as is the case for all work that follows from earlier stages. */
+    public boolean needsStages() {
+        DeferredDdl deferred = transaction.deferred();
+        return allowsStages
+                && (needsStages
+                        || locks.keySet().stream().anyMatch(deferred::isStaged)
+                        || !(validatedKeyIds.isEmpty() || deferred.stages().isEmpty()));
+    }
+
+    public void addRewrite(Rewrite rewrite) {
+        rewrites.add(rewrite);
+    }
+
+    public List<Rewrite> rewritesOf(long tableId) {
+        return rewrites.stream()
+                .filter(rewrite -> rewrite.step.after().id() == tableId)
+                .toList();
+    }
+
+    /** Records a check of all rows that the table's definition does not express. */
+    public void addCondition(long tableId, RowCheck condition) {
+        conditions.computeIfAbsent(tableId, id -> new ArrayList<>()).add(condition);
+    }
+
+    public List<RowCheck> conditionsOf(long tableId) {
+        return conditions.getOrDefault(tableId, List.of());
+    }
+
+    /** Records that a foreign key has yet to be validated. */
+    public void addValidation(ForeignKeyDef key) {
+        validatedKeyIds.add(key.id());
+    }
+
+    public boolean validates(ForeignKeyDef key) {
+        return validatedKeyIds.contains(key.id());
     }
 
     /** Throws {@link BlockingRequiredException}, unless the statement is being explained. */

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.txn.lock.LockMode;
 
@@ -16,9 +17,15 @@ import org.tarndb.txn.lock.LockMode;
  *
  * @param locks the locks that exclude writers, by object ID
  * @param rewrites the conversions of each table's committed rows, by table ID
+ * @param stages the steps whose results are private, in order
+ * @param stageBytes the estimated heap size of those results
  */
-public record DeferredDdl(SortedMap<Long, LockMode> locks, Map<Long, List<RowConversion.Step>> rewrites) {
-    public static final DeferredDdl NONE = new DeferredDdl(Collections.emptySortedMap(), Map.of());
+public record DeferredDdl(
+        SortedMap<Long, LockMode> locks,
+        Map<Long, List<RowConversion.Step>> rewrites,
+        List<DeferredStage> stages,
+        long stageBytes) {
+    public static final DeferredDdl NONE = new DeferredDdl(Collections.emptySortedMap(), Map.of(), List.of(), 0);
 
     public boolean isEmpty() {
         return locks.isEmpty();
@@ -35,7 +42,7 @@ public record DeferredDdl(SortedMap<Long, LockMode> locks, Map<Long, List<RowCon
     DeferredDdl withLock(long objectId, LockMode mode) {
         SortedMap<Long, LockMode> changed = new TreeMap<>(locks);
         changed.merge(objectId, mode, DeferredDdl::stronger);
-        return new DeferredDdl(changed, rewrites);
+        return new DeferredDdl(changed, rewrites, stages, stageBytes);
     }
 
     static LockMode stronger(LockMode first, LockMode second) {
@@ -47,6 +54,24 @@ public record DeferredDdl(SortedMap<Long, LockMode> locks, Map<Long, List<RowCon
         steps.add(step);
         Map<Long, List<RowConversion.Step>> changed = new HashMap<>(rewrites);
         changed.put(step.after().id(), steps);
-        return new DeferredDdl(locks, changed);
+        return new DeferredDdl(locks, changed, stages, stageBytes);
+    }
+
+    /** Returns a copy without the rewrites that have been added since an earlier state. */
+    public DeferredDdl withRewritesOf(DeferredDdl earlier) {
+        return new DeferredDdl(locks, earlier.rewrites, stages, stageBytes);
+    }
+
+    public DeferredDdl withStage(DeferredStage stage, long bytes) {
+        return new DeferredDdl(
+                locks,
+                rewrites,
+                Stream.concat(stages.stream(), Stream.of(stage)).toList(),
+                stageBytes + bytes);
+    }
+
+    /** Returns whether a stage writes a table. */
+    public boolean isStaged(long tableId) {
+        return stages.stream().anyMatch(stage -> stage.tableId() == tableId);
     }
 }

@@ -1,6 +1,7 @@
 package org.tarndb.txn.statement;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -94,6 +95,8 @@ public final class MigrationGuard implements VersionReadView.Guard {
     private boolean hadSnapshot;
     private long startCsn;
     private long lockedReads;
+    private long opens;
+    private Set<Long> stageSequenceIds = Set.of();
 
     MigrationGuard(TransactionState transaction) {
         this.transaction = transaction;
@@ -365,7 +368,15 @@ public final class MigrationGuard implements VersionReadView.Guard {
     @Override
     public DatabaseVersion open(TableDef table, DatabaseVersion version) {
         long id = table.id();
+        opens++;
+        if (transaction.isInSandbox()) {
+            transaction.checkSandbox(table, false);
+            return version;
+        }
+        StatementFrame frame = transaction.frame();
+        Cancellation cancellation = frame == null ? Cancellation.never() : frame.cancellation;
         if (!isShared(table, version)) {
+            beforeRowAccess(id, cancellation);
             return version;
         }
         if (owner == null) {
@@ -377,8 +388,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
             }
             return version;
         }
-        StatementFrame frame = transaction.frame();
-        lockToRead(table, frame == null ? Cancellation.never() : frame.cancellation);
+        lockToRead(table, cancellation);
         DatabaseVersion newest = transaction.newestToRead();
         if (newest.rowsCsn(id) <= version.csn()) {
             return version;
@@ -408,10 +418,11 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Takes the locks that a migration needs to read a table. */
     public void lockToRead(TableDef table, Cancellation cancellation) {
+        transaction.checkSandbox(table, false);
+        beforeRowAccess(table.id(), cancellation);
         if (owner == null || !isShared(table, transaction.newestToRead())) {
             return;
         }
-        beforeRowAccess(table.id(), cancellation);
         lockedReads++;
         if (find(table.id()) == null) {
             RunningStatement statement = newStatement(cancellation);
@@ -429,9 +440,15 @@ public final class MigrationGuard implements VersionReadView.Guard {
         TransactionContext context = transaction.context();
         SequenceDef sequence = planned;
         long id = sequence.id();
+        if (transaction.isInSandbox()) {
+            transaction.checkSandbox(sequence, changes);
+            onStageUses(sequence);
+            return sequence;
+        }
+        opens++;
         if (owner != null) {
-            if (context.sequences.isUsedByJob(sequence)) {
-                cutOver(cancellation); // Writers fill a column from it without locking it.
+            if (context.sequences.isUsedByJob(sequence) || isUsedByStage(sequence)) {
+                cutOver(cancellation); // Fills and repairs draw values without locking it.
             }
             beforeRowAccess(id, cancellation);
             if (sequenceCopies != null && newStatement(cancellation).catalog().object(id) instanceof SequenceDef own) {
@@ -464,6 +481,35 @@ public final class MigrationGuard implements VersionReadView.Guard {
     public @Nullable SequenceDef usedCopyOf(SequenceDef sequence) {
         SequenceCopy used = usedCopy(sequence.id());
         return used == null ? null : used.copy;
+    }
+
+    /** Records that the repairs of a stage may draw values from a sequence. */
+    public void onStageUses(SequenceDef sequence) {
+        if (stageSequenceIds.isEmpty()) {
+            stageSequenceIds = new HashSet<>();
+        }
+        stageSequenceIds.add(sequence.id());
+    }
+
+    public boolean isUsedByStage(SequenceDef sequence) {
+        return stageSequenceIds.contains(sequence.id())
+                && !transaction.deferred().stages().isEmpty();
+    }
+
+    /** Returns a number that grows whenever the transaction opens a table or sequence. */
+    public long opens() {
+        return opens;
+    }
+
+    /** Returns whether the migration has read a table, and so excludes its writers. */
+    public boolean hasLocked(long tableId) {
+        return owner != null && find(tableId) != null;
+    }
+
+    /** Returns an action that forgets the reads from now on. Their statements must have been undone. */
+    public Runnable markReads() {
+        Read before = reads;
+        return () -> reads = before;
     }
 
     private @Nullable SequenceCopy usedCopy(long id) {

@@ -7,10 +7,18 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 
 /** A session's evaluator for CHECK constraints and column defaults, supplied by the SQL layer. Not thread-safe. */
 public interface RowEvaluator {
+    /** The user and the settings that a session had at one time. */
+    @FunctionalInterface
+    interface Settings {
+        /** Runs an action with these settings, as a statement of the session's transaction. */
+        void run(Cancellation cancellation, Runnable action);
+    }
+
     /** An evaluator for use without the SQL layer. Fails if it is called. */
     RowEvaluator NONE = new RowEvaluator() {
         @Override
@@ -90,4 +98,9 @@ public interface RowEvaluator {
 
     /** Checks the domains of the assigned columns, computes the generated columns, and encodes the row. */
     byte[] generate(Catalog catalog, TableDef table, List<Integer> assigned, @Nullable Object[] values);
+
+    /** Returns the current settings, with which a stage repeats its work later in the same transaction. */
+    default Settings captureSettings() {
+        return (cancellation, action) -> action.run();
+    }
 }

@@ -172,6 +172,7 @@ public final class RunningStatement {
             }
             return current;
         }
+        transaction.checkSandbox(planned, true);
         boolean isCurrent = lockBeforeReading(planned.id(), LockMode.ROW_EXCLUSIVE);
         Catalog catalog = catalog();
         TableDef current =
@@ -328,7 +329,12 @@ public final class RunningStatement {
 
     /** Returns whether the transaction has escalated to a lock that excludes the table's other writers. */
     public boolean isOnlyWriter(TableDef table) {
-        return transaction.escalation().covers(table, LockMode.ESCALATED_SHARE);
+        return isCovered(table, LockMode.ESCALATED_SHARE);
+    }
+
+    /** Returns whether a table lock, or the privacy of a sandbox, makes the locks on keys unnecessary. */
+    private boolean isCovered(TableDef table, LockMode tableMode) {
+        return transaction.isInSandbox() || transaction.escalation().covers(table, tableMode);
     }
 
     /** Locks a row or a unique key of a table, or the whole table instead if the transaction has too many locks. */
@@ -340,21 +346,23 @@ public final class RunningStatement {
     public boolean lockKey(TableDef table, LockKey key, LockMode mode, LockWait wait) {
         LockEscalation escalation = transaction.escalation();
         LockMode tableMode = LockEscalation.tableMode(mode);
-        return escalation.covers(table, tableMode)
+        return isCovered(table, tableMode)
                 || (wait.rule() == LockWait.Rule.DEFAULT && escalation.escalate(this, table, tableMode))
                 || lock(key, mode, wait);
     }
 
     /** Escalates at once, if that needs no wait and the statement would do so later, after locking many rows. */
     public void expectRowLocks(TableDef table, long rows, LockMode mode) {
-        transaction.escalation().anticipate(this, table, LockEscalation.tableMode(mode), rows);
+        if (!transaction.isInSandbox()) {
+            transaction.escalation().anticipate(this, table, LockEscalation.tableMode(mode), rows);
+        }
     }
 
     /** Locks a key like {@link #lockKey}, unless that requires a wait for the key. */
     public boolean tryLockKey(TableDef table, LockKey key, LockMode mode) {
         LockEscalation escalation = transaction.escalation();
         LockMode tableMode = LockEscalation.tableMode(mode);
-        return escalation.covers(table, tableMode)
+        return isCovered(table, tableMode)
                 || escalation.escalate(this, table, tableMode)
                 || lock(key, mode, LockWait.SKIP_LOCKED);
     }
@@ -371,7 +379,7 @@ public final class RunningStatement {
 
     /** Returns whether the transaction holds a lock that {@link #lockKey} has acquired. */
     public boolean holdsKey(TableDef table, LockKey key, LockMode mode) {
-        return transaction.escalation().covers(table, LockEscalation.tableMode(mode))
+        return isCovered(table, LockEscalation.tableMode(mode))
                 || transaction.context().locks.holds(transaction.owner(), key, mode);
     }
 
@@ -466,7 +474,7 @@ public final class RunningStatement {
 
     /** Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED. */
     public boolean lock(LockKey key, LockMode mode, LockWait wait) {
-        if (recorder != null && recorder.intercept(key, mode)) {
+        if (transaction.isInSandbox() || (recorder != null && recorder.intercept(key, mode))) {
             return true;
         }
         transaction.reserveMemory(0);
@@ -633,12 +641,19 @@ public final class RunningStatement {
                         .withDetail("This node is still building its copy of index \"" + index.name() + "\".")
                         .withHint("Retry the statement.");
             }
-            try {
-                env.waits().await(new Signal(), env.clock().deadlineAfter(INDEX_POLL_NANOS));
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for an index build", e);
-            }
+            pause(INDEX_POLL_NANOS);
+        }
+    }
+
+    /** Sleeps between two checks of a background task's progress. */
+    public void pause(long nanos) {
+        Env env = transaction.context().env;
+        throwIfCancelled();
+        try {
+            env.waits().await(new Signal(), env.clock().deadlineAfter(nanos));
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TarnException(ErrorCode.INTERRUPTED, "interrupted while waiting for a background task", e);
         }
     }
 

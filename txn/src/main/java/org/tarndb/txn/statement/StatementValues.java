@@ -129,11 +129,30 @@ public final class StatementValues {
                     ? old
                     : load(table, value).withKey(ownKey);
             if (Arrays.equals(value.key(), ownKey)) {
-                added.add(value);
+                added.add(load(table, value));
             }
             values[i] = value.detach();
         }
         return new Separated(layout.encode(values), added);
+    }
+
+    /**
+     * Returns the stored form of a rewritten row, with references to its large values and with the fills of its indexes.
+     */
+    public byte[] toStored(TableDef before, byte[] oldRow, TableDef table, byte[] key, byte[] converted) {
+        byte[] row = converted;
+        if (!table.filledIndexes().isEmpty()) {
+            row = fill(
+                    table,
+                    table.withIndexFills(row, before.layout().fills(oldRow)),
+                    statement.transaction().evaluator().indexEvaluator(true));
+        }
+        Separated separated = separate(table, key, null, row);
+        byte[] stored = separated == null ? row : separated.row();
+        if (!table.filledIndexes().isEmpty()) {
+            stored = table.withIndexFills(stored, table.layout().fills(row));
+        }
+        return separated == null ? stored : LargeValue.attachAll(stored, separated.added());
     }
 
     private boolean isSame(TableDef table, LargeValue old, LargeValue value) {

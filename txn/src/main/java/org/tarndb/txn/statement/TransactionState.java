@@ -9,11 +9,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.Cancellation;
@@ -30,6 +33,7 @@ import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.commit.ActiveTransaction;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.index.SortSpace;
@@ -73,6 +77,7 @@ public final class TransactionState extends ActiveTransaction {
     private WriteSet.@Nullable Editor batch;
 
     private DeferredDdl deferred = DeferredDdl.NONE;
+    private @Nullable Sandbox sandbox;
     private ConstraintModes constraintModes = ConstraintModes.INITIAL;
     private long lockTimeoutNanos;
     private long statementCount;
@@ -315,6 +320,76 @@ public final class TransactionState extends ActiveTransaction {
         deferred = changed;
     }
 
+    /**
+     * The limits of a statement that a stage runs on private tables. It takes no locks and enforces no foreign keys.
+     *
+     * @param rowKeys selects the rows that it may update or delete
+     * @param outer the frame that encloses the statement
+     * @param real the state that the sandbox hides
+     */
+    record Sandbox(
+            long targetId,
+            Predicate<byte[]> rowKeys,
+            @Nullable StatementFrame outer,
+            Mark real) {}
+
+    /**
+     * Runs a statement with an earlier catalog and private tables, and returns its row changes, which do not become part
+     * of the transaction.
+     *
+     * @param bases the only tables that the statement may read
+     * @param targetId the only table that it may write
+     * @throws BlockingRequiredException if it uses another table, or if a function that it calls uses any
+     */
+    public WriteSet runInSandbox(
+            List<CatalogChange> catalogChanges,
+            WriteSet bases,
+            long targetId,
+            Predicate<byte[]> rowKeys,
+            Runnable body) {
+        Mark real = mark();
+        sandbox = new Sandbox(targetId, rowKeys, frame, real);
+        changes = new Changes(catalogChanges, bases, Map.of());
+        deferred = DeferredDdl.NONE;
+        try {
+            body.run();
+            return changes().writeSet();
+        } finally {
+            sandbox = null;
+            restore(real);
+        }
+    }
+
+    public boolean isInSandbox() {
+        return sandbox != null;
+    }
+
+    /** Returns whether the running statement must leave a row unchanged, because a repair does not concern it. */
+    public boolean skipsRow(byte[] key) {
+        return sandbox != null && !sandbox.rowKeys.test(key);
+    }
+
+    /** Throws {@link BlockingRequiredException} if a statement in a sandbox must not use an object. */
+    void checkSandbox(SchemaObject object, boolean writes) {
+        if (sandbox != null
+                && (object instanceof SequenceDef
+                        ? !writes || sandbox.real.deferred.covers(object.id())
+                        : frame == null
+                                || frame.outer != sandbox.outer
+                                || !(writes
+                                        ? object.id() == sandbox.targetId
+                                        : changes.writeSet().hasOwnBase(object.id())))) {
+            throw new BlockingRequiredException("A function, default or trigger uses " + object.describe() + ".");
+        }
+    }
+
+    /** Returns the heap size of the stages, and of the changes that a sandbox hides. */
+    private long stageBytes() {
+        return sandbox == null
+                ? deferred.stageBytes()
+                : sandbox.real.deferred.stageBytes() + sandbox.real.changes.bytes();
+    }
+
     public RowEvaluator evaluator() {
         return evaluator;
     }
@@ -353,16 +428,19 @@ public final class TransactionState extends ActiveTransaction {
                 changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : writeSetIndexes(),
                 reads,
                 stale,
-                deferred.rewrites().isEmpty() ? Map.of() : copies(),
+                deferred.rewrites().isEmpty() && deferred.stages().isEmpty() ? Map.of() : copies(),
                 migration);
     }
 
-    /** Returns the functions that find the jobs' copies of the tables that are rewritten at the cut-over. */
+    /** Returns the functions that find the rows that jobs and stages have prepared for the cut-over. */
     private Map<Long, Function<DatabaseVersion, TableVersion>> copies() {
         Map<Long, Function<DatabaseVersion, TableVersion>> copies = new HashMap<>();
         for (long id : deferred.rewrites().keySet()) {
             CatalogChange.CutOver cutOver = recorder() == null ? changes.cutOverOf(id) : null;
             copies.put(id, version -> cutOver == null ? TableVersion.empty() : cutOver.applyTo(version));
+        }
+        for (DeferredStage stage : deferred.stages()) {
+            copies.put(stage.tableId(), version -> Objects.requireNonNull(stage.result()));
         }
         return copies;
     }
@@ -577,7 +655,7 @@ public final class TransactionState extends ActiveTransaction {
         WriteSet now = changed.writeSet();
         long bytesBefore = before.bytes();
         long replaced = bytesBefore == 0 ? 0 : bytesBefore + now.writtenBytes() - before.writtenBytes() - now.bytes();
-        return changed.bytes() + Math.max(0, Math.min(bytesBefore, replaced)) + lockBytes() + eventBytes;
+        return changed.bytes() + Math.max(0, Math.min(bytesBefore, replaced)) + lockBytes() + eventBytes + stageBytes();
     }
 
     /** Accounts for the trigger events of the running statement until it ends. Throws OUT_OF_MEMORY. */
@@ -727,6 +805,10 @@ public final class TransactionState extends ActiveTransaction {
         public final Changes changes() {
             return changes;
         }
+
+        public final DeferredDdl deferred() {
+            return deferred;
+        }
     }
 
     public Mark mark() {
@@ -738,7 +820,9 @@ public final class TransactionState extends ActiveTransaction {
         changes = earlier.changes;
         discardBatch();
         deferred = earlier.deferred;
-        setPendingDdl(changes.catalogChanges());
+        if (sandbox == null) {
+            setPendingDdl(changes.catalogChanges());
+        }
         constraintModes = earlier.constraintModes;
         ownKeyMoves().subList(earlier.keyMoveCount, keyMoves.size()).clear();
         keyMoveBytes = earlier.keyMoveBytes;
@@ -819,7 +903,7 @@ public final class TransactionState extends ActiveTransaction {
 
     /** Shrinks the memory reservation to the size of the current changes and locks. */
     public void trimMemory() {
-        memory.shrinkTo(changes.bytes() + lockBytes());
+        memory.shrinkTo(changes.bytes() + lockBytes() + stageBytes());
     }
 
     /** Releases the memory of a transaction that has ended. */

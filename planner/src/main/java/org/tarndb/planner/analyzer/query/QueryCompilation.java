@@ -81,6 +81,9 @@ public final class QueryCompilation implements QueryPlanner {
     private final Map<TableDef, TableTerms> terms = new IdentityHashMap<>(2);
     private final Set<SubPlan> subPlans = new LinkedHashSet<>();
     private Environment environment = Environment.root(this);
+    /** The latest query or source before its optimization, or null. */
+    private @Nullable RelNode source;
+
     private int relations;
     private int workTables;
 
@@ -92,7 +95,9 @@ public final class QueryCompilation implements QueryPlanner {
     @Override
     public PlannedQuery plan(Query query, List<@Nullable ColumnDef> targets) {
         AnalyzedQuery analyzed = new QueryAnalyzer(environment, targets).analyzeTyped(query);
-        Plan plan = optimize(analyzed.toRel(subqueries));
+        RelNode rel = analyzed.toRel(subqueries);
+        Plan plan = optimize(rel);
+        source = rel;
         return new PlannedQuery(
                 subPlans.isEmpty() ? plan : new WithSubPlans(plan, List.copyOf(subPlans)),
                 OutputColumn.columns(analyzed.columns()));
@@ -111,7 +116,21 @@ public final class QueryCompilation implements QueryPlanner {
                 : subqueries.filter(
                         from.rel(),
                         from.row().where(environment.binder(from.row(), "WHERE").bindCondition(select.where())));
-        return optimize(subqueries.project(rows, columns.bind(from.row(), environment.binder(from.row(), "UPDATE"))));
+        RelNode rel = subqueries.project(rows, columns.bind(from.row(), environment.binder(from.row(), "UPDATE")));
+        Plan plan = optimize(rel);
+        source = rel;
+        return plan;
+    }
+
+    /** Returns the links in the source of the data statement that has been planned, which need not have a source. */
+    public TableLinks links() {
+        return new TableLinks(this, source);
+    }
+
+    /** Returns the WITH query that a node reads, or null. */
+    @Nullable
+    CommonTableDefinition commonTableOf(RelNode scan) {
+        return commonTableScans.get(scan);
     }
 
     @Override
@@ -190,10 +209,10 @@ public final class QueryCompilation implements QueryPlanner {
         environment = outer;
         context.recordLocking();
         // The subplans belong to the whole statement.
-        Plan source = plan.operators() instanceof WithSubPlans root ? root.input() : plan.operators();
+        Plan input = plan.operators() instanceof WithSubPlans root ? root.input() : plan.operators();
         SubPlan subPlan = SubPlan.required(
                 node.statement().table().last().text(),
-                new ModifyScan(plan, source != null ? source : new ValuesScan(List.of(List.of()), List.of())));
+                new ModifyScan(plan, input != null ? input : new ValuesScan(List.of(List.of()), List.of())));
         subPlans.add(subPlan);
         return AnalyzedQuery.of(OperatorRel.leaf(cluster, new CteScan(subPlan), List.of()), plan.columns());
     }

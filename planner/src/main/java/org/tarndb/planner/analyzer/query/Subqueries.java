@@ -105,6 +105,15 @@ final class Subqueries {
         return Exprs.contains(expr, Subquery.class::isInstance);
     }
 
+    RelNode relOf(Subquery subquery) {
+        return definition(subquery).rel;
+    }
+
+    /** Returns the condition of IN or ANY, over the left operands followed by the subquery's columns. */
+    Expr testOf(Subquery subquery) {
+        return definition(subquery).test;
+    }
+
     private Definition definition(Subquery subquery) {
         return Objects.requireNonNull(definitions.get(subquery.body()));
     }

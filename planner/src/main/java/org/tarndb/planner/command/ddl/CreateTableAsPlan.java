@@ -2,9 +2,14 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CreateTableAs;
+import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Explainer;
@@ -18,10 +23,13 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.TableSpec;
+import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.schema.OnlineDdl;
 
 /**
@@ -92,10 +100,70 @@ public final class CreateTableAsPlan implements CommandPlan {
         return count.get() == NOT_FILLED ? Result.ofTag("CREATE TABLE AS") : Result.ofCount(count.get());
     }
 
+    public boolean hasData() {
+        return node.withData();
+    }
+
+    public boolean isTemporary() {
+        return node.temporary();
+    }
+
+    /**
+     * Creates the table without rows, and returns the statement that fills it, or null if IF NOT EXISTS applies.
+     *
+     * @throws BlockingRequiredException if the new table would hide one that the query reads
+     */
+    public @Nullable Insert createEmpty(SessionControl session, List<Long> sourceIds) {
+        AtomicReference<ObjectName> created = new AtomicReference<>();
+        session.writeProvisionally(
+                JobSettings.DEFAULT,
+                scope -> DdlContext.run(session, scope, ddl -> {
+                    ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
+                    created.set(ddl.reserve(name, node.ifNotExists()) ? name : null);
+                    if (created.get() != null) {
+                        if (!scope.view().catalog().objectsWithName(name.name()).isEmpty()) {
+                            throw new BlockingRequiredException("Another object has the name of the new table.");
+                        }
+                        scope.schema().reserveInputs(sourceIds);
+                        define(name, planner.plan(node.query(), scope, session.context()), ddl);
+                    }
+                }));
+        ObjectName name = created.get();
+        Position at = node.position();
+        return name == null
+                ? null
+                : new Insert(
+                        new QualifiedName(
+                                List.of(
+                                        new Identifier(
+                                                name.isTemporary() ? SearchPath.TEMPORARY_ALIAS : name.schema(),
+                                                true,
+                                                at),
+                                        new Identifier(name.name(), true, at)),
+                                at),
+                        null,
+                        List.of(),
+                        Insert.Overriding.UNSPECIFIED,
+                        node.query(),
+                        null,
+                        List.of(),
+                        at);
+    }
+
     private long create(ObjectName name, DdlContext ddl) {
-        StatementScope scope = ddl.scope();
         StatementContext context = ddl.session().context();
-        QueryPlan query = planner.plan(node.query(), scope, context);
+        QueryPlan query = planner.plan(node.query(), ddl.scope(), context);
+        TableDef table = define(name, query, ddl);
+        if (!node.withData()) {
+            return NOT_FILLED;
+        }
+        try (Rows rows = query.open(ddl.scope().view(), context)) {
+            return insertRows(table, rows, ddl.scope(), context);
+        }
+    }
+
+    private TableDef define(ObjectName name, QueryPlan query, DdlContext ddl) {
+        StatementScope scope = ddl.scope();
         String primaryKeyName = new ConstraintNames(name, scope.view().catalog()).generate(List.of(), "pkey");
         TableDef table = scope.schema()
                 .createTable(new TableSpec(
@@ -109,12 +177,7 @@ public final class CreateTableAsPlan implements CommandPlan {
                         .withOptions(TableCommands.validateOptions(node.options())));
         ddl.own(table);
         TableCommands.setOnCommit(ddl, table, node.onCommit());
-        if (node.withData()) {
-            try (Rows rows = query.open(scope.view(), context)) {
-                return insertRows(table, rows, scope, context);
-            }
-        }
-        return NOT_FILLED;
+        return table;
     }
 
     private static long insertRows(TableDef table, Rows rows, StatementScope scope, StatementContext context) {

@@ -90,6 +90,7 @@ final class Frame implements PooledContext, NestedStatements.Activation {
     Caught caught;
 
     private final String routine;
+    private final boolean readsRowCount;
     private final PooledContext caller;
     private final NestedStatements statements;
 
@@ -172,7 +173,13 @@ final class Frame implements PooledContext, NestedStatements.Activation {
     }
 
     /** Creates a frame in which all variables are NULL. {@code types} has their declared types. */
-    Frame(String routine, SqlType[] types, Catalog compiledFor, RoutineLanguage.Invocation call) {
+    Frame(
+            String routine,
+            SqlType[] types,
+            Catalog compiledFor,
+            boolean readsRowCount,
+            RoutineLanguage.Invocation call) {
+        this.readsRowCount = readsRowCount;
         this.routine = routine;
         this.values = new @Nullable Object[types.length];
         this.types = types.clone();
@@ -309,6 +316,11 @@ final class Frame implements PooledContext, NestedStatements.Activation {
                         Stream.of(context),
                         statements.activations().stream().skip(1).map(NestedStatements.Activation::describe))
                 .collect(Collectors.joining("\n"));
+    }
+
+    @Override
+    public boolean readsRowCount() {
+        return readsRowCount;
     }
 
     @Override

@@ -6,6 +6,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -42,12 +43,13 @@ public final class PlPgSql implements RoutineLanguage {
     /** The slot of NEW in a trigger function. OLD and the other trigger variables follow it. */
     static final int NEW = Frame.FOUND + 1;
 
+    private static final Pattern ROW_COUNT = Pattern.compile("(?i)--.*|'[^'\\n]*'|\\b(found|row_count)\\b");
     private static final IntFunction<KeptLiterals> NEW_LITERALS = number -> new SessionLiterals(true);
 
     /** Plans a DO statement. */
     public static CommandPlan plan(DoBlock node) {
         Program program = parse(node.code(), "inline_code_block", Cancellation.never());
-        return Command.of(session -> compile(program, null, NEW_LITERALS, session.context())
+        return Command.of(session -> compile(program, node.code(), null, NEW_LITERALS, session.context())
                 .invoke(new Invocation(new Object[0], session.context(), null, null)));
     }
 
@@ -61,6 +63,7 @@ public final class PlPgSql implements RoutineLanguage {
         RoutineDef definition = routine.definition();
         return compile(
                 parse(definition.body().text(), definition.name().name(), context.cancellation()),
+                definition.body().text(),
                 routine,
                 literals,
                 context);
@@ -81,12 +84,20 @@ public final class PlPgSql implements RoutineLanguage {
     }
 
     private static Body compile(
-            Program program, @Nullable Routine routine, IntFunction<KeptLiterals> literals, EvaluationContext context) {
+            Program program,
+            String code,
+            @Nullable Routine routine,
+            IntFunction<KeptLiterals> literals,
+            EvaluationContext context) {
         String name = routine == null
                 ? "inline_code_block"
                 : routine.definition().name().name();
         try {
-            return compile(program, routine, new BlockScope(unit(program, routine, literals, context), name));
+            return compile(
+                    program,
+                    routine,
+                    new BlockScope(unit(program, routine, literals, context), name),
+                    readsRowCount(code));
         } catch (TarnException e) {
             throw duringCompilation(e, name);
         } catch (StackOverflowError e) {
@@ -114,7 +125,12 @@ public final class PlPgSql implements RoutineLanguage {
         return Boolean.TRUE.equals(Casts.cast(setting, SqlType.TEXT, SqlType.BOOLEAN));
     }
 
-    private static Body compile(Program program, @Nullable Routine routine, BlockScope scope) {
+    /** Returns whether FOUND or ROW_COUNT occurs outside string constants and line comments. */
+    private static boolean readsRowCount(String code) {
+        return ROW_COUNT.matcher(code).results().anyMatch(match -> match.group(1) != null);
+    }
+
+    private static Body compile(Program program, @Nullable Routine routine, BlockScope scope, boolean readsRowCount) {
         scope.declare("found", SqlType.BOOLEAN, false);
         boolean isTrigger = routine != null && routine.definition().returnsTrigger();
         if (routine != null && isTrigger) {
@@ -130,7 +146,7 @@ public final class PlPgSql implements RoutineLanguage {
         String signature =
                 routine == null ? "inline_code_block" : routine.definition().signature();
         return call -> {
-            Frame frame = new Frame(signature, types, scope.unit().names().catalog(), call);
+            Frame frame = new Frame(signature, types, scope.unit().names().catalog(), readsRowCount, call);
             for (int i = 0; i < inputs.size(); i++) {
                 frame.values[inputs.get(i).slot()] = call.arguments()[i];
             }

@@ -5,6 +5,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
+import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
@@ -70,6 +71,9 @@ public interface SessionControl {
      * @param alone whether to use a transaction of its own, as {@link #startJob} does
      */
     DdlPlan explain(boolean plansJobs, boolean alone, Consumer<StatementScope> ddl);
+
+    /** Returns the line of EXPLAIN output that says whether a data statement runs without excluding writers. */
+    String explainWriters(Statement write);
 
     OnlineDdl onlineDdl();
 

@@ -1,0 +1,254 @@
+package org.tarndb.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.ResultSet;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Random;
+import java.util.StringJoiner;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.tarndb.storage.testkit.PostgresServer;
+
+/**
+ * Runs migrations that move data under {@code online_ddl = require}, with random writes after each statement. The result
+ * must equal that of running the same writes first, and then the migration alone.
+ */
+class BackfillTest {
+    private static final long SEED = Long.getLong("tarn.test.seed", 1);
+    private static final int WRITES_PER_STATEMENT = 25;
+    /** Enough rows for a statement to start a migration, and for a result to need a shadow table. */
+    private static final int LARGE = 2_200;
+
+    private static final int SMALL = 60;
+
+    @TempDir
+    Path directory;
+
+    record Migration(List<String> lines) {
+        List<String> option(String name) {
+            String prefix = "-- " + name + ": ";
+            return lines.stream()
+                    .filter(line -> line.startsWith(prefix))
+                    .map(line -> line.substring(prefix.length()))
+                    .toList();
+        }
+
+        List<String> statements() {
+            return lines.stream().filter(line -> !line.startsWith("--")).toList();
+        }
+
+        @Override
+        public String toString() {
+            return lines.get(0).substring(3);
+        }
+    }
+
+    static Stream<Migration> migrations() throws IOException {
+        return Arrays.stream(Files.readString(Path.of("src/test/resources/backfill/migrations.sql"))
+                        .split("\n\n"))
+                .skip(1)
+                .map(text -> new Migration(text.lines().toList()))
+                .filter(migration -> migration.toString().matches(System.getProperty("migrations", ".*")));
+    }
+
+    @ParameterizedTest
+    @MethodSource("migrations")
+    void smallTablesMatchBlockingForm(Migration migration) throws SQLException {
+        try (Connection reference = DriverManager.getConnection("jdbc:tarn:mem:reference" + UUID.randomUUID())) {
+            check(migration, "jdbc:tarn:mem:backfill" + UUID.randomUUID(), SMALL, reference);
+        }
+    }
+
+    @Tag("interop")
+    @ParameterizedTest
+    @MethodSource("migrations")
+    void largeTablesMatchPostgres(Migration migration) throws SQLException {
+        try (Connection reference = DriverManager.getConnection(PostgresServer.url())) {
+            run(
+                    reference,
+                    "DROP SCHEMA IF EXISTS backfill CASCADE; CREATE SCHEMA backfill; SET search_path = backfill");
+            String engine = (migration.toString().length() + SEED) % 3 == 0 ? "memory" : "lsm";
+            check(
+                    migration,
+                    "jdbc:tarn:" + directory + ";sync=interval;memtable_size=256KB;default_engine=" + engine,
+                    LARGE,
+                    reference);
+        }
+    }
+
+    private static void check(Migration migration, String url, int rows, Connection reference) throws SQLException {
+        List<String> expected;
+        try (Connection migrator = DriverManager.getConnection(url);
+                Connection writer = DriverManager.getConnection(url)) {
+            for (Connection connection : List.of(writer, reference)) {
+                createTables(connection, rows);
+                for (String statement : migration.option("before")) {
+                    run(connection, statement);
+                }
+            }
+            run(writer, "SET lock_timeout = '1ms'");
+            run(migrator, "SET online_ddl = require; BEGIN");
+            List<String> statements = new ArrayList<>(migration.statements());
+            if (rows == SMALL) {
+                statements.add(0, "DROP TABLE IF EXISTS missing"); // A small statement starts no migration.
+            }
+            statements.add("COMMIT");
+            Random random = new Random(SEED * 31 + migration.toString().hashCode());
+            String error = null;
+            for (int i = 0; error == null && i < statements.size(); i++) {
+                // Small writes hold their row locks until the first DDL.
+                if (i > 0 && !(rows == LARGE && i < 3 && migration.toString().startsWith("small writes"))) {
+                    write(writer, reference, random, rows);
+                }
+                error = tryRun(migrator, statements.get(i));
+            }
+            run(migrator, "ROLLBACK");
+
+            run(reference, "BEGIN");
+            String expectedError = null;
+            for (int i = 0; expectedError == null && i < statements.size(); i++) {
+                expectedError = tryRun(reference, statements.get(i));
+            }
+            run(reference, "ROLLBACK");
+            assertEquals(
+                    migration.option("error"),
+                    Stream.ofNullable(error).map(e -> e.substring(0, 5)).toList(),
+                    error);
+            assertEquals(error == null, expectedError == null, expectedError);
+            expected = contents(reference, migration);
+            assertSame(expected, contents(writer, migration));
+            assertConsistent(writer);
+        }
+        if (rows == LARGE) {
+            try (Connection reopened = DriverManager.getConnection(url)) {
+                assertSame(expected, contents(reopened, migration));
+                assertConsistent(reopened);
+            }
+        }
+    }
+
+    private static void createTables(Connection connection, int rows) throws SQLException {
+        run(connection, """
+                CREATE TABLE users (id int PRIMARY KEY, n int, email text, bio text, age int);
+                CREATE TABLE orders (id int PRIMARY KEY, n int, user_id int REFERENCES users, total int);
+                CREATE INDEX orders_user ON orders (user_id);
+                CREATE TABLE tags (id int PRIMARY KEY, name text, owner int);
+                INSERT INTO users SELECT i, i % 7, 'U' || i * 7 % (ROWS * 3 / 4) || '@x',
+                    repeat('b', CASE WHEN i % 20 = 0 THEN 40000 / i * 20 ELSE 3 END), nullif(i % 90, 5)
+                    FROM generate_series(1, ROWS) i;
+                INSERT INTO orders SELECT i, 0, nullif(i * 13 % (ROWS / 2), 0), i % 100 FROM generate_series(1, ROWS) i;
+                INSERT INTO tags SELECT i, 't' || nullif(i % 5, 0), nullif(i * 3 % (ROWS + 20) / 3 * 4, 0) % (ROWS + 9)
+                    FROM generate_series(1, ROWS) i""".replace("ROWS", Integer.toString(rows)));
+    }
+
+    /** Runs random writes, which must not wait and must have the same outcome in both databases. */
+    private static void write(Connection writer, Connection reference, Random random, int rows) {
+        for (int i = 0; i < WRITES_PER_STATEMENT; i++) {
+            // Most writes meet in a few keys, at both ends of the tables.
+            int id = random.nextBoolean() ? 1 + random.nextInt(24) : rows - 8 + random.nextInt(24);
+            String user = random.nextInt(8) == 0 ? "NULL" : Integer.toString(1 + random.nextInt(24));
+            String email = "'" + (random.nextBoolean() ? "U" : "u") + random.nextInt(30) + "@x'";
+            String age = random.nextInt(4) == 0 ? "NULL" : Integer.toString(random.nextInt(100));
+            String bio = "repeat('c', " + (random.nextInt(4) == 0 ? 30_000 + id : 2) + ")";
+            String name = random.nextInt(6) == 0 ? "NULL" : "'t" + random.nextInt(9) + "'";
+            int total = random.nextInt(100);
+            String sql = switch (random.nextInt(11)) {
+                case 0 -> "INSERT INTO users VALUES (%d, 1, %s, %s, %s)".formatted(id, email, bio, age);
+                case 1 -> "UPDATE users SET n = n + 1 WHERE id = " + id;
+                case 2 ->
+                    "UPDATE users SET email = %s, age = %s, bio = %s WHERE id = %d".formatted(email, age, bio, id);
+                case 3 -> "DELETE FROM users WHERE id = " + id;
+                case 4 -> "INSERT INTO orders VALUES (%d, 1, %s, %d)".formatted(id, user, total);
+                case 5 -> "UPDATE orders SET n = n + 1, total = %d WHERE id = %d".formatted(total, id);
+                case 6 -> "UPDATE orders SET user_id = %s WHERE id = %d".formatted(user, id);
+                case 7 -> "DELETE FROM orders WHERE " + (random.nextBoolean() ? "id = " : "user_id = ") + id;
+                case 8 -> "INSERT INTO tags VALUES (%d, %s, %s)".formatted(id, name, user);
+                case 9 -> "UPDATE tags SET name = %s, owner = %s WHERE id = %d".formatted(name, user, id);
+                default -> "DELETE FROM tags WHERE id = " + id;
+            };
+            String error = tryRun(writer, sql);
+            String expected = tryRun(reference, sql);
+            assertEquals(expected == null, error == null, sql + ": " + error + ", expected " + expected);
+        }
+    }
+
+    private static List<String> contents(Connection connection, Migration migration) throws SQLException {
+        List<String> queries = new ArrayList<>(migration.option("compare"));
+        if (queries.isEmpty()) {
+            query(connection, "SELECT tablename FROM pg_tables WHERE schemaname = current_schema")
+                    .forEach(table -> queries.add("SELECT '" + table + "', * FROM " + table));
+        }
+        List<String> rows = new ArrayList<>();
+        for (String query : queries) {
+            rows.addAll(query(connection, query));
+        }
+        return rows.stream().sorted().toList();
+    }
+
+    private static void assertSame(List<String> expected, List<String> actual) {
+        if (!expected.equals(actual)) {
+            List<String> missing = new ArrayList<>(expected);
+            List<String> extra = new ArrayList<>(actual);
+            missing.removeIf(extra::remove);
+            assertEquals(
+                    missing.stream().limit(8).toList(), extra.stream().limit(8).toList());
+        }
+    }
+
+    private static void assertConsistent(Connection connection) throws SQLException {
+        for (String table : query(connection, "SELECT tablename FROM pg_tables WHERE schemaname = 'public'")) {
+            List<String> report = query(connection, "CHECK TABLE " + table);
+            assertTrue(report.stream().allMatch(line -> line.matches("(.*\\|)?OK(\\|.*)?")), report::toString);
+        }
+    }
+
+    private static List<String> query(Connection connection, String sql) throws SQLException {
+        List<String> lines = new ArrayList<>();
+        try (Statement statement = connection.createStatement();
+                ResultSet rows = statement.executeQuery(sql)) {
+            while (rows.next()) {
+                StringJoiner line = new StringJoiner("|");
+                for (int i = 1; i <= rows.getMetaData().getColumnCount(); i++) {
+                    String value = String.valueOf(rows.getString(i));
+                    line.add(value.length() > 100 ? value.length() + "#" + value.hashCode() : value);
+                }
+                lines.add(line.toString());
+            }
+        }
+        return lines;
+    }
+
+    private static void run(Connection connection, String sql) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            statement.execute(sql);
+        }
+    }
+
+    /** Returns the SQLSTATE and message of the error, or null. */
+    private static String tryRun(Connection connection, String sql) {
+        try {
+            run(connection, sql);
+            return null;
+        } catch (SQLException e) {
+            if (e.getSQLState().startsWith("XX")) {
+                throw new AssertionError(sql, e);
+            }
+            return e.getSQLState() + " " + e.getMessage() + " in " + sql;
+        }
+    }
+}

@@ -1,0 +1,479 @@
+package org.tarndb.planner.analyzer.query;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Aggregate;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Filter;
+import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.SetOp;
+import org.apache.calcite.rel.core.Sort;
+import org.apache.calcite.rel.core.TableScan;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.CatalogTable;
+import org.tarndb.planner.algebra.OpaqueAggregate;
+import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.exec.aggregate.AggregateCall;
+import org.tarndb.planner.exec.subquery.SubqueryRunner;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.CorrelationRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.AggregateFunction;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.planner.optimizer.rewrite.Rels;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.TableDef;
+
+/**
+ * The equality conditions that link the table references of a query. A link from one reference to another means that a
+ * row of the second can affect only the results that come from rows of the first with an equal value. That is the case
+ * wherever the condition could be pushed down to the second reference. Not thread-safe.
+ */
+public final class TableLinks {
+    /** A reference to a table. Its expressions refer to the table's columns by ordinal. */
+    public static final class Reference {
+        public final TableDef table;
+        /** The columns that the query reads. */
+        public final BitSet reads;
+        /** The conditions that every relevant row satisfies. */
+        public final List<Expr> filters = new ArrayList<>();
+        /** Whether this is a second view of a reference, which only leads from a row to the others of its group. */
+        public final boolean isOptional;
+
+        private Reference(TableDef table, BitSet reads, boolean isOptional) {
+            this.table = table;
+            this.reads = reads;
+            this.isOptional = isOptional;
+        }
+    }
+
+    /** A deterministic expression over one row of a reference. */
+    public record Term(Reference reference, Expr expr) {}
+
+    /** The treatment of null values by a link. */
+    public enum Nulls {
+        NEVER_MATCH,
+        MATCH_EACH_OTHER,
+        /** A null on the first side matches every row, as in NOT IN. */
+        MATCH_ALL
+    }
+
+    /** A link, of which the second term belongs to the restricted reference. */
+    public record Link(Term from, Term to, Nulls nulls) {}
+
+    /**
+     * A column of an intermediate result.
+     *
+     * @param terms the origin of its values, one for each branch of a union, or nothing if it has no single origin
+     * @param inputs the columns of the references from which it is computed
+     * @param isOuter whether an outer join can replace the value with null
+     */
+    public record Column(List<Term> terms, Set<Term> inputs, boolean isOuter, boolean isVolatile) {
+        /** A value that no condition can restrict. */
+        public static final Column OPAQUE = new Column(List.of(), Set.of(), false, false);
+
+        private Column withTerms(List<Term> changed) {
+            return new Column(changed, inputs, isOuter, isVolatile);
+        }
+    }
+
+    private final QueryCompilation compilation;
+    private final List<Reference> references = new ArrayList<>();
+    private final List<Link> links = new ArrayList<>();
+    private final Map<Integer, List<Column>> outerRows = new HashMap<>();
+    private final List<Column> output;
+    private @Nullable String obstacle;
+    private boolean isOrdered;
+    private boolean isDistinct;
+    /** Whether the query has only filtered and projected one table so far, and its filters are all known. */
+    private boolean isPlain = true;
+
+    TableLinks(QueryCompilation compilation, @Nullable RelNode query) {
+        this.compilation = compilation;
+        RelNode rel = query;
+        List<Project> projections = new ArrayList<>();
+        for (; rel instanceof Project || (rel instanceof Sort sort && !limits(sort)); rel = rel.getInput(0)) {
+            if (rel instanceof Project project) {
+                projections.add(0, project);
+            }
+            isOrdered |= rel instanceof Sort;
+        }
+        isDistinct = rel instanceof Aggregate groups && groups.getAggCallList().isEmpty();
+        List<Column> columns =
+                rel == null ? List.of() : isDistinct ? distinct((Aggregate) rel, visit(rel.getInput(0))) : visit(rel);
+        for (Project project : projections) {
+            // An expression over distinct rows can have duplicates again.
+            isDistinct &= Rexes.toExpr(project.getProjects()).containsAll(Rels.columns(project.getInput()));
+            columns = project(project, columns);
+        }
+        columns.forEach(TableLinks::markInputs);
+        this.output = columns;
+    }
+
+    /** Returns the references in the order in which they are written. */
+    public List<Reference> references() {
+        return references;
+    }
+
+    public List<Link> links() {
+        return links;
+    }
+
+    public List<Column> output() {
+        return output;
+    }
+
+    /** Returns why running the query again for some of its rows could give another result, or null. */
+    public @Nullable String obstacle() {
+        return obstacle;
+    }
+
+    /** Returns whether the query ends in ORDER BY. */
+    public boolean isOrdered() {
+        return isOrdered;
+    }
+
+    /** Returns whether the query ends in DISTINCT. */
+    public boolean isDistinct() {
+        return isDistinct;
+    }
+
+    /** Returns whether each row that passes the filters of the only reference yields one row, apart from DISTINCT. */
+    public boolean isPlain() {
+        return isPlain && references.size() == 1;
+    }
+
+    private static boolean limits(Sort sort) {
+        return sort.fetch != null || sort.offset != null;
+    }
+
+    private List<Column> visit(RelNode rel) {
+        compilation.context().cancellation().throwIfCancelled();
+        if (rel instanceof TableScan scan) {
+            return scan(scan);
+        }
+        if (rel instanceof Project project) {
+            return project(project, visit(project.getInput()));
+        }
+        if (rel instanceof Filter filter) {
+            List<Column> input = visit(filter.getInput());
+            Rels.conjuncts(filter.getCondition()).forEach(condition -> restrict(condition, input, 0, false));
+            return input;
+        }
+        isPlain = false;
+        if (rel instanceof Join || rel instanceof Correlate) {
+            return join(rel);
+        }
+        CommonTableDefinition common = compilation.commonTableOf(rel);
+        if (common != null) {
+            return visit(common.rel());
+        }
+        List<List<Column>> inputs = rel.getInputs().stream().map(this::visit).toList();
+        if (rel instanceof SetOp) {
+            inputs.forEach(input -> input.forEach(this::consume));
+            return IntStream.range(0, Rels.width(rel))
+                    .mapToObj(i ->
+                            union(inputs.stream().map(input -> input.get(i)).toList()))
+                    .toList();
+        }
+        if (rel instanceof Aggregate groups) {
+            return aggregate(groups, inputs.get(0));
+        }
+        if (rel instanceof Sort sort && !limits(sort)) {
+            sort.getCollation().getKeys().forEach(key -> consume(inputs.get(0).get(key)));
+            return inputs.get(0);
+        }
+        List<Column> row = inputs.size() == 1 ? inputs.get(0) : List.of();
+        Rels.expressions(rel).forEach(expr -> consume(column(expr, row)));
+        if (rel instanceof OperatorRel operator && inputs.size() == 1) {
+            if (operator.partition().isEmpty() && operator.isStreaming()) {
+                return row;
+            }
+            if (operator.readColumns() != null) {
+                return partition(operator, row);
+            }
+        }
+        inputs.forEach(input -> input.forEach(this::consume));
+        return Collections.nCopies(Rels.width(rel), Column.OPAQUE);
+    }
+
+    private List<Column> scan(TableScan scan) {
+        CatalogTable stored = scan.getTable().unwrap(CatalogTable.class);
+        if (stored == null) {
+            obstacle = "It reads a system view or a table snapshot.";
+            return Collections.nCopies(Rels.width(scan), Column.OPAQUE);
+        }
+        Reference reference = new Reference(stored.table(), new BitSet(), false);
+        references.add(reference);
+        List<Column> columns = new ArrayList<>();
+        for (int i = 0; i < stored.table().columns().size(); i++) {
+            ColumnDef column = stored.table().columns().get(i);
+            Term term = new Term(reference, new ColumnRef(i, column.type(), column.nullable()));
+            columns.add(new Column(List.of(term), Set.of(term), false, false));
+        }
+        Column wholeRow = new Column(List.of(), inputsOf(columns), false, false);
+        columns.addAll(Collections.nCopies(Rels.width(scan) - columns.size(), wholeRow));
+        return columns;
+    }
+
+    private static Set<Term> inputsOf(List<Column> columns) {
+        return columns.stream().flatMap(column -> column.inputs.stream()).collect(Collectors.toSet());
+    }
+
+    private List<Column> project(Project project, List<Column> input) {
+        return Rexes.toExpr(project.getProjects()).stream()
+                .map(expr -> column(expr, input))
+                .toList();
+    }
+
+    private List<Column> join(RelNode rel) {
+        JoinRelType type = rel instanceof Join join ? join.getJoinType() : ((Correlate) rel).getJoinType();
+        List<Column> left = visit(rel.getInput(0));
+        if (rel instanceof Correlate lateral) {
+            outerRows.put(lateral.getCorrelationId().getId(), left);
+        }
+        isPlain = true;
+        List<Column> right = visit(rel.getInput(1));
+        boolean isRightPlain = isPlain;
+        isPlain = false;
+        List<Column> both = Stream.concat(left.stream(), right.stream()).toList();
+        both.stream().filter(Column::isVolatile).forEach(this::consume);
+        for (Expr condition : rel instanceof Join join ? Rels.conjuncts(join.getCondition()) : List.<Expr>of()) {
+            if (type == JoinRelType.FULL || type == JoinRelType.RIGHT) {
+                consume(column(condition, both));
+            } else {
+                restrict(condition, both, type == JoinRelType.INNER ? 0 : left.size(), isRightPlain);
+            }
+        }
+        return IntStream.range(0, Rels.width(rel))
+                .mapToObj(i -> (i < left.size() ? type.generatesNullsOnLeft() : type.generatesNullsOnRight())
+                        ? new Column(both.get(i).terms, both.get(i).inputs, true, false)
+                        : both.get(i))
+                .toList();
+    }
+
+    /**
+     * Records the filter or the links of a condition.
+     *
+     * @param first the first of the columns whose rows the condition removes
+     * @param hasPlainRows whether those columns come from one table, without joins or groups
+     */
+    private void restrict(Expr condition, List<Column> row, int first, boolean hasPlainRows) {
+        Column value = column(condition, row);
+        consume(value);
+        if (value.terms.size() == 1 && !value.isOuter && isRestricted(condition, first)) {
+            value.terms.get(0).reference.filters.add(value.terms.get(0).expr);
+            return;
+        }
+        isPlain = false;
+        boolean acceptsNull = condition instanceof Call call && call.function() == Intrinsic.IS_NOT_FALSE;
+        Expr test = acceptsNull ? Exprs.children(condition).get(0) : condition;
+        if (test instanceof Call call
+                && !Subqueries.occurIn(test)
+                && (call.function() == Intrinsic.EQUAL || call.function() == Intrinsic.IS_NOT_DISTINCT_FROM)) {
+            Nulls nulls = call.function() == Intrinsic.EQUAL ? Nulls.NEVER_MATCH : Nulls.MATCH_EACH_OTHER;
+            for (int i = 0; i < 2; i++) {
+                Column from = column(call.arguments().get(i), row);
+                Column to = column(call.arguments().get(1 - i), row);
+                if (!isRestricted(call.arguments().get(1 - i), first)
+                        || ((acceptsNull || nulls == Nulls.MATCH_EACH_OTHER) && (from.isOuter || to.isOuter))
+                        || (acceptsNull && isNullable(to))) {
+                    continue;
+                }
+                if (!acceptsNull || !isNullable(from)) {
+                    link(from, to, nulls);
+                } else if (hasPlainRows && to.terms.stream().allMatch(term -> term.reference.filters.isEmpty())) {
+                    link(from, to, Nulls.MATCH_ALL);
+                }
+            }
+        }
+    }
+
+    private static boolean isNullable(Column column) {
+        return column.terms.stream().anyMatch(term -> term.expr.nullable());
+    }
+
+    private static boolean isRestricted(Expr expr, int first) {
+        return !Exprs.contains(
+                expr, part -> part instanceof CorrelationRef || (part instanceof ColumnRef ref && ref.index() < first));
+    }
+
+    private void link(Column from, Column to, Nulls nulls) {
+        if (from.terms.size() == 1) {
+            to.terms.forEach(term -> links.add(new Link(from.terms.get(0), term, nulls)));
+        }
+    }
+
+    private static Column union(List<Column> branches) {
+        boolean hasTerms = branches.stream().noneMatch(branch -> branch.terms.isEmpty());
+        return new Column(
+                hasTerms
+                        ? branches.stream()
+                                .flatMap(branch -> branch.terms.stream())
+                                .toList()
+                        : List.of(),
+                Set.of(),
+                branches.stream().anyMatch(Column::isOuter),
+                false);
+    }
+
+    private List<Column> distinct(Aggregate groups, List<Column> input) {
+        List<Column> keys =
+                groups.getGroupSet().toList().stream().map(input::get).toList();
+        keys.forEach(this::consume);
+        return keys;
+    }
+
+    private List<Column> aggregate(Aggregate groups, List<Column> input) {
+        List<Column> columns = new ArrayList<>(distinct(groups, input));
+        UnaryOperator<Column> members = members(columns);
+        input.forEach(this::consume); // The analyzer projects only the keys and the arguments.
+        for (AggregateCall call : OpaqueAggregate.calls(groups)) {
+            boolean picksValue = (call.function() == AggregateFunction.MIN || call.function() == AggregateFunction.MAX)
+                    && call.filter() == AggregateCall.NO_FILTER;
+            columns.add(picksValue ? members.apply(input.get(call.arguments().get(0))) : Column.OPAQUE);
+        }
+        return columns;
+    }
+
+    /** Returns the columns of an operator that relates each row only to the others of its partition. */
+    private List<Column> partition(OperatorRel operator, List<Column> input) {
+        Objects.requireNonNull(operator.readColumns()).forEach(read -> consume(input.get(read)));
+        UnaryOperator<Column> members =
+                members(operator.partition().toList().stream().map(input::get).toList());
+        return IntStream.range(0, Rels.width(operator))
+                .mapToObj(i -> i >= input.size()
+                        ? Column.OPAQUE
+                        : operator.partition().get(i) ? input.get(i) : members.apply(input.get(i)))
+                .toList();
+    }
+
+    /**
+     * Returns a function that moves a column to a second view of its reference. A condition on such a column selects a
+     * member of a group, whose keys then select the rest of the group.
+     */
+    private UnaryOperator<Column> members(List<Column> keys) {
+        Map<Reference, Reference> views = new HashMap<>();
+        for (Column key : keys) {
+            if (key.terms.size() == 1 && !key.isOuter) {
+                Term term = key.terms.get(0);
+                Reference view = views.computeIfAbsent(term.reference, grouped -> {
+                    references.add(new Reference(grouped.table, grouped.reads, true));
+                    return references.get(references.size() - 1);
+                });
+                links.add(new Link(new Term(view, term.expr), term, Nulls.MATCH_EACH_OTHER));
+                links.add(new Link(term, new Term(view, term.expr), Nulls.MATCH_EACH_OTHER));
+            }
+        }
+        return column -> {
+            Reference view = column.terms.size() == 1 ? views.get(column.terms.get(0).reference) : null;
+            return column.withTerms(view == null ? List.of() : List.of(new Term(view, column.terms.get(0).expr)));
+        };
+    }
+
+    /** Records that a value decides about other rows or values than its own. */
+    private void consume(Column column) {
+        markInputs(column);
+        if (column.isVolatile) {
+            obstacle = "A volatile function occurs in a condition, a join or a subquery.";
+        }
+    }
+
+    private static void markInputs(Column column) {
+        column.inputs.forEach(input -> input.reference.reads.set(((ColumnRef) input.expr).index()));
+    }
+
+    /** Returns the value of an expression over a row, and records the links of its subqueries. */
+    public Column column(Expr expr, List<Column> row) {
+        if (expr instanceof ColumnRef || expr instanceof CorrelationRef) {
+            return columnOf(expr, row);
+        }
+        List<Column> used = new ArrayList<>();
+        collect(expr, row, used);
+        boolean isVolatile = Exprs.isVolatile(expr) || used.stream().anyMatch(Column::isVolatile);
+        boolean isOuter = used.stream().anyMatch(Column::isOuter);
+        List<Reference> origins = used.isEmpty() ? List.of() : originsOf(used.get(0));
+        boolean hasTerms = !isVolatile
+                && !Subqueries.occurIn(expr)
+                && used.stream().allMatch(column -> originsOf(column).equals(origins))
+                && (!isOuter || (expr instanceof CastExpr cast && cast.operand() instanceof ColumnRef));
+        return new Column(
+                IntStream.range(0, hasTerms ? origins.size() : 0)
+                        .mapToObj(i -> new Term(origins.get(i), substitute(expr, row, i)))
+                        .toList(),
+                inputsOf(used),
+                isOuter,
+                isVolatile);
+    }
+
+    private void collect(Expr expr, List<Column> row, List<Column> used) {
+        if (expr instanceof ColumnRef || expr instanceof CorrelationRef) {
+            used.add(columnOf(expr, row));
+        } else if (expr instanceof Subquery subquery) {
+            visit(subquery, row);
+        } else {
+            if (expr instanceof Call call
+                    && call.function().hasSideEffects()
+                    && !call.function().onlyDrawsValues()
+                    && !call.function().isRandom()) {
+                obstacle = "Function " + call.function().sqlName() + " has side effects.";
+            }
+            Exprs.children(expr).forEach(child -> collect(child, row, used));
+        }
+    }
+
+    /** Returns the references from which the values of a column come. */
+    public static List<Reference> originsOf(Column column) {
+        return column.terms.stream().map(Term::reference).toList();
+    }
+
+    private Column columnOf(Expr expr, List<Column> row) {
+        return expr instanceof CorrelationRef outer
+                ? Objects.requireNonNull(outerRows.get(outer.correlationId())).get(outer.index())
+                : row.get(((ColumnRef) expr).index());
+    }
+
+    private Expr substitute(Expr expr, List<Column> row, int branch) {
+        return expr instanceof ColumnRef || expr instanceof CorrelationRef
+                ? columnOf(expr, row).terms.get(branch).expr
+                : Exprs.mapChildren(expr, child -> substitute(child, row, branch));
+    }
+
+    private void visit(Subquery subquery, List<Column> row) {
+        isPlain = false;
+        SubqueryRunner runner = (SubqueryRunner) subquery.body();
+        List<Column> values =
+                subquery.children().stream().map(child -> column(child, row)).toList();
+        values.forEach(this::consume);
+        outerRows.put(runner.correlationId(), values);
+        List<Column> result = visit(compilation.subqueries().relOf(subquery));
+        result.forEach(this::consume);
+        // The value of IN depends only on the equal rows, unless a null makes it unknown.
+        List<Column> operands = values.subList(runner.outerValues(), values.size());
+        List<Column> both = Stream.concat(operands.stream(), result.stream()).toList();
+        if (both.stream().noneMatch(column -> column.isOuter || column.terms.isEmpty() || isNullable(column))) {
+            Exprs.conjuncts(compilation.subqueries().testOf(subquery)).stream()
+                    .filter(test -> test instanceof Call call
+                            && call.arguments().stream().allMatch(part -> part instanceof ColumnRef))
+                    .forEach(test -> restrict(test, both, operands.size(), false));
+        }
+    }
+}

@@ -1,0 +1,533 @@
+package org.tarndb.planner.prepare;
+
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.analyzer.query.TableLinks;
+import org.tarndb.planner.analyzer.query.TableLinks.Column;
+import org.tarndb.planner.analyzer.query.TableLinks.Link;
+import org.tarndb.planner.analyzer.query.TableLinks.Nulls;
+import org.tarndb.planner.analyzer.query.TableLinks.Reference;
+import org.tarndb.planner.analyzer.query.TableLinks.Term;
+import org.tarndb.planner.exec.modify.ColumnValue;
+import org.tarndb.planner.exec.modify.ModifyLayout;
+import org.tarndb.planner.exec.modify.RowExpr;
+import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.modify.TableModify.Operation;
+import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.EvaluationContext;
+import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.codec.KeyPart;
+import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.Upsert;
+import org.tarndb.txn.backfill.DataStatement;
+import org.tarndb.txn.backfill.DataStatement.Extent;
+import org.tarndb.txn.backfill.DataStatement.Source;
+import org.tarndb.txn.ddl.BlockingRequiredException;
+
+/** The derivation of a {@link DataStatement}, which tells a stage how to repair the result of a plan. */
+public final class BackfillPlanner {
+    /** The number of rows above which a statement is a backfill, and up to which a table needs no link. */
+    public static final long SMALL_ROWS = 1_000;
+
+    private static final byte[] EMPTY = {};
+
+    private final TableModify plan;
+    private final TableLinks links;
+    private final TableDef target;
+    private final ToLongFunction<TableDef> sharedRows;
+    private final EvaluationContext parameters;
+    private final Supplier<? extends EvaluationContext> context;
+
+    /** The values of the target's columns, by ordinal. */
+    private final SortedMap<Integer, Column> values = new TreeMap<>();
+
+    private final List<Source> sources = new ArrayList<>();
+    /** The reference of each source. It is null for the target of an INSERT. */
+    private final List<@Nullable Reference> linked = new ArrayList<>();
+
+    /**
+     * Creates a planner.
+     *
+     * @param sharedRows returns the size of a table, or -1 if other transactions cannot change it
+     * @param parameters supplies the statement's parameters
+     * @param context returns the context of the running statement, in which a repair evaluates expressions
+     */
+    public BackfillPlanner(
+            TableModify plan,
+            TableLinks links,
+            ToLongFunction<TableDef> sharedRows,
+            EvaluationContext parameters,
+            Supplier<? extends EvaluationContext> context) {
+        this.plan = plan;
+        this.links = links;
+        this.target = plan.table();
+        this.sharedRows = sharedRows;
+        this.parameters = parameters;
+        this.context = context;
+    }
+
+    /**
+     * Returns the statement.
+     *
+     * @throws BlockingRequiredException if a change to one row can affect an unknown part of the result
+     */
+    public DataStatement plan(LongSupplier body) {
+        if (plan.operation() == Operation.MERGE) {
+            throw new BlockingRequiredException("MERGE does not run online. Use UPDATE, DELETE and INSERT instead.");
+        }
+        analyzeValues();
+        if (links.obstacle() != null) {
+            throw new BlockingRequiredException(links.obstacle());
+        }
+        if (plan.operation() == Operation.INSERT) {
+            planInsert();
+        } else if (target.primaryKey().stream().anyMatch(values::containsKey)) {
+            throw new BlockingRequiredException(
+                    "It changes the primary key. Use ALTER COLUMN ... TYPE ... USING instead.");
+        } else {
+            Reference root = links.references().get(0);
+            add(root, new Source(target, ordinal -> true, Source.UNLINKED, null, null, Extent.MATCHES));
+            requireLinked(linkAll(true));
+        }
+        boolean hasOtherValues = !target.triggers().isEmpty();
+        return new DataStatement(
+                DataStatement.Kind.valueOf(plan.operation().name()),
+                List.copyOf(sources),
+                ordinal -> hasOtherValues || assigns(ordinal),
+                ordinal -> !(values.containsKey(ordinal) && values.get(ordinal).isVolatile()),
+                body);
+    }
+
+    private boolean assigns(int ordinal) {
+        return plan.operation() == Operation.INSERT
+                || values.containsKey(ordinal)
+                || target.columns().get(ordinal).isGenerated();
+    }
+
+    private void analyzeValues() {
+        ModifyLayout layout = new ModifyLayout(target.columns().size());
+        List<Column> row = new ArrayList<>(Collections.nCopies(layout.source(0), Column.OPAQUE));
+        row.addAll(links.output());
+        for (TableModify.Action action : plan.actions()) {
+            for (ColumnValue value : action.values()) {
+                Expr expr = value.value().source();
+                SqlType type = target.columns().get(value.ordinal()).type();
+                Column column = links.column(expr.type().equals(type) ? expr : new CastExpr(expr, type, true), row);
+                values.merge(value.ordinal(), column, (first, second) -> first.isVolatile() ? first : second);
+            }
+        }
+        TableModify.OnConflict conflict = plan.onConflict();
+        if (conflict != null) {
+            TableModify.Action update = conflict.action();
+            if (Stream.concat(
+                            Stream.of(update.condition()),
+                            update.values().stream().map(ColumnValue::value))
+                    .anyMatch(expr -> Exprs.contains(expr.source(), Subquery.class::isInstance))) {
+                throw new BlockingRequiredException("Its ON CONFLICT clause has a subquery.");
+            }
+            if (update.values().stream()
+                    .anyMatch(value -> target.isKeyColumn(value.ordinal()) && isUnique(value.ordinal()))) {
+                throw new BlockingRequiredException("Its ON CONFLICT clause changes a key.");
+            }
+        }
+    }
+
+    private boolean isUnique(int ordinal) {
+        return target.primaryKey().contains(ordinal)
+                || target.entries().stream().anyMatch(index -> index.index().unique() && index.usesColumn(ordinal));
+    }
+
+    private void add(@Nullable Reference reference, Source source) {
+        linked.add(reference);
+        sources.add(source);
+    }
+
+    private static void requireLinked(@Nullable Reference unlinked) {
+        if (unlinked != null) {
+            throw new BlockingRequiredException("Any row of " + unlinked.table.describe()
+                    + " can affect the whole result, as with LIMIT, a global aggregate or NOT IN on a nullable column."
+                    + " Join the table by an equality, use NOT EXISTS, or compute the value in advance.");
+        }
+    }
+
+    /** Tries the references from which the inserted columns come, starting with the largest table. */
+    private void planInsert() {
+        List<List<Reference>> candidates = values.values().stream()
+                .filter(column -> !column.isOuter() && !column.terms().isEmpty())
+                .map(TableLinks::originsOf)
+                .distinct()
+                .sorted(Comparator.comparingLong(origins -> -sharedRows.applyAsLong(origins.get(0).table)))
+                .toList();
+        boolean dependsOnOrder = links.isOrdered()
+                && (plan.onConflict() != null || values.values().stream().anyMatch(Column::isVolatile));
+        for (List<Reference> origins : candidates) {
+            List<Integer> unit = unitOf(origins);
+            if (!unit.isEmpty() && !dependsOnOrder && !hasInsertTrigger()) {
+                addUnit(origins, unit);
+                if (linkAll(true) == null) {
+                    return;
+                }
+                sources.clear();
+                linked.clear();
+            }
+        }
+        add(null, new Source(target, ordinal -> true, Source.UNLINKED, null, null, Extent.MATCHES));
+        if (plan.onConflict() != null) {
+            add(null, new Source(target, ordinal -> true, Source.UNLINKED, null, null, Extent.MATCHES));
+        }
+        Reference unlinked = linkAll(false);
+        if (unlinked != null && !candidates.isEmpty() && (dependsOnOrder || hasInsertTrigger())) {
+            throw new BlockingRequiredException(
+                    dependsOnOrder
+                            ? "Its result depends on the order of all rows. Remove ORDER BY."
+                            : "A trigger on " + target.describe() + " can change the inserted rows.");
+        }
+        requireLinked(unlinked);
+    }
+
+    private boolean hasInsertTrigger() {
+        return target.triggers().stream().anyMatch(trigger -> trigger.events().contains(TriggerDef.Event.INSERT));
+    }
+
+    /** Returns the columns that identify a unit. Rows that can conflict with each other must be in the same unit. */
+    private List<Integer> unitOf(List<Reference> origins) {
+        List<Integer> ordinals = new ArrayList<>(values.keySet());
+        ordinals.removeIf(ordinal -> values.get(ordinal).isOuter()
+                || !TableLinks.originsOf(values.get(ordinal)).equals(origins)
+                || !isIndexable(target.columns().get(ordinal).type()));
+        conflictKeys().forEach(ordinals::retainAll);
+        return ordinals;
+    }
+
+    /** Returns the columns of the keys on which ON CONFLICT acts, except keys whose values are generated. */
+    private List<List<Integer>> conflictKeys() {
+        TableModify.OnConflict conflict = plan.onConflict();
+        Upsert.Arbiters arbiters = conflict == null ? null : conflict.arbiters();
+        List<List<Integer>> keys = new ArrayList<>();
+        if (target.hasPrimaryKey() && (arbiters == null || arbiters.primaryKey())) {
+            keys.add(target.primaryKey());
+        }
+        for (IndexDef index : target.indexes()) {
+            if (index.unique() && (arbiters == null || arbiters.indexIds().contains(index.id()))) {
+                keys.add(index.columns().stream().map(IndexColumn::ordinal).toList());
+            }
+        }
+        keys.removeIf(key -> conflict == null
+                || key.stream()
+                        .anyMatch(ordinal -> values.containsKey(ordinal)
+                                && values.get(ordinal).isVolatile()));
+        return keys;
+    }
+
+    private void addUnit(List<Reference> origins, List<Integer> candidates) {
+        List<Integer> keyParts =
+                origins.size() == 1 ? partsOfKey(origins.get(0).table, termsOf(candidates, 0)) : List.of();
+        List<Integer> unit = keyParts.isEmpty()
+                ? candidates
+                : keyParts.stream().map(candidates::get).toList();
+        List<Expr> inTarget = unit.stream()
+                .<Expr>map(ordinal ->
+                        new ColumnRef(ordinal, target.columns().get(ordinal).type(), true))
+                .toList();
+        KeyCodec codec =
+                keyParts.isEmpty() ? codecOf(inTarget) : origins.get(0).table.keyCodec();
+        DataStatement.Link ofRow = new RowLink(target, List.of(), inTarget, codec, keyParts.isEmpty(), false);
+        DataStatement.Link unitLink = row -> Objects.requireNonNullElse(ofRow.valueOf(row), EMPTY);
+        add(null, new Source(target, unit::contains, Source.UNLINKED, unitLink, null, Extent.MATCHES));
+        if (plan.onConflict() != null) {
+            add(null, new Source(target, ordinal -> true, 0, ofRow, null, Extent.MATCHES));
+        }
+        for (int i = 0; i < origins.size(); i++) {
+            Reference origin = origins.get(i);
+            DataStatement.Link own = new RowLink(
+                    origin.table, origin.filters, termsOf(unit, i), codec, keyParts.isEmpty(), !keyParts.isEmpty());
+            add(origin, new Source(origin.table, origin.reads::get, 0, own, null, extentOf(unit)));
+        }
+    }
+
+    private List<Expr> termsOf(List<Integer> ordinals, int branch) {
+        return ordinals.stream()
+                .map(ordinal -> Objects.requireNonNull(values.get(ordinal))
+                        .terms()
+                        .get(branch)
+                        .expr())
+                .toList();
+    }
+
+    /** Returns ONE_MATCH if all source rows of a unit yield a single row, for which any one of them will do. */
+    private Extent extentOf(List<Integer> unit) {
+        List<Expr> terms = termsOf(unit, 0);
+        boolean removesDuplicates = links.isDistinct()
+                && links.output().stream()
+                        .allMatch(column -> column.inputs().isEmpty()
+                                || (column.terms().size() == 1
+                                        && terms.stream()
+                                                .anyMatch(term -> withoutCast(term)
+                                                        .equals(column.terms()
+                                                                .get(0)
+                                                                .expr()))));
+        boolean skipsDuplicates = plan.onConflict() != null
+                && plan.onConflict().updateMode() == null
+                && !target.indexes().stream().anyMatch(index -> index.shape().predicate() != null)
+                && !conflictKeys().isEmpty()
+                && conflictKeys().stream().allMatch(unit::containsAll)
+                && terms.stream().noneMatch(Expr::nullable);
+        return links.isPlain() && (removesDuplicates || skipsDuplicates) ? Extent.ONE_MATCH : Extent.MATCHES;
+    }
+
+    /**
+     * Adds a source for each reference that a link or a constant restricts.
+     *
+     * @param allowsSmallTables whether a small table may affect the whole result
+     * @return a reference that remains, or null
+     */
+    private @Nullable Reference linkAll(boolean allowsSmallTables) {
+        int next = 0;
+        for (Reference reference : links.references()) {
+            for (; next < sources.size(); next++) {
+                linkChildren(next);
+            }
+            if (!reference.isOptional && !linked.contains(reference) && hasConstantKey(reference)) {
+                DataStatement.Link filter =
+                        new RowLink(reference.table, reference.filters, List.of(), null, true, false);
+                add(
+                        reference,
+                        new Source(
+                                reference.table, reference.reads::get, Source.UNLINKED, filter, null, Extent.MATCHES));
+            }
+        }
+        for (; next < sources.size(); next++) {
+            linkChildren(next);
+        }
+        Set<Long> linkedIds =
+                sources.stream().map(source -> source.table().id()).collect(Collectors.toSet());
+        for (Reference reference : links.references()) {
+            if (reference.isOptional || linked.contains(reference)) {
+                continue;
+            }
+            long rows = sharedRows.applyAsLong(reference.table);
+            if (rows >= 0 && !(allowsSmallTables && rows <= SMALL_ROWS && !linkedIds.contains(reference.table.id()))) {
+                return reference;
+            }
+            add(
+                    reference,
+                    new Source(reference.table, reference.reads::get, Source.UNLINKED, null, null, Extent.MATCHES));
+        }
+        return null;
+    }
+
+    private static boolean hasConstantKey(Reference reference) {
+        return reference.filters.stream()
+                .anyMatch(filter -> filter instanceof InSet
+                        || (filter instanceof Call call
+                                && call.function() == Intrinsic.EQUAL
+                                && !call.arguments().stream().allMatch(Exprs::usesColumns)));
+    }
+
+    private void linkChildren(int position) {
+        Reference parent = linked.get(position);
+        for (Reference child : links.references()) {
+            List<Link> pairs = links.links().stream()
+                    .filter(link ->
+                            link.from().reference() == parent && link.to().reference() == child)
+                    .filter(link -> isIndexable(link.from().expr().type())
+                            && KeyCodec.haveSameEncoding(
+                                    link.from().expr().type(), link.to().expr().type()))
+                    .toList();
+            if (parent != null
+                    && !pairs.isEmpty()
+                    && !linked.contains(child)
+                    && (!child.isOptional || leadsOn(child))) {
+                addChild(position, parent, child, pairs);
+            }
+        }
+    }
+
+    /** Returns whether a reference restricts another that has no source yet. */
+    private boolean leadsOn(Reference reference) {
+        return links.links().stream()
+                .anyMatch(link -> link.from().reference() == reference
+                        && !linked.contains(link.to().reference()));
+    }
+
+    private void addChild(int position, Reference parent, Reference child, List<Link> all) {
+        Nulls nulls =
+                all.stream().map(Link::nulls).min(Comparator.naturalOrder()).orElseThrow();
+        List<Link> usable = all.stream()
+                .filter(link -> link.nulls() == nulls)
+                .limit(nulls == Nulls.MATCH_ALL ? 1 : all.size())
+                .toList();
+        // A side that is the primary key needs no index of its own.
+        List<Integer> childKey = partsOfKey(child.table, exprsOf(usable, Link::to));
+        List<Integer> parts = childKey.isEmpty() ? partsOfKey(parent.table, exprsOf(usable, Link::from)) : childKey;
+        List<Link> pairs =
+                parts.isEmpty() ? usable : parts.stream().map(usable::get).toList();
+        List<Expr> from = exprsOf(pairs, Link::from);
+        List<Expr> to = exprsOf(pairs, Link::to);
+        KeyCodec codec = parts.isEmpty() ? codecOf(to) : (childKey.isEmpty() ? parent : child).table.keyCodec();
+        boolean matchesNulls = nulls == Nulls.MATCH_EACH_OTHER && parts.isEmpty();
+        boolean isParentKey = !parts.isEmpty()
+                && partsOfKey(parent.table, from)
+                        .equals(IntStream.range(0, from.size()).boxed().toList());
+        add(
+                child,
+                new Source(
+                        child.table,
+                        child.reads::get,
+                        position,
+                        new RowLink(child.table, child.filters, to, codec, matchesNulls, !childKey.isEmpty()),
+                        new RowLink(parent.table, parent.filters, from, codec, matchesNulls, isParentKey),
+                        nulls == Nulls.MATCH_ALL ? Extent.MATCHES_AND_ANY : Extent.MATCHES));
+    }
+
+    private static List<Expr> exprsOf(List<Link> pairs, Function<Link, Term> side) {
+        return pairs.stream().map(side).map(Term::expr).toList();
+    }
+
+    /** Returns the position of each primary key column among some expressions, or nothing if one is missing. */
+    private static List<Integer> partsOfKey(TableDef table, List<Expr> exprs) {
+        List<Integer> columns = exprs.stream()
+                .map(expr -> withoutCast(expr) instanceof ColumnRef column ? column.index() : -1)
+                .toList();
+        return columns.containsAll(table.primaryKey())
+                ? table.primaryKey().stream().map(columns::indexOf).toList()
+                : List.of();
+    }
+
+    /** Removes a cast that changes neither the value nor its encoding in a key. */
+    private static Expr withoutCast(Expr expr) {
+        return expr instanceof CastExpr cast
+                        && RowConversion.preservesValues(cast.operand().type(), cast.type())
+                        && KeyCodec.haveSameEncoding(cast.operand().type(), cast.type())
+                ? cast.operand()
+                : expr;
+    }
+
+    private static boolean isIndexable(SqlType type) {
+        try {
+            KeyPart.requireIndexable(type);
+            return true;
+        } catch (TarnException e) {
+            return false;
+        }
+    }
+
+    /** Shortens a value that is too long for the key of a run. */
+    private static byte[] digest(byte[] value) {
+        return UUID.nameUUIDFromBytes(value).toString().getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private static KeyCodec codecOf(List<Expr> exprs) {
+        return KeyCodec.of(
+                exprs.stream()
+                        .map(expr -> new KeyPart(expr.type(), true, false, false))
+                        .toList(),
+                IntStream.range(0, exprs.size()).boxed().toList());
+    }
+
+    /** The encoded values of some expressions, for the rows that pass some filters. */
+    private final class RowLink implements DataStatement.Link {
+        private final RowLayout layout;
+        private final List<RowExpr> filters;
+        private final List<RowExpr> parts;
+        private final @Nullable KeyCodec codec;
+        private final boolean matchesNulls;
+        private final boolean isRowKey;
+
+        RowLink(
+                TableDef table,
+                List<Expr> filters,
+                List<Expr> parts,
+                @Nullable KeyCodec codec,
+                boolean matchesNulls,
+                boolean isRowKey) {
+            this.layout = table.layout();
+            this.filters = compile(filters);
+            this.parts = compile(parts);
+            this.codec = codec;
+            this.matchesNulls = matchesNulls;
+            this.isRowKey = isRowKey;
+        }
+
+        private List<RowExpr> compile(List<Expr> exprs) {
+            return exprs.stream()
+                    .map(expr -> new RowExpr(Exprs.bindParameters(expr, parameters)))
+                    .toList();
+        }
+
+        @Override
+        public boolean isRowKey() {
+            return isRowKey;
+        }
+
+        @Override
+        public byte @Nullable [] valueOf(byte[] row) {
+            RowExpr.Input input = ordinal -> layout.get(row, ordinal);
+            EvaluationContext running = context.get();
+            for (RowExpr filter : filters) {
+                if (!passes(filter, input, running)) {
+                    return null;
+                }
+            }
+            @Nullable Object[] key = new @Nullable Object[parts.size()];
+            for (int i = 0; i < key.length; i++) {
+                try {
+                    key[i] = parts.get(i).evaluate(input, running);
+                } catch (TarnException e) {
+                    if (!RowConversion.isRowError(e)) {
+                        throw e;
+                    }
+                    return DataStatement.Link.FAILS;
+                }
+                if (key[i] == null && !matchesNulls) {
+                    return null;
+                }
+            }
+            byte[] value = codec == null ? EMPTY : codec.encode(key);
+            return value.length <= StoreSpace.MAX_KEY_BYTES ? value : digest(value);
+        }
+
+        /** Leaves a row that causes an error to the statement, which may not evaluate the filter for it. */
+        private boolean passes(RowExpr filter, RowExpr.Input input, EvaluationContext running) {
+            try {
+                return filter.test(input, running);
+            } catch (TarnException e) {
+                if (RowConversion.isRowError(e)) {
+                    return true;
+                }
+                throw e;
+            }
+        }
+    }
+}

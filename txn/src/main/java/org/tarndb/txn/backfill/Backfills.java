@@ -1,0 +1,396 @@
+package org.tarndb.txn.backfill;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.backfill.DataStatement.Kind;
+import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.DdlRecorder;
+import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The stages of one migration: their creation, the rounds that keep them current, and their cut-over. See
+ * docs/internals/backfills.md. Not thread-safe.
+ */
+public final class Backfills {
+    /** The size of a round that is small enough to be repeated while writers wait. */
+    private static final long SMALL_ROUND_ROWS = 2_000;
+
+    /** The number of rounds that may fail to shrink before the migration takes its locks anyway. */
+    private static final int MAX_STALLED_ROUNDS = 4;
+
+    /** A round with more rows, and with so many for each changed row, recomputes tables instead of repairing them. */
+    private static final long RECOMPUTED_ROWS = 100_000;
+
+    private static final long RECOMPUTED_ROWS_PER_CHANGE = 200;
+
+    private final TransactionState transaction;
+    private final Map<Long, StagedTable> tables = new HashMap<>();
+    private final List<StagedTable> obsolete = new ArrayList<>();
+    private boolean mustNotBlock;
+
+    public Backfills(TransactionState transaction) {
+        this.transaction = transaction;
+    }
+
+    /** Sets whether a cut-over fails with FEATURE_NOT_SUPPORTED rather than recompute a table while writers wait. */
+    public void setMustNotBlock(boolean value) {
+        mustNotBlock = value;
+    }
+
+    private List<Stage> stages() {
+        return transaction.deferred().stages().stream().map(Stage.class::cast).toList();
+    }
+
+    /** Brings the existing stages up to the tip. */
+    private Round round(RunningStatement statement) {
+        Round round = new Round(statement);
+        try {
+            stages().forEach(round::run);
+        } catch (BlockingRequiredException e) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "could not bring a backfill up to date")
+                    .withDetail(e.reason())
+                    .withHint("Run the migration with online_ddl = off.");
+        }
+        return round;
+    }
+
+    /**
+     * Runs the round to which a statement adds its stages. The first also takes over the foreign keys that the jobs do
+     * not enforce, which the cut-over would otherwise check against the committed rows.
+     */
+    private Round roundBefore(RunningStatement statement, Inputs inputs) {
+        Round round = round(statement);
+        for (TableDef committed :
+                stages().isEmpty() ? round.version().catalog().tablesWithJobs() : List.<TableDef>of()) {
+            TableDef table = inputs.catalog().table(committed.id());
+            if (table != null && transaction.deferred().covers(table.id())) {
+                for (ForeignKeyDef key : table.foreignKeys()) {
+                    if (key.isValidated() && committed.foreignKey(key.id()) == null) {
+                        add(round, new ReferenceStage(inputs, new ForeignKeyReference(table, key), null, false));
+                    }
+                }
+            }
+        }
+        return round;
+    }
+
+    private void add(Round round, Stage stage) {
+        TableVersion input = stage.tableId() == CatalogChange.NO_TABLE ? null : round.result(stage.tableId());
+        round.run(stage);
+        TableVersion result = stage.result();
+        long bytes = result == null
+                ? 0
+                : result.bytesNotIn(input != null ? input : round.version().table(stage.tableId()));
+        transaction.setDeferred(transaction.deferred().withStage(stage, bytes));
+        transaction.reserveMemory(0);
+    }
+
+    /** Hides the rows that the transaction has written to a table of its own, which are now part of a stage. */
+    private void hideOwnRows() {
+        for (Stage stage : stages()) {
+            WriteSet rows = transaction.changes().writeSet();
+            if (!rows.writesOf(stage.tableId()).isEmpty()) {
+                transaction.setChanges(transaction.changes().withWriteSet(rows.truncate(stage.tableId())));
+            }
+        }
+    }
+
+    /**
+     * Runs a data statement as a stage, and returns the number of affected rows. If the statement is being explained,
+     * only reports the reasons for blocking, and returns 0.
+     *
+     * @throws BlockingRequiredException if the statement needs its locks at once
+     */
+    public long run(RunningStatement statement, DdlRecorder recorder, DataStatement data) {
+        TableDef target = data.target();
+        lockTarget(statement, recorder, target);
+        data.sources().forEach(source -> lockSource(statement, recorder, source.table()));
+        List<ForeignKeyReference> actions = new ArrayList<>();
+        List<ForeignKeyReference> checks = new ArrayList<>();
+        if (!transaction.evaluator().isReplica()) {
+            findKeys(
+                    statement, recorder, statement.currentTable(target), data.kind(), data.assigned(), actions, checks);
+        }
+        if (recorder.explains()) {
+            return 0;
+        }
+        if (data.kind() == Kind.INSERT) {
+            statement.catalog().sequencesOf(target).forEach(transaction.migration()::onStageUses);
+        }
+        Inputs inputs = new Inputs(transaction.changes(), statement.catalog());
+        Set<Long> watchedIds = Stream.concat(actions.stream(), checks.stream())
+                .flatMap(key -> Stream.of(key.table().id(), key.key().referencedTableId()))
+                .collect(Collectors.toSet());
+        Round round = roundBefore(statement, inputs);
+        DataStage stage = new DataStage(inputs, data, transaction.evaluator().captureSettings(), watchedIds);
+        add(round, stage);
+        actions.forEach(key -> add(round, new ReferenceStage(inputs, key, stage, true)));
+        for (ForeignKeyReference key : checks) {
+            try {
+                add(round, new ReferenceStage(inputs, key, stage, false));
+            } catch (TarnException e) {
+                if (e.code() == ErrorCode.FOREIGN_KEY_VIOLATION
+                        && transaction.constraintModes().isDeferred(key.key())) {
+                    recorder.requireBlocking("The statement violates the deferred foreign key \""
+                            + key.key().name() + "\".");
+                }
+                throw e;
+            }
+        }
+        hideOwnRows();
+        return stage.writtenRows();
+    }
+
+    private void lockTarget(RunningStatement statement, DdlRecorder recorder, TableDef planned) {
+        if (!recorder.deferLock(planned, LockMode.ACCESS_EXCLUSIVE)) {
+            recorder.requireBlocking("The transaction has already written or locked " + planned.describe() + ".");
+        }
+        TableDef table = statement.requireUnaltered(planned);
+        CatalogChange.Backfill marker = new CatalogChange.Backfill(table.id());
+        if (!table.jobs().isEmpty() || marker.isBeingBuilt(statement.catalog())) {
+            recorder.requireBlocking("An online job is changing " + table.describe() + ".");
+        } else if (!table.deferrableKeys().isEmpty()) {
+            recorder.requireBlocking("A backfill cannot check the deferrable keys of " + table.describe() + ".");
+        } else {
+            transaction.setChanges(transaction.changes().with(marker));
+        }
+    }
+
+    private void lockSource(RunningStatement statement, DdlRecorder recorder, TableDef table) {
+        transaction.migration().beforeScan(table);
+        if (statement.tip().table(table.id()) != null
+                && !table.name().isTemporary()
+                && !recorder.deferLock(table, LockMode.SHARE_ROW_EXCLUSIVE)
+                && !recorder.explains()) {
+            transaction.migration().lockToRead(table, statement.cancellation());
+        }
+        statement.requireUnaltered(table);
+    }
+
+    /** Finds the foreign keys that a change to a table can violate, or whose actions it can trigger. */
+    private void findKeys(
+            RunningStatement statement,
+            DdlRecorder recorder,
+            TableDef table,
+            Kind kind,
+            IntPredicate assigned,
+            List<ForeignKeyReference> actions,
+            List<ForeignKeyReference> checks) {
+        for (ForeignKeyDef key : table.foreignKeys()) {
+            if (kind != Kind.DELETE
+                    && key.columns().stream().anyMatch(assigned::test)
+                    && !table.disabledKeyIds().contains(key.id())) {
+                lockSource(
+                        statement,
+                        recorder,
+                        Objects.requireNonNull(statement.catalog().table(key.referencedTableId())));
+                checks.add(new ForeignKeyReference(table, key));
+            }
+        }
+        for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
+            ForeignKeyDef key = reference.key();
+            TableDef child = reference.table();
+            if (table.disabledKeyIds().contains(key.id())
+                    || (kind != Kind.DELETE
+                            && table.referencedColumns(key).stream().noneMatch(assigned::test))
+                    || kind == Kind.INSERT) {
+                continue;
+            }
+            ReferentialAction action = kind == Kind.DELETE ? key.onDelete() : key.onUpdate();
+            if (action == ReferentialAction.NO_ACTION || action == ReferentialAction.RESTRICT) {
+                lockSource(statement, recorder, child);
+                checks.add(reference);
+            } else if (!canAct(reference, kind) || actions.contains(reference)) {
+                recorder.requireBlocking("A backfill cannot perform the action of foreign key \"" + key.name() + "\".");
+            } else {
+                lockTarget(statement, recorder, child);
+                actions.add(reference);
+                boolean deletes = action == ReferentialAction.CASCADE;
+                findKeys(
+                        statement,
+                        recorder,
+                        child,
+                        deletes ? Kind.DELETE : Kind.UPDATE,
+                        key.assignedOnDelete()::contains,
+                        actions,
+                        checks);
+            }
+        }
+    }
+
+    /** Returns whether an action only deletes rows or stores nulls, and evaluates no expression. */
+    private static boolean canAct(ForeignKeyReference reference, Kind kind) {
+        TableDef child = reference.table();
+        ReferentialAction action = reference.key().onDelete();
+        TriggerDef.Event event =
+                action == ReferentialAction.CASCADE ? TriggerDef.Event.DELETE : TriggerDef.Event.UPDATE;
+        return kind == Kind.DELETE
+                && child.triggers().stream()
+                        .noneMatch(trigger -> trigger.events().contains(event))
+                && (action == ReferentialAction.CASCADE
+                        || (action == ReferentialAction.SET_NULL
+                                && child.rowChecks().isEmpty()
+                                && child.filledIndexes().isEmpty()
+                                && child.columns().stream().noneMatch(ColumnDef::isGenerated)));
+    }
+
+    /**
+     * Runs the passes over rows that DDL has recorded as stages.
+     *
+     * @param before the transaction's state before the DDL
+     */
+    public void runDdl(RunningStatement statement, DdlRecorder recorder, TransactionState.Mark before) {
+        transaction.setDeferred(transaction.deferred().withRewritesOf(before.deferred()));
+        Catalog oldCatalog = before.changes().applyTo(statement.tip().catalog());
+        Catalog catalog = statement.catalog();
+        Inputs inputs = new Inputs(before.changes(), oldCatalog);
+        Inputs altered = new Inputs(transaction.changes(), catalog);
+        RowEvaluator.Settings settings = transaction.evaluator().captureSettings();
+        List<Stage> added = new ArrayList<>();
+        List<ForeignKeyReference> keys = new ArrayList<>();
+        for (long id : List.copyOf(recorder.locks().keySet())) {
+            TableDef table = catalog.table(id);
+            TableDef old = oldCatalog.table(id);
+            if (table == null || old == null) {
+                continue;
+            }
+            if (transaction.deferred().covers(id)) {
+                SchemaStage stage = new SchemaStage(
+                        inputs, altered, id, recorder.rewritesOf(id), recorder.conditionsOf(id), settings);
+                if (stage.isNeeded()) {
+                    lockTarget(statement, recorder, table);
+                    added.add(stage);
+                }
+            }
+        }
+        for (TableDef table : recorder.locks().keySet().stream()
+                .map(catalog::table)
+                .filter(Objects::nonNull)
+                .toList()) {
+            table.foreignKeys().stream()
+                    .filter(recorder::validates)
+                    .forEach(key -> keys.add(new ForeignKeyReference(table, key)));
+        }
+        for (ForeignKeyReference key : keys) {
+            lockSource(statement, recorder, key.table());
+            lockSource(
+                    statement,
+                    recorder,
+                    Objects.requireNonNull(catalog.table(key.key().referencedTableId())));
+            added.add(new ReferenceStage(altered, key, null, false));
+        }
+        if (!added.isEmpty() && !recorder.explains()) {
+            Round round = roundBefore(statement, inputs);
+            added.forEach(stage -> add(round, stage));
+            hideOwnRows();
+        }
+    }
+
+    /** Repeats rounds, without locks, until few changes remain. */
+    public void catchUp(RunningStatement statement) {
+        if (stages().isEmpty()) {
+            return;
+        }
+        long smallest = Long.MAX_VALUE;
+        for (int stalled = 0, rounds = 0; stalled < MAX_STALLED_ROUNDS; rounds++) {
+            Round round = round(statement);
+            boolean recomputes =
+                    round.rows() > RECOMPUTED_ROWS && round.rows() > RECOMPUTED_ROWS_PER_CHANGE * round.changedRows();
+            if (rounds == 0) {
+                stages().forEach(stage -> stage.prepareRepair(round));
+            }
+            sync(round);
+            if (round.rows() <= SMALL_ROUND_ROWS) {
+                return;
+            }
+            stalled += round.rows() < smallest - smallest / 4 ? 0 : 1;
+            smallest = Math.min(smallest, round.rows());
+            if (stalled == MAX_STALLED_ROUNDS && recomputes && mustNotBlock) {
+                throw new TarnException(
+                                ErrorCode.FEATURE_NOT_SUPPORTED, "statement would block writers while it reads rows")
+                        .withDetail("Writers keep changing rows on which much of a backfill depends.")
+                        .withHint("Change or split the migration, or accept the wait with online_ddl = prefer.");
+            }
+        }
+    }
+
+    private List<StagedTable> sync(Round round) {
+        Map<Long, List<Stage>> byTable = stages().stream()
+                .collect(Collectors.groupingBy(Stage::tableId, LinkedHashMap::new, Collectors.toList()));
+        List<StagedTable> synced = new ArrayList<>();
+        byTable.forEach((id, stages) -> {
+            TableDef table = round.statement().catalog().table(id);
+            if (table != null) {
+                StagedTable staged = tables.get(id);
+                if (staged == null || !staged.isFor(stages.get(stages.size() - 1), table)) {
+                    if (staged != null) {
+                        obsolete.add(staged); // An earlier cut-over may have adopted it.
+                    }
+                    staged = newStagedTable(round, table, stages);
+                    tables.put(id, staged);
+                }
+                staged.sync(round);
+                synced.add(staged);
+            }
+        });
+        return synced;
+    }
+
+    private StagedTable newStagedTable(Round round, TableDef table, List<Stage> stages) {
+        TableVersion committed = round.version().table(table.id());
+        boolean sharesRows = committed != null
+                && !table.name().isTemporary()
+                && stages.stream().noneMatch(stage -> stage instanceof SchemaStage ddl && ddl.replacesRows());
+        boolean mayClone = committed != null
+                && sharesRows
+                && transaction.deferred().rewritesOf(table.id()).isEmpty()
+                && stages.stream().mapToLong(Stage::writtenRows).sum()
+                        < committed.rows().size() / 2;
+        return new StagedTable(
+                transaction.context(),
+                table,
+                stages.get(stages.size() - 1),
+                sharesRows ? stages.get(0) : null,
+                mayClone);
+    }
+
+    /** Runs the last round, and returns an action that adds the results to the transaction. The locks must be held. */
+    public Runnable finish(RunningStatement statement) {
+        if (stages().isEmpty()) {
+            return () -> {};
+        }
+        Round round = round(statement);
+        List<StagedTable> synced = sync(round);
+        return () -> synced.forEach(table -> table.adopt(round));
+    }
+
+    /** Drops the shadow tables that the transaction, which has ended, did not adopt. */
+    public void close() {
+        Stream.concat(obsolete.stream(), tables.values().stream()).forEach(StagedTable::close);
+        obsolete.clear();
+        tables.clear();
+    }
+}

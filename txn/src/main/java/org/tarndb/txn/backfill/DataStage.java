@@ -1,0 +1,452 @@
+package org.tarndb.txn.backfill;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.backfill.DataStatement.Extent;
+import org.tarndb.txn.backfill.DataStatement.Kind;
+import org.tarndb.txn.backfill.DataStatement.Source;
+import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The stage of an INSERT, UPDATE or DELETE. The first round runs the statement on whole tables. A repair follows the
+ * links from the changed rows up to the affected units, and down to the rows that these units need. It then runs the
+ * same plan on tables that hold only those rows.
+ */
+final class DataStage extends Stage {
+    private static final int UNITS_PER_RUN = 1024;
+    private static final byte[] EMPTY = {};
+
+    private final DataStatement statement;
+    private final List<Source> sources;
+    private final TableDef target;
+    private final boolean inserts;
+    private final Set<Long> watchedIds;
+    private final RowEvaluator.Settings settings;
+
+    // By the position of the source.
+    private final List<@Nullable LinkIndex> ownIndexes = new ArrayList<>();
+    private final List<@Nullable LinkIndex> parentIndexes = new ArrayList<>();
+
+    /** The inputs of the result, by table ID. */
+    private Map<Long, TableVersion> seen = Map.of();
+
+    private @Nullable TableVersion result;
+    /** For INSERT, the hash of each unit followed by the key of a row that it has written. Null until it is needed. */
+    private @Nullable SortedStore written;
+    /** The rows of the last complete run, from which {@link #written} is derived. */
+    private SortedStore firstRows = SortedStore.empty();
+
+    private long count;
+
+    /** @param watchedIds the tables whose foreign keys later stages enforce for this one */
+    DataStage(Inputs inputs, DataStatement statement, RowEvaluator.Settings settings, Set<Long> watchedIds) {
+        super(inputs);
+        this.watchedIds = watchedIds;
+        this.statement = statement;
+        this.sources = statement.sources();
+        this.target = inputs.table(statement.target().id());
+        this.inserts = statement.kind() == Kind.INSERT;
+        this.settings = settings;
+        for (Source source : sources) {
+            ownIndexes.add(source.own() == null ? null : new LinkIndex(source.table(), source.reads(), source.own()));
+            Source parent = sources.get(Math.max(0, source.parent()));
+            parentIndexes.add(
+                    source.inParent() == null
+                            ? null
+                            : new LinkIndex(parent.table(), parent.reads(), source.inParent()));
+        }
+    }
+
+    @Override
+    public long tableId() {
+        return target.id();
+    }
+
+    @Override
+    public @Nullable TableVersion result() {
+        return result;
+    }
+
+    @Override
+    long writtenRows() {
+        return count;
+    }
+
+    @Override
+    void advance(Round round) {
+        Map<Long, TableVersion> current = new HashMap<>();
+        boolean changed = result == null;
+        for (Source source : sources) {
+            long id = source.table().id();
+            TableVersion input = inputs.read(round, id);
+            current.put(id, input);
+            changed = changed || Objects.requireNonNull(seen.get(id)).rows() != input.rows();
+        }
+        if (changed) {
+            settings.run(round.statement().cancellation(), () -> {
+                SortedStore units = result == null ? null : affectedUnits(round, current);
+                if (units == null) {
+                    runAll(round, current);
+                } else {
+                    repair(round, current, units);
+                }
+            });
+        }
+        watchedIds.forEach(id -> current.put(id, inputs.read(round, id)));
+        seen = current;
+    }
+
+    /** Returns a watched table as it is before the statement. */
+    TableVersion inputOf(long tableId) {
+        return Objects.requireNonNull(seen.get(tableId));
+    }
+
+    private static TableVersion data(Map<Long, TableVersion> tables, Source source) {
+        return Objects.requireNonNull(tables.get(source.table().id()));
+    }
+
+    private void runAll(Round round, Map<Long, TableVersion> current) {
+        Map<Long, TableVersion> tables = new HashMap<>(current);
+        TableVersion base = round.fork(target, data(current, sources.get(0)));
+        tables.put(target.id(), base);
+        long[] affected = {0};
+        WriteSet rows = run(
+                round, tables, key -> true, () -> affected[0] = statement.body().getAsLong());
+        requireSameKeys(rows, key -> base.rows().get(key) != null);
+        result = round.apply(target, base, rows, true);
+        firstRows = inserts ? rows.changesOf(target.id()) : SortedStore.empty();
+        written = null;
+        count = affected[0];
+    }
+
+    /** Runs the statement on private tables, and returns its changes. */
+    private WriteSet run(Round round, Map<Long, TableVersion> tables, Predicate<byte[]> rowKeys, Runnable body) {
+        WriteSet bases = WriteSet.EMPTY;
+        for (Map.Entry<Long, TableVersion> table : tables.entrySet()) {
+            bases = bases.withBase(table.getKey(), table.getValue());
+        }
+        return round.statement().transaction().runInSandbox(inputs.catalogChanges(), bases, target.id(), rowKeys, body);
+    }
+
+    /** Rejects a trigger that has moved a row, whose new key a repair could not find. */
+    private void requireSameKeys(WriteSet rows, Predicate<byte[]> isKnown) {
+        if (statement.kind() == Kind.UPDATE && !target.triggers().isEmpty()) {
+            for (Cursor<byte[]> row = rows.changesOf(target.id()).cursor(KeyRange.all()); row.next(); ) {
+                if (row.value() == WriteSet.DELETED || !isKnown.test(row.key())) {
+                    throw new BlockingRequiredException("A trigger changes the primary key of a row.");
+                }
+            }
+        }
+    }
+
+    @Override
+    void prepareRepair(Round round) {
+        settings.run(round.statement().cancellation(), () -> {
+            written(round);
+            for (int i = 1; i < sources.size(); i++) {
+                LinkIndex own = ownIndexes.get(i);
+                LinkIndex parent = parentIndexes.get(i);
+                if (own != null) {
+                    own.update(round, data(seen, sources.get(i)));
+                }
+                if (parent != null) {
+                    parent.update(round, data(seen, sources.get(sources.get(i).parent())));
+                }
+            }
+        });
+    }
+
+    private SortedStore written(Round round) {
+        if (written == null) {
+            TableVersion data = Objects.requireNonNull(result);
+            written = LinkIndex.entriesOf(round, firstRows, row -> unitOf(data, row));
+            firstRows = SortedStore.empty();
+        }
+        return written;
+    }
+
+    private byte[] unitOf(TableVersion data, byte[] row) {
+        LinkIndex unit = ownIndexes.get(0);
+        return unit == null ? EMPTY : Objects.requireNonNull(unit.valueOf(data, row));
+    }
+
+    /** Returns the units whose effect may have changed, or null if that is true of all. */
+    private @Nullable SortedStore affectedUnits(Round round, Map<Long, TableVersion> current) {
+        List<RowChanges> affected = new ArrayList<>();
+        sources.forEach(source -> affected.add(new RowChanges(round)));
+        for (int i = sources.size() - 1; i > 0; i--) {
+            Source source = sources.get(i);
+            TableVersion before = data(seen, source);
+            TableVersion after = data(current, source);
+            SortedStore values =
+                    affectedValues(round, i, before, after, affected.get(i).build());
+            boolean affectsAll = source.parent() == Source.UNLINKED
+                    ? !values.isEmpty()
+                    : source.extent() == Extent.MATCHES_AND_ANY
+                            && before.rows().isEmpty() != after.rows().isEmpty();
+            affectsAll |= values.get(DataStatement.Link.FAILS) != null;
+            if (affectsAll && !(inserts && ownIndexes.get(0) == null)) {
+                return null;
+            }
+            RowChanges parentKeys = affected.get(Math.max(0, source.parent()));
+            LinkIndex parent = parentIndexes.get(i);
+            if (affectsAll) {
+                parentKeys.add(EMPTY);
+            } else if (parent == null) {
+                round.forEach(values, (unit, ignored) -> parentKeys.add(unit));
+            } else {
+                TableVersion parentData = data(current, sources.get(source.parent()));
+                round.forEach(
+                        values,
+                        (value, ignored) -> parent.find(round, parentData, value, key -> {
+                            parentKeys.add(key);
+                            return true;
+                        }));
+            }
+        }
+        if (!inserts) {
+            round.forEachChange(
+                    data(seen, sources.get(0)),
+                    data(current, sources.get(0)),
+                    change -> affected.get(0).add(change.key()));
+        }
+        return affected.get(0).build();
+    }
+
+    /** Returns the old and new values of a source's changed rows, and those of the rows that its children affect. */
+    private SortedStore affectedValues(
+            Round round, int position, TableVersion before, TableVersion after, SortedStore affectedKeys) {
+        LinkIndex own = ownIndexes.get(position);
+        RowChanges values = new RowChanges(round);
+        BiConsumer<TableVersion, byte @Nullable []> add = (data, row) -> {
+            byte[] value = own != null ? own.valueOf(data, row) : row == null ? null : EMPTY;
+            if (value != null) {
+                values.add(value);
+            }
+        };
+        Source source = sources.get(position);
+        round.forEachChange(before, after, change -> {
+            if (!haveSameValues(source.table(), source.reads(), change.before(), change.after())) {
+                add.accept(before, change.before());
+                add.accept(after, change.after());
+            }
+        });
+        round.forEach(
+                affectedKeys, (key, ignored) -> add.accept(after, after.rows().get(key)));
+        return values.build();
+    }
+
+    private static boolean haveSameValues(
+            TableDef table, IntPredicate ordinals, byte @Nullable [] first, byte @Nullable [] second) {
+        boolean same = first != null && second != null;
+        for (int i = 0;
+                same && first != null && second != null && i < table.columns().size();
+                i++) {
+            same = !ordinals.test(i) || table.layout().sameValue(first, second, i);
+        }
+        return same;
+    }
+
+    private void repair(Round round, Map<Long, TableVersion> current, SortedStore units) {
+        Repair repair = new Repair(round, current);
+        round.forEach(units, (unit, ignored) -> repair.undo(unit));
+        if (inserts) {
+            round.forEachChange(data(seen, sources.get(0)), repair.input, repair::passThrough);
+        }
+        List<byte[]> batch = new ArrayList<>();
+        round.forEach(units, (unit, ignored) -> {
+            batch.add(unit);
+            if (batch.size() == UNITS_PER_RUN) {
+                repair.redo(batch);
+                batch.clear();
+            }
+        });
+        repair.redo(batch);
+        result = round.apply(target, repair.old, repair.rows.build());
+        written = repair.unitRows.build();
+    }
+
+    /** The changes that bring the result up to date. */
+    private final class Repair {
+        private final Round round;
+        private final Map<Long, TableVersion> current;
+        private final TableVersion input;
+        private final TableVersion old = Objects.requireNonNull(result);
+        private final RowChanges rows;
+        private final SortedStore oldUnitRows;
+        private StoreEditor unitRows;
+
+        Repair(Round round, Map<Long, TableVersion> current) {
+            this.round = round;
+            this.current = current;
+            this.input = data(current, sources.get(0));
+            this.rows = new RowChanges(round);
+            this.oldUnitRows = written(round);
+            this.unitRows = oldUnitRows.edit();
+        }
+
+        /** Restores the rows that a unit has written. */
+        void undo(byte[] unit) {
+            if (!inserts) {
+                rows.copy(target, input, unit);
+                return;
+            }
+            for (byte[] key : keysOf(unit, Integer.MAX_VALUE)) {
+                rows.copy(target, input, key);
+                unitRows.remove(IndexEntries.join(LinkIndex.hash(unit), key));
+            }
+        }
+
+        private List<byte[]> keysOf(byte[] unit, int limit) {
+            List<byte[]> keys = new ArrayList<>();
+            Cursor<byte[]> entry = oldUnitRows.cursor(KeyRange.prefix(LinkIndex.hash(unit)));
+            while (keys.size() < limit && entry.next()) {
+                byte[] key = Arrays.copyOfRange(entry.key(), Long.BYTES, entry.key().length);
+                byte[] row = old.rows().get(key);
+                if (row != null && Arrays.equals(unit, unitOf(old, row))) {
+                    keys.add(key);
+                }
+            }
+            return keys;
+        }
+
+        /** Copies a change that a writer has made to the target of an INSERT. */
+        void passThrough(DiffCursor<byte[]> change) {
+            byte[] key = change.key();
+            if (change.before() == null && rows.get(key) == null && old.rows().get(key) != null) {
+                throw DuplicateKeys.primaryKeyViolation(target, key);
+            }
+            rows.copy(target, input, key);
+        }
+
+        /** Runs the statement for some units. */
+        void redo(List<byte[]> batch) {
+            if (batch.isEmpty()) {
+                return;
+            }
+            Set<byte[]> units = new TreeSet<>(Arrays::compareUnsigned);
+            units.addAll(batch);
+            Map<Long, TableVersion> slices = slices(units);
+            TableVersion slice = data(slices, sources.get(0));
+            WriteSet changed = run(round, slices, key -> inserts || units.contains(key), statement.body()::getAsLong);
+            requireSameKeys(changed, units::contains);
+            round.forEach(changed.changesOf(target.id()), (key, row) -> {
+                if (!inserts) {
+                    rows.put(key, row == WriteSet.DELETED ? null : Round.attach(target, slice, row));
+                } else if (units.contains(unitOf(slice, row))) {
+                    insert(slice, key, row);
+                }
+            });
+        }
+
+        private void insert(TableVersion slice, byte[] newKey, byte[] newRow) {
+            byte[] unit = unitOf(slice, newRow);
+            byte[] key = newKey;
+            byte[] row = Round.attach(target, slice, newRow);
+            if (slice.rows().get(key) == null) {
+                // Keeping the generated values of an unchanged row spares the later stages that have used them.
+                List<byte[]> before = keysOf(unit, 2);
+                if (before.size() == 1
+                        && rows.get(before.get(0)) == WriteSet.DELETED
+                        && haveSameValues(target, statement.stable(), old.rows().get(before.get(0)), newRow)) {
+                    key = before.get(0);
+                    row = Round.attach(target, old, old.rows().get(key));
+                }
+                byte[] pending = rows.get(key);
+                if (pending == null ? old.rows().get(key) != null : pending != WriteSet.DELETED) {
+                    throw DuplicateKeys.primaryKeyViolation(target, key);
+                }
+            }
+            rows.put(key, row);
+            unitRows.put(IndexEntries.join(LinkIndex.hash(unit), key), SortedStore.NO_VALUE);
+            unitRows = round.sorts().spillIfLarge(unitRows, LinkIndex.space(round), round::throwIfCancelled);
+        }
+
+        /** Returns tables with the rows that some units need. */
+        private Map<Long, TableVersion> slices(Set<byte[]> units) {
+            Map<Long, TableVersion> slices = new HashMap<>();
+            Map<Long, RowChanges> copies = new HashMap<>();
+            List<SortedStore> needed = new ArrayList<>();
+            for (int i = 0; i < sources.size(); i++) {
+                Source source = sources.get(i);
+                TableVersion data = data(current, source);
+                RowChanges keys = new RowChanges(round);
+                if (i == 0) {
+                    units.forEach(keys::add);
+                } else if (ownIndexes.get(i) == null) {
+                    slices.put(source.table().id(), data);
+                } else {
+                    findNeeded(i, source.parent() == Source.UNLINKED ? null : needed.get(source.parent()), keys);
+                }
+                needed.add(keys.build());
+                RowChanges copy = copies.computeIfAbsent(source.table().id(), id -> new RowChanges(round));
+                round.forEach(i == 0 && inserts ? SortedStore.empty() : needed.get(i), (key, ignored) -> {
+                    if (data.rows().get(key) != null) {
+                        copy.copy(source.table(), data, key);
+                    }
+                });
+            }
+            copies.forEach((id, copy) -> slices.computeIfAbsent(
+                    id,
+                    absent -> round.apply(
+                            inputs.table(id),
+                            Round.empty(inputs.table(id)),
+                            WriteSet.EMPTY.with(id, copy.build()),
+                            false)));
+            return slices;
+        }
+
+        /** Adds the keys of the rows of a source that match some rows of its parent. */
+        private void findNeeded(int position, @Nullable SortedStore parentKeys, RowChanges keys) {
+            Source source = sources.get(position);
+            TableVersion data = data(current, source);
+            LinkIndex parent = parentIndexes.get(position);
+            RowChanges values = new RowChanges(round);
+            if (parentKeys == null) {
+                values.add(EMPTY);
+            } else {
+                TableVersion parentData = data(current, sources.get(source.parent()));
+                round.forEach(parentKeys, (key, ignored) -> {
+                    byte[] value = parent == null
+                            ? key
+                            : parent.valueOf(parentData, parentData.rows().get(key));
+                    if (value != null) {
+                        values.add(value);
+                    }
+                });
+            }
+            LinkIndex own = Objects.requireNonNull(ownIndexes.get(position));
+            round.forEach(
+                    values.build(),
+                    (value, ignored) -> own.find(round, data, value, key -> {
+                        keys.add(key);
+                        return source.extent() != Extent.ONE_MATCH;
+                    }));
+            Cursor<byte[]> any = data.rows().cursor(KeyRange.all());
+            if (source.extent() == Extent.MATCHES_AND_ANY && any.next()) {
+                keys.add(any.key());
+            }
+        }
+    }
+}

@@ -1,0 +1,84 @@
+package org.tarndb.txn.backfill;
+
+import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.TableDef;
+
+/**
+ * An INSERT, UPDATE or DELETE whose result can be repaired by running it again on a few rows.
+ *
+ * <p>The statement's effect is a union of independent <em>units</em>. For UPDATE and DELETE, a unit is a row of the
+ * target. For INSERT, it consists of the new rows that agree in some columns. Equality conditions link each source to
+ * the units that it can affect, as in the delta rule of Blakeley, Larson and Tompa, "Efficiently Updating Materialized
+ * Views" (1986).
+ *
+ * @param sources the references to tables that the statement reads. The first is the target, and each source follows
+ *     its parent.
+ * @param assigned the ordinals of the columns that the statement may write
+ * @param stable for INSERT, the ordinals of the columns whose values are not volatile
+ * @param body runs the statement in its transaction, and returns the number of affected rows
+ */
+public record DataStatement(
+        Kind kind, List<Source> sources, IntPredicate assigned, IntPredicate stable, LongSupplier body) {
+    /** The kind of statement. */
+    public enum Kind {
+        INSERT,
+        UPDATE,
+        DELETE
+    }
+
+    /** One side of an equality condition. */
+    @FunctionalInterface
+    public interface Link {
+        /** The value of a row for which an expression fails. Only a complete run can tell whether the statement does. */
+        byte[] FAILS = {(byte) 0xff};
+
+        /**
+         * Returns bytes that are equal for equal values, or null if the row cannot match.
+         *
+         * @param row a row with its large values attached
+         */
+        byte @Nullable [] valueOf(byte[] row);
+
+        /** Returns whether the value, if any, is the key of the row. */
+        default boolean isRowKey() {
+            return false;
+        }
+    }
+
+    /** The rows of a source that the units of its parent's rows need. */
+    public enum Extent {
+        /** Those with an equal value. */
+        MATCHES,
+        /** Any one with an equal value, because DISTINCT removes the others. */
+        ONE_MATCH,
+        /** Those with an equal value, and any other row, because NOT IN with a null tests for an empty table. */
+        MATCHES_AND_ANY
+    }
+
+    /**
+     * A reference to a table.
+     *
+     * @param reads selects the ordinals of the columns that the statement reads
+     * @param parent the position of the source whose rows determine the relevant ones, or {@link #UNLINKED}
+     * @param own the value of this source's row. For the target of an INSERT, it identifies the unit. For an unlinked
+     *     source, it is empty for each relevant row; a null link then makes all rows relevant.
+     * @param inParent the value of the parent's row, or null if the parent is the unit of an INSERT
+     */
+    public record Source(
+            TableDef table,
+            IntPredicate reads,
+            int parent,
+            @Nullable Link own,
+            @Nullable Link inParent,
+            Extent extent) {
+        /** The parent of a source whose rows can affect every unit. */
+        public static final int UNLINKED = -1;
+    }
+
+    public TableDef target() {
+        return sources.get(0).table();
+    }
+}

@@ -1,0 +1,145 @@
+package org.tarndb.txn.backfill;
+
+import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.ForeignKeyDef;
+import org.tarndb.storage.catalog.ForeignKeyReference;
+import org.tarndb.storage.catalog.ReferentialAction;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.constraint.VersionReferences;
+import org.tarndb.txn.ddl.CatalogChange;
+
+/**
+ * The stage that enforces one foreign key after other stages have changed one of its tables. It either checks the key,
+ * or performs its ON DELETE action, which writes the referencing table.
+ */
+final class ReferenceStage extends Stage {
+    private final TableDef child;
+    private final ForeignKeyDef key;
+    private final VersionReferences references;
+    private final boolean acts;
+
+    /** The stage whose effect the key is enforced on, or null if the key is new. */
+    private final @Nullable DataStage cause;
+
+    private @Nullable TableVersion seenChild;
+    private @Nullable TableVersion seenParent;
+    private @Nullable TableVersion result;
+
+    private long count;
+
+    ReferenceStage(Inputs inputs, ForeignKeyReference reference, @Nullable DataStage cause, boolean acts) {
+        super(inputs);
+        this.child = reference.table();
+        this.key = reference.key();
+        this.references = new VersionReferences(inputs.catalog(), reference);
+        this.cause = cause;
+        this.acts = acts;
+    }
+
+    @Override
+    public long tableId() {
+        return acts ? child.id() : CatalogChange.NO_TABLE;
+    }
+
+    @Override
+    public @Nullable TableVersion result() {
+        return result;
+    }
+
+    @Override
+    long writtenRows() {
+        return count;
+    }
+
+    @Override
+    void advance(Round round) {
+        TableVersion children = inputs.read(round, child.id());
+        TableVersion parents = inputs.read(round, key.referencedTableId());
+        round.statement().awaitForeignKeyIndexes();
+        boolean isFirst = seenChild == null;
+        TableVersion oldChildren = seenChild != null ? seenChild : before(child.id(), children);
+        TableVersion oldParents = seenParent != null ? seenParent : before(key.referencedTableId(), parents);
+        RowChanges rows = new RowChanges(round);
+        if (isFirst && cause == null) {
+            round.forEach(
+                    children.rows(), (rowKey, row) -> enforce(round, children, parents, rowKey, row, false, rows));
+        } else {
+            round.forEachChange(oldChildren, children, change -> {
+                byte[] row = change.after();
+                if (acts && !isFirst) {
+                    rows.copy(child, children, change.key());
+                }
+                boolean isKnownValid = !acts
+                        && row != null
+                        && references.haveSameReference(oldChildren, change.before(), children, row);
+                if (row != null && !isKnownValid) {
+                    enforce(round, children, parents, change.key(), row, false, rows);
+                }
+            });
+            round.forEachChange(oldParents, parents, change -> {
+                byte[] removed = references.keyOf(oldParents, change.before());
+                byte[] added = references.keyOf(parents, change.after());
+                if (!Arrays.equals(removed, added)) {
+                    enforceKey(round, children, parents, removed, rows);
+                    enforceKey(round, children, parents, acts ? added : null, rows);
+                }
+            });
+        }
+        if (acts) {
+            SortedStore changed = rows.build();
+            count = isFirst ? changed.size() : count;
+            result = round.apply(child, result == null ? round.fork(child, children) : result, changed);
+        }
+        seenChild = children;
+        seenParent = parents;
+    }
+
+    /** Returns a table as it was before the cause and the actions that it has triggered. */
+    private TableVersion before(long tableId, TableVersion otherwise) {
+        return cause == null ? otherwise : cause.inputOf(tableId);
+    }
+
+    private void enforceKey(
+            Round round, TableVersion children, TableVersion parents, byte @Nullable [] referenced, RowChanges rows) {
+        if (referenced != null) {
+            references.forEachReferencing(children, referenced, (rowKey, row) -> {
+                round.countRow();
+                if (acts) {
+                    rows.copy(child, children, rowKey);
+                }
+                enforce(round, children, parents, rowKey, row, true, rows);
+            });
+        }
+    }
+
+    private void enforce(
+            Round round,
+            TableVersion children,
+            TableVersion parents,
+            byte[] rowKey,
+            byte[] row,
+            boolean removed,
+            RowChanges rows) {
+        byte[] referenced = references.referencedBy(children, row);
+        if (referenced == null || references.exists(parents, referenced)) {
+            return;
+        }
+        boolean existed = cause != null && references.exists(before(key.referencedTableId(), parents), referenced);
+        if (!key.isValidated() && !existed) {
+            TableVersion oldChildren = before(child.id(), children);
+            if (references.haveSameReference(oldChildren, oldChildren.rows().get(rowKey), children, row)) {
+                return; // The row predates the constraint.
+            }
+        }
+        if (!acts) {
+            throw references.violation(referenced, rowKey, removed || existed);
+        }
+        byte[] changed = key.onDelete() == ReferentialAction.CASCADE
+                ? null
+                : round.statement().transaction().stamp(child, references.withoutReference(rowKey, row));
+        rows.put(rowKey, Round.attach(child, children, changed));
+    }
+}

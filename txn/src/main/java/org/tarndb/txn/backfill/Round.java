@@ -1,0 +1,195 @@
+package org.tarndb.txn.backfill;
+
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.BuildCursor;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.ChangeApplier;
+import org.tarndb.txn.index.IndexLoader;
+import org.tarndb.txn.index.SortSpace;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.view.WriteSet;
+
+/** One pass over the stages of a migration, which brings their results up to one confirmed version. Not thread-safe. */
+final class Round {
+    private static final int ROWS_PER_CHECK = 256;
+
+    private final RunningStatement statement;
+    private final DatabaseVersion version;
+    /** The results of the stages so far, by table ID. */
+    private final Map<Long, TableVersion> results = new HashMap<>();
+
+    private long rows;
+    private long changedRows;
+
+    /** Waits until the tip is confirmed, because an error must not depend on a commit that may roll back. */
+    Round(RunningStatement statement) {
+        this.statement = statement;
+        this.version = statement.tip();
+        statement.awaitConfirmed(version);
+        statement.transaction().advanceReadVersion(version);
+    }
+
+    RunningStatement statement() {
+        return statement;
+    }
+
+    DatabaseVersion version() {
+        return version;
+    }
+
+    SortSpace sorts() {
+        return statement.transaction().sorts();
+    }
+
+    /** Returns a table as the stages so far have left it, or null if none of them writes it. */
+    @Nullable
+    TableVersion result(long tableId) {
+        return results.get(tableId);
+    }
+
+    void run(Stage stage) {
+        stage.advance(this);
+        if (stage.result() != null) {
+            results.put(stage.tableId(), stage.result());
+        }
+    }
+
+    /** Returns the number of rows and keys that the round has processed. */
+    long rows() {
+        return rows;
+    }
+
+    /** Returns the number of changed rows that the stages have found in their inputs. */
+    long changedRows() {
+        return changedRows;
+    }
+
+    void countRow() {
+        if (++rows % ROWS_PER_CHECK == 0) {
+            throwIfCancelled();
+        }
+    }
+
+    void throwIfCancelled() {
+        statement.throwIfCancelled();
+    }
+
+    /** Visits the rows that differ between two versions of a table, in key order. */
+    void forEachChange(TableVersion before, TableVersion after, Consumer<DiffCursor<byte[]>> action) {
+        if (before.rows() == after.rows()) {
+            return;
+        }
+        DiffCursor<byte[]> change = after.rows().changesSince(before.rows(), KeyRange.all(), this::throwIfCancelled);
+        while (change.next()) {
+            countRow();
+            if (!Arrays.equals(change.before(), change.after())) {
+                changedRows++;
+                action.accept(change);
+            }
+        }
+    }
+
+    /** Visits the entries of a store in key order. */
+    void forEach(SortedStore store, BiConsumer<byte[], byte[]> action) {
+        for (Cursor<byte[]> entry = store.uncachedCursor(KeyRange.all()); entry.next(); ) {
+            countRow();
+            action.accept(entry.key(), entry.value());
+        }
+    }
+
+    /** Returns a row with all its large values, so that it can be written to another version of its table. */
+    static byte @Nullable [] attach(TableDef table, TableVersion data, byte @Nullable [] row) {
+        return row == null ? null : data.largeValues().attach(table, row, ordinal -> true);
+    }
+
+    /** Returns a table without rows. */
+    static TableVersion empty(TableDef table) {
+        TableVersion data = TableVersion.empty();
+        for (IndexDef index : table.indexes()) {
+            data = data.withIndex(IndexVersion.empty(index.id()));
+        }
+        return data;
+    }
+
+    /**
+     * Returns a private copy of a table that has exactly the indexes of a definition. Builds the missing ones.
+     *
+     * @throws TarnException UNIQUE_VIOLATION, or the error of an index expression
+     */
+    TableVersion fork(TableDef table, TableVersion data) {
+        TableVersion copy = data.retainIndexes(table).fork();
+        copy = copy.withLargeValues(copy.largeValues().retainColumns(table));
+        for (IndexEntries index : table.entries()) {
+            IndexVersion built = copy.index(index.index().id());
+            if (built == null || !built.isComplete()) {
+                copy = copy.withIndex(build(index, copy));
+            }
+        }
+        return copy;
+    }
+
+    private IndexVersion build(IndexEntries index, TableVersion data) {
+        SortedStore entries = IndexLoader.entries(
+                index,
+                data.rows(index),
+                SortedStore.empty(),
+                true,
+                sorts(),
+                SortSpace.defaultBytes(),
+                this::throwIfCancelled);
+        IndexLoader.Duplicate duplicate =
+                index.index().unique() ? IndexLoader.findDuplicate(index, entries, this::throwIfCancelled) : null;
+        if (duplicate != null) {
+            throw IndexLoader.duplicateError(index.table(), index, duplicate.entry(), duplicate.next());
+        }
+        return new IndexVersion(index.index().id(), entries, BuildCursor.END);
+    }
+
+    /** Applies changes to a private table, and checks its unique indexes. */
+    TableVersion apply(TableDef table, TableVersion data, SortedStore changes) {
+        return apply(table, data, WriteSet.EMPTY.with(table.id(), changes), true);
+    }
+
+    TableVersion apply(TableDef table, TableVersion data, WriteSet changes, boolean checksUniqueness) {
+        TableVersion after =
+                ChangeApplier.applyRows(table, data, changes, checksUniqueness, sorts(), this::throwIfCancelled);
+        if (after != data) {
+            spill(sorts().stores().space(table), after.rows(), data.rows());
+            for (IndexEntries index : table.entries()) {
+                IndexVersion before = data.index(index.index().id());
+                IndexVersion changed = after.index(index.index().id());
+                if (before != null && changed != null) {
+                    spill(sorts().stores().space(index), changed.entries(), before.entries());
+                }
+            }
+            for (int column : after.largeValues().columnIds()) {
+                spill(
+                        sorts().stores().space(table),
+                        after.largeValues().store(column),
+                        data.largeValues().store(column));
+            }
+        }
+        return after;
+    }
+
+    private void spill(StoreSpace space, SortedStore store, SortedStore earlier) {
+        if (store != earlier && store.heapBytes() > sorts().scratchBytes()) {
+            space.spill(store, earlier, this::throwIfCancelled);
+        }
+    }
+}

@@ -1,0 +1,254 @@
+package org.tarndb.txn.backfill;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.RowConversion.Step;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
+import org.tarndb.storage.store.StoreEditor;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.index.DuplicateKeys;
+import org.tarndb.txn.statement.DdlRecorder;
+import org.tarndb.txn.statement.RowCheck;
+import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The stage of DDL that converts, checks or indexes the rows of one table. A repair does the same for each changed row.
+ * DDL needs a stage if an earlier one has written its table, or if a job could not do its work.
+ */
+final class SchemaStage extends Stage {
+    private final TableDef before;
+    private final TableDef after;
+    private final List<DdlRecorder.Rewrite> rewrites;
+    private final List<RowCheck> conditions;
+    private final Predicate<CheckDef> needsCheck;
+    private final int[] required;
+    private final boolean checksKeyLengths;
+    private final boolean isRekeyed;
+    private final boolean changesRows;
+    private final RowEvaluator.Settings settings;
+
+    private final Inputs altered;
+
+    private @Nullable TableVersion seen;
+    private @Nullable TableVersion result;
+    /** The new key of each row by its old key, if the primary key changes. */
+    private SortedStore newKeys = SortedStore.empty();
+
+    /**
+     * @param inputs the tables before the DDL
+     * @param altered the tables after the DDL
+     * @param conditions checks of the converted rows, in addition to the table's constraints
+     */
+    SchemaStage(
+            Inputs inputs,
+            Inputs altered,
+            long tableId,
+            List<DdlRecorder.Rewrite> rewrites,
+            List<RowCheck> conditions,
+            RowEvaluator.Settings settings) {
+        super(inputs);
+        this.altered = altered;
+        this.before = inputs.table(tableId);
+        this.after = altered.table(tableId);
+        this.rewrites = rewrites;
+        this.conditions = conditions;
+        this.settings = settings;
+        this.needsCheck = check -> check.validated()
+                && (before.checks().stream().noneMatch(old -> old.id() == check.id() && old.validated())
+                        || check.condition().uses().stream()
+                                .anyMatch(used -> used.kind() == ObjectKind.COLUMN && rewrites((int) used.part())));
+        this.required = IntStream.range(0, after.columns().size())
+                .filter(this::mayHaveNulls)
+                .toArray();
+        this.checksKeyLengths = after.needsKeyLengthCheck(before);
+        this.isRekeyed = rewrites.stream().map(DdlRecorder.Rewrite::step).anyMatch(Step::changesRowKey);
+        this.changesRows = !rewrites.isEmpty()
+                || after.filledIndexes().stream().anyMatch(index -> !before.hasIndexFill(index.fillId()));
+    }
+
+    private boolean rewrites(int columnNumber) {
+        return rewrites.stream().anyMatch(rewrite -> rewrite.step().rewrites(columnNumber));
+    }
+
+    private boolean mayHaveNulls(int ordinal) {
+        int old = before.ordinalOfId(after.columnId(ordinal));
+        return !after.columns().get(ordinal).nullable()
+                && (old < 0
+                        ? after.missingValue(ordinal) == null
+                        : before.columns().get(old).nullable());
+    }
+
+    private boolean checksRows() {
+        return required.length > 0
+                || checksKeyLengths
+                || !conditions.isEmpty()
+                || after.checks().stream().anyMatch(needsCheck.and(check -> !check.notNull()));
+    }
+
+    /** Returns whether the DDL concerns the rows at all. */
+    boolean isNeeded() {
+        return changesRows
+                || checksRows()
+                || after.indexes().stream().anyMatch(index -> before.index(index.id()) == null);
+    }
+
+    /** Returns whether the result shares no row with the input. */
+    boolean replacesRows() {
+        return !rewrites.isEmpty();
+    }
+
+    @Override
+    public long tableId() {
+        return after.id();
+    }
+
+    @Override
+    public @Nullable TableVersion result() {
+        return result;
+    }
+
+    @Override
+    long writtenRows() {
+        return changesRows && result != null ? result.rows().size() : 0;
+    }
+
+    @Override
+    void advance(Round round) {
+        TableVersion input = inputs.read(round, after.id());
+        if (seen == null || seen.rows() != input.rows()) {
+            settings.run(
+                    round.statement().cancellation(),
+                    () -> round.statement()
+                            .transaction()
+                            .runInSandbox(
+                                    altered.catalogChanges(),
+                                    WriteSet.EMPTY,
+                                    CatalogChange.NO_TABLE,
+                                    key -> false,
+                                    () -> new Pass(round, input).run()));
+        }
+        seen = input;
+    }
+
+    private final class Pass {
+        private final Round round;
+        private final TableVersion input;
+        private final RowEvaluator evaluator;
+        private final RowCheck check;
+        private final RowChanges rows;
+        private StoreEditor keys = newKeys.edit();
+
+        Pass(Round round, TableVersion input) {
+            this.round = round;
+            this.input = input;
+            this.evaluator = round.statement().transaction().evaluator();
+            this.rows = new RowChanges(round);
+            TableDef checked = after.retainChecks(needsCheck);
+            this.check = checked.rowChecks().isEmpty() ? RowCheck.NONE : evaluator.checkOf(checked);
+        }
+
+        void run() {
+            TableVersion old = result;
+            if (old == null || seen == null) {
+                if (changesRows || checksRows()) {
+                    round.forEach(input.rows(), (key, row) -> add(key, row, changesRows, SortedStore.empty()));
+                }
+                old = changesRows ? withoutIndexes() : input;
+                old = round.fork(after, old);
+            } else {
+                SortedStore oldRows = old.rows();
+                if (isRekeyed) { // A key can pass from one row to another.
+                    round.forEachChange(seen, input, change -> remove(change.key()));
+                }
+                round.forEachChange(seen, input, change -> {
+                    byte[] row = change.after();
+                    if (row != null) {
+                        add(change.key(), row, true, oldRows);
+                    } else if (!isRekeyed) {
+                        rows.put(change.key(), null);
+                    }
+                });
+                old = round.apply(after, old, rows.build());
+            }
+            result = old;
+            newKeys = keys.build();
+        }
+
+        /** Returns the converted rows. Sorting then builds the indexes faster than inserting would. */
+        private TableVersion withoutIndexes() {
+            return round.apply(after.rowsOnly(after.id()), TableVersion.empty(), rows.build());
+        }
+
+        private void remove(byte[] oldKey) {
+            byte[] key = keys.remove(oldKey);
+            if (key != null) {
+                rows.put(key, null);
+            }
+        }
+
+        private void add(byte[] oldKey, byte[] stored, boolean writes, SortedStore oldRows) {
+            byte[] row = convert(oldKey, Objects.requireNonNull(Round.attach(before, input, stored)));
+            byte[] key = oldKey;
+            if (isRekeyed) {
+                key = after.hasPrimaryKey()
+                        ? after.keyCodec().keyOf(after.layout(), row)
+                        : KeyCodec.ROW_ID.encode(
+                                round.statement().transaction().context().nextRowId(after.id()));
+                byte[] pending = rows.get(key);
+                if (pending == null ? oldRows.get(key) != null : pending != WriteSet.DELETED) {
+                    throw DuplicateKeys.primaryKeyViolation(after, key);
+                }
+                after.checkKeyLength(key.length);
+                keys.put(oldKey, key);
+                keys = round.sorts().spillIfLarge(keys, LinkIndex.space(round), round::throwIfCancelled);
+            }
+            check(key, row);
+            if (writes) {
+                rows.put(key, changesRows ? round.statement().values().toStored(before, stored, after, key, row) : row);
+            }
+        }
+
+        private byte[] convert(byte[] key, byte[] stored) {
+            try {
+                byte[] row = stored;
+                for (DdlRecorder.Rewrite rewrite : rewrites) {
+                    row = rewrite.converter().apply(row);
+                }
+                for (int ordinal : required) {
+                    if (after.layout().isNull(row, ordinal)) {
+                        throw RowConversion.nullValueError(after, ordinal);
+                    }
+                }
+                return row;
+            } catch (TarnException e) {
+                throw RowConversion.isRowError(e) ? RowConversion.inRow(e, before, key) : e;
+            }
+        }
+
+        private void check(byte[] key, byte[] row) {
+            if (checksKeyLengths) {
+                after.checkKeyLengths(row);
+            }
+            if (check != RowCheck.NONE) {
+                evaluator.runAsOwner(
+                        altered.catalog().access().acl(ObjectAddress.of(after)).owner(),
+                        () -> check.checkStored(after, key, row));
+            }
+            for (RowCheck condition : conditions) {
+                condition.check(key, row);
+            }
+        }
+    }
+}

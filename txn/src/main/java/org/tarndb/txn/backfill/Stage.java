@@ -1,0 +1,26 @@
+package org.tarndb.txn.backfill;
+
+import org.tarndb.txn.statement.DeferredStage;
+
+/**
+ * One step of a migration, with a private result that follows the committed tables.
+ *
+ * <p>After {@link #advance}, the result is the one that the step would have if the migration had started at the
+ * round's version. If that method throws, the stage stays at its earlier version. Not thread-safe.
+ */
+abstract sealed class Stage implements DeferredStage permits DataStage, SchemaStage, ReferenceStage {
+    final Inputs inputs;
+
+    Stage(Inputs inputs) {
+        this.inputs = inputs;
+    }
+
+    /** Computes the result, or repairs the rows that the changes since the previous round may affect. */
+    abstract void advance(Round round);
+
+    /** Builds the structures that a repair needs, so that the round under the locks depends only on its changes. */
+    void prepareRepair(Round round) {}
+
+    /** Returns the number of rows that the first round has written. */
+    abstract long writtenRows();
+}

@@ -1,0 +1,263 @@
+package org.tarndb.txn.backfill;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.journal.Durability;
+import org.tarndb.storage.store.StoreLoader;
+import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.store.StoreStatus;
+import org.tarndb.storage.tree.DiffCursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.IndexVersion;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.lock.LockKey;
+import org.tarndb.txn.recovery.MaintenanceScheduler;
+import org.tarndb.txn.statement.KeyMoves;
+import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.TransactionContext;
+import org.tarndb.txn.statement.TransactionState;
+import org.tarndb.txn.view.WriteSet;
+
+/**
+ * The path by which the final result for one table becomes part of the transaction's commit. A small difference from
+ * the committed rows goes into the write set. Otherwise, ordinary commits copy the rows to a <em>shadow table</em> while
+ * writers continue, and the transaction's commit only adopts that table. Not thread-safe.
+ */
+final class StagedTable {
+    /** The largest difference that the cut-over writes while it holds its locks. */
+    private static final int MAX_DIRECT_ROWS = 2048;
+
+    /** The size of one commit to a shadow table, whose journal record delays other commits. */
+    private static final long COMMIT_BYTES = 8 << 20;
+
+    private static final long HEAP_COMMIT_BYTES = 256 << 10;
+    private static final int MAX_LAYERS = 8;
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
+
+    private final TransactionContext context;
+    private final TableDef table;
+    /** The stage that produces the result. */
+    private final Stage last;
+    /** The first stage of the table, or null if the result shares no row with that stage's input. */
+    private final @Nullable Stage first;
+
+    private final boolean mayClone;
+
+    private TableVersion base = TableVersion.empty();
+    private @Nullable TableVersion synced;
+    /** The keys at which the result differs from the base, unless there is a shadow table. */
+    private final Set<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
+
+    private @Nullable TableDef shadow;
+
+    /** @param mayClone whether the result shares most of its rows with the committed table */
+    StagedTable(TransactionContext context, TableDef table, Stage last, @Nullable Stage first, boolean mayClone) {
+        this.context = context;
+        this.table = table;
+        this.last = last;
+        this.first = first;
+        this.mayClone = mayClone;
+    }
+
+    /** Returns whether this object serves a result and a definition. */
+    boolean isFor(Stage stage, TableDef definition) {
+        return last == stage && table.hasSameDefinition(definition);
+    }
+
+    /** Follows the result of a round. */
+    void sync(Round round) {
+        TableVersion result = Objects.requireNonNull(last.result());
+        if (shadow == null && !trackKeys(round, result)) {
+            keys.clear();
+            createShadow(round);
+        }
+        if (shadow != null) {
+            TableVersion before = Objects.requireNonNull(synced);
+            copyToShadow(round, shadow, before, result);
+        }
+        synced = result;
+    }
+
+    /** Returns false if there are too many keys. */
+    private boolean trackKeys(Round round, TableVersion result) {
+        TableVersion current = first == null ? TableVersion.empty() : first.inputs.readUnstaged(round, table.id());
+        boolean fits = synced == null
+                ? track(round, current, result, current, result)
+                : track(round, synced, result, current, result) && track(round, base, current, current, result);
+        base = current;
+        return fits;
+    }
+
+    private boolean track(Round round, TableVersion from, TableVersion to, TableVersion current, TableVersion result) {
+        DiffCursor<byte[]> change = to.rows().changesSince(from.rows(), KeyRange.all(), round::throwIfCancelled);
+        while (change.next()) {
+            round.countRow();
+            byte[] key = change.key();
+            if (Arrays.equals(current.rows().get(key), result.rows().get(key))) {
+                keys.remove(key);
+            } else if (keys.add(key)
+                    && keys.size() > MAX_DIRECT_ROWS
+                    && !table.name().isTemporary()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void createShadow(Round round) {
+        TableDef created = table.rowsOnly(context.nextObjectId());
+        synced = null;
+        DatabaseVersion version = commit(
+                round,
+                Changes.ofCatalog(
+                        new CatalogChange.CreateShadow(created, mayClone ? table.id() : CatalogChange.NO_TABLE)));
+        synced = Objects.requireNonNull(version.table(created.id()));
+        shadow = created;
+    }
+
+    private void copyToShadow(Round round, TableDef into, TableVersion before, TableVersion result) {
+        boolean hasRuns = context.stores.engineOf(table) == TableEngine.LSM && context.stores.hasDirectory();
+        StoreSpace space = hasRuns ? context.stores.changeSpace() : StoreSpace.HEAP;
+        DiffCursor<byte[]> change = result.rows().changesSince(before.rows(), KeyRange.all(), round::throwIfCancelled);
+        // If this fails, the shadow holds rows of both versions.
+        shadow = null;
+        synced = null;
+        try {
+            for (boolean more = before.rows() != result.rows() && change.next(); more; ) {
+                try (StoreLoader rows = space.loader(HEAP_COMMIT_BYTES)) {
+                    long limit = hasRuns ? COMMIT_BYTES : HEAP_COMMIT_BYTES;
+                    for (long bytes = 0; more && bytes < limit; more = change.next()) {
+                        round.countRow();
+                        if (!Arrays.equals(change.before(), change.after())) {
+                            byte[] row = Round.attach(table, result, change.after());
+                            rows.add(change.key(), row == null ? WriteSet.DELETED : row);
+                            bytes += change.key().length + (row == null ? 0 : row.length);
+                        }
+                    }
+                    awaitCompaction(round, into);
+                    commit(round, Changes.ofRows(WriteSet.EMPTY.with(into.id(), rows.build())));
+                }
+            }
+            shadow = into;
+        } finally {
+            if (shadow == null) {
+                drop(context, into.id());
+            }
+        }
+    }
+
+    /** Waits while the shadow has so many layers that all commits would be delayed. */
+    private void awaitCompaction(Round round, TableDef into) {
+        long deadline = context.env.clock().deadlineAfter(TimeUnit.SECONDS.toNanos(1));
+        for (TableVersion data;
+                (data = context.pipeline.confirmed().table(into.id())) != null
+                        && StoreStatus.of(data.rows()).layers() > MAX_LAYERS
+                        && context.env.clock().nanoTime() - deadline < 0; ) {
+            round.statement().pause(POLL_NANOS);
+        }
+    }
+
+    private DatabaseVersion commit(Round round, Changes changes) {
+        RunningStatement statement = round.statement();
+        context.pipeline.awaitCapacity(context.env.waits());
+        context.awaitWriteCapacity(statement.cancellation());
+        DatabaseVersion before = context.pipeline.confirmed();
+        PendingCommit commit = context.pipeline.prepareFor(statement.transaction(), changes);
+        DatabaseVersion after = commit.version();
+        try {
+            commit.awaitConfirmed(context.env.waits());
+        } catch (TarnException e) {
+            throw e.code() == ErrorCode.OUTCOME_UNKNOWN
+                    ? new TarnException(ErrorCode.COMMIT_ROLLED_BACK, "could not store the rows of a backfill", e)
+                    : e;
+        } finally {
+            commit.releaseWhenDecided();
+        }
+        context.afterCommit(changes, before);
+        return after;
+    }
+
+    /** Adds the result to the transaction's changes. The table must be locked, and the result current. */
+    void adopt(Round round) {
+        RunningStatement statement = round.statement();
+        TransactionState transaction = statement.transaction();
+        TableVersion result = round.fork(table, Objects.requireNonNull(synced));
+        transaction.beforeRowChange();
+        transaction.addKeyMoves(Map.of(LockKey.table(table.id()), KeyMoves.DELETED));
+        Changes changes = transaction.changes();
+        if (shadow != null) {
+            changes = changes.with(new CatalogChange.AdoptRows(table.id(), shadow.id()))
+                    .with(new CatalogChange.DropTable(shadow.id()))
+                    .withWriteSet(changes.writeSet().withBase(table.id(), result));
+            transaction.setChanges(withEntries(changes, result, index -> true));
+            return;
+        }
+        if (first == null) {
+            changes = changes.withWriteSet(changes.writeSet().truncate(table.id()));
+        } else if (table.indexes().stream().anyMatch(this::isNew)) {
+            // The entries of a new index must belong to the rows that the write set applies to.
+            RowChanges undo = new RowChanges(round);
+            keys.forEach(key -> undo.copy(table, base, key));
+            TableVersion original = round.apply(table, result, WriteSet.EMPTY.with(table.id(), undo.build()), false);
+            changes = withEntries(changes, original, this::isNew);
+        }
+        WriteSet.Editor rows = changes.writeSet().edit(table.id());
+        for (byte[] key : keys) {
+            byte[] row = Round.attach(table, result, result.rows().get(key));
+            rows.put(key, base.rows().get(key), row == null ? WriteSet.DELETED : row);
+        }
+        transaction.setChanges(keys.isEmpty() ? changes : changes.withWriteSet(rows.build()));
+    }
+
+    private boolean isNew(IndexDef index) {
+        IndexVersion entries = base.index(index.id());
+        return entries == null || !entries.isComplete();
+    }
+
+    private Changes withEntries(Changes changes, TableVersion data, Predicate<IndexDef> selected) {
+        Changes changed = changes;
+        for (IndexDef index : table.indexes()) {
+            if (selected.test(index)) {
+                changed = changed.withEntries(
+                        index.id(),
+                        Objects.requireNonNull(data.index(index.id())).entries());
+            }
+        }
+        return changed;
+    }
+
+    /** Drops the shadow table, if it still exists, without waiting for the commit. */
+    void close() {
+        if (shadow != null) {
+            drop(context, shadow.id());
+        }
+    }
+
+    private static void drop(TransactionContext context, long shadowId) {
+        if (context.pipeline.tip().table(shadowId) != null && context.pipeline.writeError() == null) {
+            try {
+                Changes drop = Changes.ofCatalog(new CatalogChange.DropTable(shadowId));
+                context.releaseDiskReserveFor(drop);
+                context.pipeline.prepare(drop, Durability.DEFAULT, null);
+                context.afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
+            } catch (TarnException e) {
+                // The next leader or the next open removes the table.
+            }
+        }
+    }
+}
