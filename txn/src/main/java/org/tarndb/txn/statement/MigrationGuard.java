@@ -69,6 +69,30 @@ public final class MigrationGuard implements VersionReadView.Guard {
     /** The copy that a cut-over has made of the counter of an altered sequence. */
     private record SequenceCopy(SequenceDef altered, SequenceDef copy) {}
 
+    /** The state that only a transaction with DDL needs. */
+    private static final class DdlState {
+        /** The tables whose rows the latest DDL statement has checked or converted. */
+        final List<TableDef> scanned = new ArrayList<>();
+        /** The passes of earlier DDL. */
+        final List<Scan> scans = new ArrayList<>();
+        /** The copies in the order of their creation. */
+        final List<SequenceCopy> sequenceCopies = new ArrayList<>();
+        /** The sequences from which repairs may draw values. */
+        final Set<Long> stageSequenceIds = new HashSet<>();
+
+        @Nullable
+        RunningStatement latestDdl;
+        /** The error of that statement, or null. */
+        @Nullable
+        TarnException ddlError;
+        /** The CSN of the tip when that error occurred. */
+        long ddlErrorCsn;
+
+        boolean hadSnapshot;
+        long startCsn;
+        long lockedReads;
+    }
+
     private final TransactionState transaction;
     private @Nullable Read reads;
     /** The committed catalog at the first read of a system view, or null. */
@@ -79,24 +103,8 @@ public final class MigrationGuard implements VersionReadView.Guard {
     /** The holder of the locks, or null unless the transaction is a migration. */
     private @Nullable TransactionOwner owner;
 
-    /** The tables whose rows the latest DDL statement has checked or converted, or null. */
-    private @Nullable List<TableDef> scanned;
-    /** The latest DDL statement, or null. */
-    private @Nullable RunningStatement latestDdl;
-    /** The error of that statement, or null. */
-    private @Nullable TarnException ddlError;
-    /** The CSN of the tip when that error occurred. */
-    private long ddlErrorCsn;
-    /** The passes of earlier DDL, or null. */
-    private @Nullable List<Scan> scans;
-    /** The copies in the order of their creation, or null. */
-    private @Nullable List<SequenceCopy> sequenceCopies;
-
-    private boolean hadSnapshot;
-    private long startCsn;
-    private long lockedReads;
     private long opens;
-    private Set<Long> stageSequenceIds = Set.of();
+    private @Nullable DdlState ddlState;
 
     MigrationGuard(TransactionState transaction) {
         this.transaction = transaction;
@@ -110,6 +118,13 @@ public final class MigrationGuard implements VersionReadView.Guard {
     public void setEnabled(boolean enabled, Consumer<RunningStatement> cutOver) {
         this.enabled = enabled;
         this.cutOver = cutOver;
+    }
+
+    private DdlState ddl() {
+        if (ddlState == null) {
+            ddlState = new DdlState();
+        }
+        return ddlState;
     }
 
     public boolean isEnabled() {
@@ -147,8 +162,8 @@ public final class MigrationGuard implements VersionReadView.Guard {
                 release();
             }
         }
-        startCsn = statement.tip().csn();
-        hadSnapshot = transaction.isolation() != IsolationLevel.READ_COMMITTED;
+        ddl().startCsn = statement.tip().csn();
+        ddl().hadSnapshot = transaction.isolation() != IsolationLevel.READ_COMMITTED;
         transaction.readNewestVersions();
     }
 
@@ -198,11 +213,11 @@ public final class MigrationGuard implements VersionReadView.Guard {
     }
 
     /** Runs a DDL statement, which starts a migration at the latest when it ends, even if it has skipped its work. */
-    public void runDdl(RunningStatement statement, Runnable ddl) {
-        scanned = null;
-        ddlError = null;
-        latestDdl = statement;
-        ddl.run();
+    public void runDdl(RunningStatement statement, Runnable work) {
+        ddl().scanned.clear();
+        ddl().ddlError = null;
+        ddl().latestDdl = statement;
+        work.run();
         if (!statement.definesTemporaryObject()) {
             beforeLock(statement.cancellation());
         }
@@ -215,21 +230,24 @@ public final class MigrationGuard implements VersionReadView.Guard {
     }
 
     private void addScans(@Nullable CatalogChange change) {
-        if (scanned != null && enabled) {
-            List<Scan> all = scans == null ? new ArrayList<>() : scans;
-            scanned.forEach(table -> all.add(
-                    new Scan(table, change, transaction.context().pipeline.tip().csn())));
-            scans = all;
+        if (enabled) {
+            ddl().scanned
+                    .forEach(table -> ddl().scans
+                            .add(new Scan(
+                                    table,
+                                    change,
+                                    transaction.context().pipeline.tip().csn())));
         }
     }
 
     /** Reports that changes have been undone. Their jobs and locks must still be in force. */
     public void onUndo() {
-        if (scans != null) {
+        if (ddlState != null) {
             long csn = transaction.context().pipeline.tip().csn();
-            scans.replaceAll(scan -> scan.change == null || hasChange(change -> change == scan.change)
-                    ? scan
-                    : new Scan(scan.table, null, csn));
+            ddl().scans
+                    .replaceAll(scan -> scan.change == null || hasChange(change -> change == scan.change)
+                            ? scan
+                            : new Scan(scan.table, null, csn));
         }
     }
 
@@ -242,10 +260,10 @@ public final class MigrationGuard implements VersionReadView.Guard {
      * lose a write, and a migration that merely retries its DDL stays online.
      */
     private void protectUndoneScans(RunningStatement statement) {
-        if (scans == null || scans.stream().allMatch(scan -> scan.change != null) || !discardsValues(statement)) {
+        if (ddl().scans.stream().allMatch(scan -> scan.change != null) || !discardsValues(statement)) {
             return;
         }
-        for (Scan scan : scans) {
+        for (Scan scan : ddl().scans) {
             long id = scan.table.id();
             if (scan.change == null && isShared(scan.table, statement.tip())) {
                 lock(statement, scan.table);
@@ -256,7 +274,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
                 addRead(id, statement.tip());
             }
         }
-        scans.removeIf(scan -> scan.change == null);
+        ddl().scans.removeIf(scan -> scan.change == null);
     }
 
     /** Returns whether the commit would drop or overwrite values that writers can still store. */
@@ -283,22 +301,20 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Reports that DDL is about to check or convert the rows of a table, itself or in a job. */
     public void beforeScan(TableDef table) {
-        if (scanned == null) {
-            scanned = new ArrayList<>();
-        }
-        scanned.add(table);
+
+        ddl().scanned.add(table);
     }
 
     /** Reports the failure of a statement. */
     public void onError(RunningStatement statement, TarnException error) {
-        if (statement == latestDdl) {
-            ddlError = statement.definesTemporaryObject() ? null : error;
-            ddlErrorCsn = transaction.context().pipeline.tip().csn();
+        if (statement == ddl().latestDdl) {
+            ddl().ddlError = statement.definesTemporaryObject() ? null : error;
+            ddl().ddlErrorCsn = transaction.context().pipeline.tip().csn();
             if (RowConversion.isRowError(error)) {
                 addScans(null);
             }
-        } else if (error != ddlError) {
-            ddlError = null;
+        } else if (error != ddl().ddlError) {
+            ddl().ddlError = null;
         }
     }
 
@@ -307,13 +323,13 @@ public final class MigrationGuard implements VersionReadView.Guard {
      * if a row has caused the error. Throws SERIALIZATION_FAILURE if such a table has changed since.
      */
     public void onErrorCaught(TarnException error, Cancellation cancellation) {
-        if (ddlError != null && error.code() == ddlError.code()) {
-            ddlError = null;
+        if (ddl().ddlError != null && error.code() == ddl().ddlError.code()) {
+            ddl().ddlError = null;
             beforeLock(cancellation);
-            if (scanned != null && RowConversion.isRowError(error)) {
-                for (TableDef table : scanned) {
+            if (RowConversion.isRowError(error)) {
+                for (TableDef table : ddl().scanned) {
                     lockToRead(table, cancellation);
-                    if (isActive() && transaction.newestToRead().rowsCsn(table.id()) > ddlErrorCsn) {
+                    if (isActive() && transaction.newestToRead().rowsCsn(table.id()) > ddl().ddlErrorCsn) {
                         throw staleError(table, "in a schema change that failed (" + error.primaryMessage() + ")")
                                 .withHint("Retry the transaction, and start it with LOCK TABLE.");
                     }
@@ -423,10 +439,10 @@ public final class MigrationGuard implements VersionReadView.Guard {
         if (owner == null || !isShared(table, transaction.newestToRead())) {
             return;
         }
-        lockedReads++;
+        ddl().lockedReads++;
         if (find(table.id()) == null) {
             RunningStatement statement = newStatement(cancellation);
-            lockOrCutOver(statement, table, statement.tip().rowsCsn(table.id()) > startCsn);
+            lockOrCutOver(statement, table, statement.tip().rowsCsn(table.id()) > ddl().startCsn);
             addRead(table.id(), transaction.newestToRead());
         }
     }
@@ -451,7 +467,8 @@ public final class MigrationGuard implements VersionReadView.Guard {
                 cutOver(cancellation); // Fills and repairs draw values without locking it.
             }
             beforeRowAccess(id, cancellation);
-            if (sequenceCopies != null && newStatement(cancellation).catalog().object(id) instanceof SequenceDef own) {
+            if (!ddl().sequenceCopies.isEmpty()
+                    && newStatement(cancellation).catalog().object(id) instanceof SequenceDef own) {
                 sequence = own;
             }
         }
@@ -485,14 +502,12 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Records that the repairs of a stage may draw values from a sequence. */
     public void onStageUses(SequenceDef sequence) {
-        if (stageSequenceIds.isEmpty()) {
-            stageSequenceIds = new HashSet<>();
-        }
-        stageSequenceIds.add(sequence.id());
+
+        ddl().stageSequenceIds.add(sequence.id());
     }
 
     public boolean isUsedByStage(SequenceDef sequence) {
-        return stageSequenceIds.contains(sequence.id())
+        return ddl().stageSequenceIds.contains(sequence.id())
                 && !transaction.deferred().stages().isEmpty();
     }
 
@@ -514,8 +529,8 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     private @Nullable SequenceCopy usedCopy(long id) {
         SequenceCopy newest = null;
-        if (sequenceCopies != null && find(id) != null) {
-            for (SequenceCopy copy : sequenceCopies) {
+        if (find(id) != null) {
+            for (SequenceCopy copy : ddl().sequenceCopies) {
                 if (copy.altered.id() == id
                         && hasChange(change ->
                                 change instanceof CatalogChange.PutObject put && put.object() == copy.altered)) {
@@ -531,8 +546,8 @@ public final class MigrationGuard implements VersionReadView.Guard {
         SequenceCopy copy = usedCopy(altered.id());
         if (copy == null || copy.altered != altered) {
             copy = new SequenceCopy(altered, newCopy.get());
-            sequenceCopies = sequenceCopies == null ? new ArrayList<>() : sequenceCopies;
-            sequenceCopies.add(copy);
+
+            ddl().sequenceCopies.add(copy);
         }
         return copy.copy;
     }
@@ -637,7 +652,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Returns how often the migration has opened a table whose writers it therefore excludes. */
     public long lockedReads() {
-        return lockedReads;
+        return ddl().lockedReads;
     }
 
     /** Returns whether another transaction is waiting for a table or sequence that the migration has read. */
@@ -705,7 +720,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Ends a migration whose DDL has all been rolled back, unless it would have to return to a read snapshot. */
     public void onDdlUndone() {
-        if (!hadSnapshot) {
+        if (!ddl().hadSnapshot) {
             release();
         }
     }
