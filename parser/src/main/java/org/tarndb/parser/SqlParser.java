@@ -139,15 +139,13 @@ public final class SqlParser {
         }
     }
 
-    /** Returns the tokens without comments and whitespace. Any keyword after a dot is an identifier. */
+    /** Returns all tokens. Any keyword after a dot is an identifier. */
     private static List<Token> visibleTokens(SqlTokens sql, SourceText source) {
         List<Token> tokens = new ArrayList<>();
         int previous = Token.INVALID_TYPE;
         while (previous != Token.EOF) {
             Token token = sql.consume();
-            if (token.getChannel() != Token.DEFAULT_CHANNEL) {
-                continue;
-            }
+
             if (tokens.size() == MAX_TOKENS) {
                 throw ParseException.tooComplex(source.position(token));
             }

@@ -7,7 +7,7 @@ import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.Tokenizer;
 
 /**
- * The tokens of a text, produced on demand. {@link StatementShape} can inspect them before {@link SqlParser} consumes
+ * The tokens of a text without white space and comments, produced on demand. {@link StatementShape} can inspect them before {@link SqlParser} consumes
  * them, so the text is tokenized only once. Each of the two may read an instance once, in that order. Not thread-safe.
  */
 public final class SqlTokens {
@@ -26,12 +26,12 @@ public final class SqlTokens {
 
     /** Returns the next token that has not been inspected, and keeps it for {@link #consume}. */
     Token inspect() {
-        Token token = lexer.nextToken();
+        Token token = lexer.nextVisibleToken();
         inspected.add(token);
         return token;
     }
 
     Token consume() {
-        return inspected.isEmpty() ? lexer.nextToken() : inspected.remove();
+        return inspected.isEmpty() ? lexer.nextVisibleToken() : inspected.remove();
     }
 }

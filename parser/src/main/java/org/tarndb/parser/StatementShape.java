@@ -32,7 +32,7 @@ public record StatementShape(String text, List<Object> values) {
     }
 
     private static final class Scanner {
-        private final StringBuilder text = new StringBuilder();
+        private final List<Token> literals = new ArrayList<>();
         private final List<Object> values = new ArrayList<>();
         private int previous = Token.INVALID_TYPE;
         private int depth;
@@ -44,16 +44,28 @@ public record StatementShape(String text, List<Object> values) {
         @Nullable
         StatementShape scan(SqlTokens tokens) {
             for (Token token = tokens.inspect(); token.getType() != Token.EOF; token = tokens.inspect()) {
-                if (token.getChannel() != Token.DEFAULT_CHANNEL) {
-                    text.append(token.getText());
-                } else if (preventsSharing(token.getType())) {
+
+                if (preventsSharing(token.getType())) {
                     return null;
-                } else {
-                    append(token);
-                    track(token.getType());
                 }
+                collect(token);
+                track(token.getType());
             }
-            return values.isEmpty() ? null : new StatementShape(text.toString(), values);
+            return values.isEmpty() ? null : new StatementShape(withParameters(tokens.text()), values);
+        }
+
+        private String withParameters(String sql) {
+            StringBuilder text = new StringBuilder(sql.length());
+            int offset = 0;
+            int codePoints = 0; // The indexes of tokens count code points.
+            for (int i = 0; i < literals.size(); i++) {
+                Token literal = literals.get(i);
+                int start = sql.offsetByCodePoints(offset, literal.getStartIndex() - codePoints);
+                text.append(sql, offset, start).append(" $").append(i + 1).append(' ');
+                codePoints = literal.getStopIndex() + 1;
+                offset = sql.offsetByCodePoints(start, codePoints - literal.getStartIndex());
+            }
+            return text.append(sql, offset, sql.length()).toString();
         }
 
         /**
@@ -77,15 +89,16 @@ public record StatementShape(String text, List<Object> values) {
             return depth == byDepth && (previous == TarnLexer.BY || previous == TarnLexer.COMMA);
         }
 
-        private void append(Token token) {
+        private void collect(Token token) {
+            if (token.getType() != TarnLexer.STRING && token.getType() != TarnLexer.EXACT_NUMBER) {
+                return;
+            }
             boolean isQuotedId = previous == TarnLexer.LPAREN
                     && QUOTED_ID.matcher(token.getText()).matches();
             Object value = isOperand() || isQuotedId ? valueOf(token) : null;
-            if (value == null) {
-                text.append(token.getText());
-            } else {
+            if (value != null) {
                 values.add(value);
-                text.append(" $").append(values.size()).append(' ');
+                literals.add(token);
             }
         }
 

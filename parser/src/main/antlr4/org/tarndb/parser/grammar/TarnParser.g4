@@ -10,6 +10,7 @@ import Names, Expressions, SqlJson, Queries, Dml, Ddl, Routines, Users, Session,
 options {
     tokenVocab = TarnLexer;
     superClass = NestingLimitedParser;
+    contextSuperClass = CompactContext;
 }
 
 singleStatement

@@ -11,8 +11,15 @@ public record Identifier(String text, boolean quoted, Position position) impleme
 
     /** Converts only ASCII letters to lower case, as PostgreSQL does in a UTF-8 database. */
     public static String fold(String name) {
+        int first = 0;
+        while (first < name.length() && (name.charAt(first) < 'A' || name.charAt(first) > 'Z')) {
+            first++;
+        }
+        if (first == name.length()) {
+            return name;
+        }
         char[] folded = name.toCharArray();
-        for (int i = 0; i < folded.length; i++) {
+        for (int i = first; i < folded.length; i++) {
             folded[i] = folded[i] <= 'Z' ? Character.toLowerCase(folded[i]) : folded[i];
         }
         return new String(folded);

@@ -45,7 +45,11 @@ public record QualifiedName(
 
     /** Returns all parts but the last, or null if the name is unqualified. */
     public @Nullable QualifiedName qualifier() {
-        return isSimple() ? null : new QualifiedName(parts.subList(0, parts.size() - 1), position);
+        if (isSimple()) {
+            return null;
+        }
+        return new QualifiedName(
+                parts.size() == 2 ? List.of(parts.get(0)) : parts.subList(0, parts.size() - 1), position);
     }
 
     public List<String> texts() {

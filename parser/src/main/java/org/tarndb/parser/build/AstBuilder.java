@@ -1,5 +1,8 @@
 package org.tarndb.parser.build;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.parser.grammar.TarnParser;
@@ -62,5 +65,21 @@ public final class AstBuilder {
     /** Builds an expression. Reports errors like {@link #statement}. */
     public static Expression expression(SourceText source, TarnParser.ExpressionContext context) {
         return new AstBuilder(source).expressions.expression(context);
+    }
+
+    /** Builds a node for each context. A stream would allocate more than the nodes do. */
+    static <C, N> List<N> each(List<C> contexts, Function<C, N> builder) {
+        if (contexts.size() <= 2) { // These lists need no array.
+            if (contexts.isEmpty()) {
+                return List.of();
+            }
+            N first = builder.apply(contexts.get(0));
+            return contexts.size() == 1 ? List.of(first) : List.of(first, builder.apply(contexts.get(1)));
+        }
+        List<N> nodes = new ArrayList<>(contexts.size());
+        for (int i = 0; i < contexts.size(); i++) {
+            nodes.add(builder.apply(contexts.get(i)));
+        }
+        return List.copyOf(nodes);
     }
 }

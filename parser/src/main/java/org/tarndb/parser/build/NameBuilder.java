@@ -50,7 +50,7 @@ final class NameBuilder {
     }
 
     List<Identifier> identifiers(List<IdentifierContext> contexts) {
-        return contexts.stream().map(this::identifier).toList();
+        return AstBuilder.each(contexts, this::identifier);
     }
 
     /** Builds a parenthesized name list, which is empty if omitted. */

@@ -150,14 +150,17 @@ final class OperatorChain {
 
     /** Returns the symbol of an operator. A schema other than {@code pg_catalog} precedes it, with a dot. */
     private String symbol(ParseTree operator) {
-        String text = operator.getText();
+        String text = operator instanceof ParserRuleContext rule && rule.getStart() == rule.getStop()
+                ? rule.getStart().getText()
+                : operator.getText();
         String prefix = "";
         if (operator.getChild(0) instanceof QualifiedOperatorContext qualified) {
             Identifier schema = builders.names.optional(qualified.identifier());
             prefix = schema == null || schema.text().equals("pg_catalog") ? "" : schema.text() + ".";
             text = text.substring(Math.max(text.lastIndexOf('('), text.lastIndexOf('.')) + 1, text.length() - 1);
         }
-        return prefix + (text.equals("!=") ? "<>" : text.replace("??", "?"));
+        String symbol = text.equals("!=") ? "<>" : text.replace("??", "?");
+        return prefix.isEmpty() ? symbol : prefix + symbol;
     }
 
     /** Rejects chains of non-associative operators, such as {@code a < b < c}. */

@@ -114,7 +114,7 @@ final class QueryBuilder {
                 body,
                 orderBy(context.orderBy()),
                 context.rowLimit() == null ? null : limit(context.rowLimit()),
-                context.lockClause().stream().map(this::lock).toList(),
+                AstBuilder.each(context.lockClause(), this::lock),
                 builders.source.position(with == null ? context : with));
         return body instanceof QueryExpression inner ? merge(inner, outer) : outer;
     }
@@ -156,8 +156,7 @@ final class QueryBuilder {
     }
 
     With with(WithContext context) {
-        List<CommonTable> tables =
-                context.commonTable().stream().map(this::commonTable).toList();
+        List<CommonTable> tables = AstBuilder.each(context.commonTable(), this::commonTable);
         return new With(context.RECURSIVE() != null, tables, builders.source.position(context));
     }
 
@@ -265,17 +264,13 @@ final class QueryBuilder {
     }
 
     private Query values(ValuesContext context, boolean defaultAllowed) {
-        List<RowConstructor> rows = context.valuesRow().stream()
-                .map(row -> row(row, defaultAllowed))
-                .toList();
+        List<RowConstructor> rows = AstBuilder.each(context.valuesRow(), row -> row(row, defaultAllowed));
         return new Values(rows, builders.source.position(context));
     }
 
     private RowConstructor row(ValuesRowContext context, boolean defaultAllowed) {
         List<Expression> values = context.subquery() == null
-                ? context.assignable().stream()
-                        .map(builders.expressions::assignable)
-                        .toList()
+                ? AstBuilder.each(context.assignable(), builders.expressions::assignable)
                 : List.of(builders.primaries.visitSubquery(context.subquery()));
         for (Expression value : values) {
             if (value instanceof DefaultValue && !defaultAllowed) {
@@ -293,7 +288,7 @@ final class QueryBuilder {
     }
 
     List<SortItem> sortItems(List<SortItemContext> contexts) {
-        return contexts.stream().map(this::sortItem).toList();
+        return AstBuilder.each(contexts, this::sortItem);
     }
 
     private SortItem sortItem(SortItemContext context) {
@@ -364,7 +359,7 @@ final class QueryBuilder {
                 builders.expressions.optional(context.where),
                 groupBy(context.groupBy()),
                 builders.expressions.optional(context.having),
-                context.namedWindow().stream().map(builders.calls::namedWindow).toList(),
+                AstBuilder.each(context.namedWindow(), builders.calls::namedWindow),
                 builders.expressions.optional(context.qualify),
                 builders.source.position(context));
     }
@@ -383,7 +378,7 @@ final class QueryBuilder {
     }
 
     List<SelectItem> selectItems(List<SelectItemContext> contexts) {
-        return contexts.stream().map(this::selectItem).toList();
+        return AstBuilder.each(contexts, this::selectItem);
     }
 
     private SelectItem selectItem(SelectItemContext context) {
@@ -415,7 +410,7 @@ final class QueryBuilder {
     }
 
     private List<GroupingElement> groupingElements(List<GroupingElementContext> contexts) {
-        return contexts.stream().map(this::groupingElement).toList();
+        return AstBuilder.each(contexts, this::groupingElement);
     }
 
     private GroupingElement groupingElement(GroupingElementContext context) {
@@ -432,9 +427,8 @@ final class QueryBuilder {
     }
 
     private List<GroupingElement.GroupingSet> groupingSets(List<GroupingSetContext> contexts) {
-        return contexts.stream()
-                .map(groupingSet -> groupingSet(groupingSet.expression(), builders.source.position(groupingSet)))
-                .toList();
+        return AstBuilder.each(
+                contexts, groupingSet -> groupingSet(groupingSet.expression(), builders.source.position(groupingSet)));
     }
 
     /** Builds a grouping set. The grammar parses {@code (a, b)} as a row constructor, which is unpacked here. */

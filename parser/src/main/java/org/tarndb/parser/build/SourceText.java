@@ -3,7 +3,6 @@ package org.tarndb.parser.build;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
@@ -21,15 +20,15 @@ public final class SourceText {
     private final int[] supplementary;
 
     public SourceText(String text) {
-        IntStream.Builder indexes = IntStream.builder();
-        for (int offset = 0, index = 0; offset < text.length(); offset++, index++) {
+        this.text = text;
+        this.supplementary = new int[text.length() - text.codePointCount(0, text.length())];
+        for (int offset = 0, found = 0; found < supplementary.length; offset++) {
             if (Character.isSupplementaryCodePoint(text.codePointAt(offset))) {
-                indexes.add(index);
+                supplementary[found] = offset - found;
+                found++;
                 offset++;
             }
         }
-        this.text = text;
-        this.supplementary = indexes.build().toArray();
     }
 
     /** Returns the position of a token's first character. */

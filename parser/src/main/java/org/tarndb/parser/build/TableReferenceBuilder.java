@@ -1,7 +1,6 @@
 package org.tarndb.parser.build;
 
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
@@ -38,7 +37,7 @@ final class TableReferenceBuilder {
     }
 
     List<TableReference> tables(List<TableReferenceContext> contexts) {
-        return contexts.stream().map(this::table).toList();
+        return AstBuilder.each(contexts, this::table);
     }
 
     TableReference table(TableReferenceContext context) {
@@ -200,9 +199,12 @@ final class TableReferenceBuilder {
     }
 
     TableAlias alias(Identifier name, List<Identifier> columns, Position position) {
-        long written = Stream.concat(Stream.of(name), columns.stream())
-                .takeWhile(next -> !builders.source.follows(next.position(), TableAlias.MARK))
-                .count();
-        return new TableAlias(name, columns, (int) written, position);
+        int written = 0;
+        while (written <= columns.size()
+                && !builders.source.follows(
+                        (written == 0 ? name : columns.get(written - 1)).position(), TableAlias.MARK)) {
+            written++;
+        }
+        return new TableAlias(name, columns, written, position);
     }
 }

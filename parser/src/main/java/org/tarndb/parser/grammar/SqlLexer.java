@@ -4,6 +4,7 @@ import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.IntStream;
 import org.antlr.v4.runtime.Lexer;
 import org.antlr.v4.runtime.Token;
+import org.jspecify.annotations.Nullable;
 
 /** The base class of the generated lexer. It scans the tokens that regular rules cannot describe. */
 public abstract class SqlLexer extends Lexer {
@@ -11,6 +12,9 @@ public abstract class SqlLexer extends Lexer {
     private static final String STANDARD_OPERATOR_CHARACTERS = "+-*/<>=";
     private static final String OTHER_OPERATOR_CHARACTERS = "~!@#%^&|";
     private static final int MAX_OPERATOR_LENGTH = 63;
+
+    /** The hidden token that {@link #nextVisibleToken} uses for all white space and comments. */
+    private @Nullable Token ignored;
 
     protected SqlLexer(CharStream input) {
         super(input);
@@ -51,8 +55,22 @@ public abstract class SqlLexer extends Lexer {
         setType(TarnLexer.STRING);
     }
 
+    /** Returns the next token that is not white space or a comment. The lexer must not be read in any other way. */
+    public Token nextVisibleToken() {
+        Token token = nextToken();
+        while (token.getChannel() != Token.DEFAULT_CHANNEL) {
+            ignored = token;
+            token = nextToken();
+        }
+        return token;
+    }
+
     @Override
     public Token emit() {
+        if (ignored != null && getChannel() != Token.DEFAULT_CHANNEL) {
+            emit(ignored);
+            return ignored;
+        }
         // The grammar declares the operator tokens consecutively.
         if (getType() >= TarnLexer.EQUAL && getType() <= TarnLexer.OTHER_OPERATOR) {
             extendOperator();
@@ -66,7 +84,7 @@ public abstract class SqlLexer extends Lexer {
      * except in {@code @?}.
      */
     private void extendOperator() {
-        boolean standard = STANDARD_OPERATOR_CHARACTERS.indexOf(getText().charAt(0)) >= 0;
+        boolean standard = STANDARD_OPERATOR_CHARACTERS.indexOf(_input.LA(_tokenStartCharIndex - _input.index())) >= 0;
         int length = 0;
         for (int i = 0; i < MAX_OPERATOR_LENGTH && !matches(i, '-', '-') && !matches(i, '/', '*'); i++) {
             int next = _input.LA(i + 1);
@@ -89,14 +107,18 @@ public abstract class SqlLexer extends Lexer {
     }
 
     private boolean skipIfNext(int... codePoints) {
-        boolean found = matches(0, codePoints);
+        boolean found = matches(codePoints);
         advance(found ? codePoints.length : 0);
         return found;
     }
 
-    private boolean matches(int offset, int... codePoints) {
+    private boolean matches(int offset, int first, int second) {
+        return _input.LA(offset + 1) == first && _input.LA(offset + 2) == second;
+    }
+
+    private boolean matches(int[] codePoints) {
         for (int i = 0; i < codePoints.length; i++) {
-            if (_input.LA(offset + i + 1) != codePoints[i]) {
+            if (_input.LA(i + 1) != codePoints[i]) {
                 return false;
             }
         }

@@ -1,6 +1,7 @@
 package org.tarndb.planner.algebra;
 
-import java.util.stream.IntStream;
+import java.util.ArrayList;
+import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
 import org.apache.calcite.schema.impl.AbstractTable;
@@ -8,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
 
 /** An adapter that exposes a base table to Calcite. Its columns are followed by the encoded key and the encoded row. */
 public final class CatalogTable extends AbstractTable {
@@ -35,8 +37,10 @@ public final class CatalogTable extends AbstractTable {
 
     @Override
     public RelDataType getRowType(RelDataTypeFactory factory) {
-        return TypeMapping.rowType(IntStream.range(0, table.columns().size() + 2)
-                .mapToObj(field -> TableColumns.type(table, column(field)))
-                .toList());
+        List<SqlType> types = new ArrayList<>(table.columns().size() + 2);
+        for (int field = 0; field < table.columns().size() + 2; field++) {
+            types.add(TableColumns.type(table, column(field)));
+        }
+        return TypeMapping.rowType(types);
     }
 }

@@ -9,6 +9,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.Optionality;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.Lists;
 
 /** An aggregate call as a Calcite function. Its operands are the arguments, the sort keys and the filter, in that order. */
 public final class OpaqueAggregate extends SqlAggFunction {
@@ -51,9 +52,9 @@ public final class OpaqueAggregate extends SqlAggFunction {
 
     /** Returns the calls of an aggregation, with their current input columns. */
     public static List<AggregateCall> calls(org.apache.calcite.rel.core.Aggregate aggregate) {
-        return aggregate.getAggCallList().stream()
-                .map(call -> ((OpaqueAggregate) call.getAggregation()).withOperands(call.getArgList()))
-                .toList();
+        return Lists.map(
+                aggregate.getAggCallList(),
+                call -> ((OpaqueAggregate) call.getAggregation()).withOperands(call.getArgList()));
     }
 
     private AggregateCall withOperands(List<Integer> operands) {

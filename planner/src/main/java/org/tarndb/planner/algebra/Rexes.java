@@ -16,6 +16,7 @@ import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlSpecialOperator;
@@ -27,6 +28,7 @@ import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Intrinsic;
@@ -66,18 +68,23 @@ public final class Rexes {
     private Rexes() {}
 
     public static List<RexNode> toRex(List<Expr> exprs) {
-        List<RexNode> nodes = new ArrayList<>();
-        for (Expr expr : exprs) {
-            nodes.add(toRex(expr));
+        List<RexNode> nodes = new ArrayList<>(exprs.size());
+        for (int i = 0; i < exprs.size(); i++) {
+            nodes.add(toRex(exprs.get(i)));
         }
         return nodes;
     }
 
     public static RexNode toRex(Expr expr) {
         RelDataType type = TypeMapping.toCalcite(expr.type());
-        return expr instanceof ColumnRef column
-                ? new RexInputRef(column.index(), type)
-                : BUILDER.makeCall(type, operator(expr), toRex(Exprs.children(expr)));
+        if (expr instanceof ColumnRef column) {
+            return new RexInputRef(column.index(), type);
+        }
+        List<RexNode> operands = toRex(Exprs.children(expr));
+        // Calcite creates its own ANDs and ORs, and only calls of the same class are equal.
+        return expr instanceof Logical
+                ? BUILDER.makeCall(type, operator(expr), operands)
+                : new ExprCall(type, operator(expr), operands);
     }
 
     private static SqlOperator operator(Expr expr) {
@@ -93,18 +100,16 @@ public final class Rexes {
     }
 
     public static List<Expr> toExpr(List<RexNode> nodes) {
-        List<Expr> exprs = new ArrayList<>();
-        for (RexNode node : nodes) {
-            exprs.add(toExpr(node));
+        List<Expr> exprs = new ArrayList<>(nodes.size());
+        for (int i = 0; i < nodes.size(); i++) {
+            exprs.add(toExpr(nodes.get(i)));
         }
         return exprs;
     }
 
     /** Converts expressions, mapping each Calcite field index to a column of the input plan. */
     public static List<Expr> toExpr(List<RexNode> nodes, IntUnaryOperator columns) {
-        return toExpr(nodes).stream()
-                .map(expr -> Exprs.remapColumns(expr, columns))
-                .toList();
+        return Lists.map(nodes, node -> Exprs.remapColumns(toExpr(node), columns));
     }
 
     public static Expr toExpr(RexNode node) {
@@ -114,7 +119,10 @@ public final class Rexes {
         if (node instanceof RexLiteral literal) {
             return new Literal(SqlType.BOOLEAN, literal.getValueAs(Boolean.class));
         }
-        RexCall call = (RexCall) node;
+        return node instanceof ExprCall call ? call.expr() : convert((RexCall) node);
+    }
+
+    private static Expr convert(RexCall call) {
         List<Expr> operands = toExpr(call.getOperands());
         if (call.getOperator() instanceof OpaqueOperator opaque) {
             Iterator<Expr> remaining = operands.iterator();
@@ -132,7 +140,74 @@ public final class Rexes {
     }
 
     public static ImmutableBitSet inputFields(List<RexNode> nodes) {
-        return RelOptUtil.InputFinder.bits(nodes, null);
+        ImmutableBitSet.Builder fields = ImmutableBitSet.builder();
+        addFields(nodes, fields);
+        return fields.build();
+    }
+
+    private static void addFields(List<RexNode> nodes, ImmutableBitSet.Builder fields) {
+        for (int i = 0; i < nodes.size(); i++) {
+            if (nodes.get(i) instanceof RexInputRef input) {
+                fields.set(input.getIndex());
+            } else {
+                addFields(operands(nodes.get(i)), fields);
+            }
+        }
+    }
+
+    /** Returns whether an expression reads a field in a range, whose end is exclusive. */
+    public static boolean usesFields(RexNode node, int from, int to) {
+        List<RexNode> operands = operands(node);
+        for (int i = 0; i < operands.size(); i++) {
+            if (usesFields(operands.get(i), from, to)) {
+                return true;
+            }
+        }
+        return node instanceof RexInputRef input && input.getIndex() >= from && input.getIndex() < to;
+    }
+
+    public static boolean isVolatile(RexNode node) {
+        return node instanceof RexCall call
+                && (!call.getOperator().isDeterministic() || Lists.anyMatch(call.getOperands(), Rexes::isVolatile));
+    }
+
+    private static List<RexNode> operands(RexNode node) {
+        return node instanceof RexCall call ? call.getOperands() : List.of();
+    }
+
+    /** Splits a condition at its ANDs and negated ORs. The caller must not modify the result. */
+    public static List<RexNode> conjuncts(RexNode condition) {
+        return condition instanceof ExprCall && !condition.isA(SqlKind.NOT) && !condition.isAlwaysTrue()
+                ? List.of(condition)
+                : RelOptUtil.conjunctions(condition);
+    }
+
+    /** Returns the conjunction of some conditions, without duplicates. */
+    public static RexNode and(List<RexNode> conjuncts) {
+        return conjuncts.size() == 1 && conjuncts.get(0) instanceof ExprCall
+                ? conjuncts.get(0)
+                : RexUtil.composeConjunction(BUILDER, conjuncts);
+    }
+
+    /** A call that is converted only once, however many passes examine it. */
+    private static final class ExprCall extends RexCall {
+        private @Nullable Expr expr;
+
+        ExprCall(RelDataType type, SqlOperator operator, List<RexNode> operands) {
+            super(type, operator, operands);
+        }
+
+        Expr expr() {
+            if (expr == null) {
+                expr = convert(this);
+            }
+            return expr;
+        }
+
+        @Override
+        public RexCall clone(RelDataType newType, List<RexNode> newOperands) {
+            return new ExprCall(newType, op, newOperands);
+        }
     }
 
     /** An operator that holds an expression node whose children are placeholders for the operands. */

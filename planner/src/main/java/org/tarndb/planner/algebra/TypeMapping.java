@@ -1,17 +1,21 @@
 package org.tarndb.planner.algebra;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
-import java.util.ArrayList;
+import com.google.common.collect.ImmutableList;
+import java.lang.ref.WeakReference;
 import java.util.List;
+import java.util.Map;
+import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeDigest;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
+import org.apache.calcite.rel.type.RelDataTypeField;
+import org.apache.calcite.rel.type.RelDataTypeFieldImpl;
 import org.apache.calcite.rel.type.RelDataTypeImpl;
 import org.apache.calcite.rel.type.RelDataTypeSystem;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeMappingRule;
 import org.apache.calcite.sql.type.SqlTypeName;
@@ -33,18 +37,29 @@ public final class TypeMapping {
 
     private static final RelDataType BOOLEAN =
             FACTORY.createTypeWithNullability(FACTORY.createSqlType(SqlTypeName.BOOLEAN), true);
-    /** Calcite compares types by identity. */
-    private static final Cache<Object, RelDataType> OPAQUE =
-            Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+    /** Calcite compares types by identity. An entry lasts as long as its value, which refers to the key. */
+    private static final Map<Object, WeakReference<OpaqueType>> OPAQUE = new WeakHashMap<>();
 
-    /** The factory hashes and compares the names of every row type, which is fast if they are the same objects. */
     private static final List<String> FIELD_NAMES =
             IntStream.range(0, 256).mapToObj(i -> "$" + i).toList();
 
     private TypeMapping() {}
 
     public static RelDataType toCalcite(SqlType type) {
-        return type.kind() == TypeKind.BOOLEAN ? BOOLEAN : OPAQUE.get(type.version(), unused -> new OpaqueType(type));
+        if (type.kind() == TypeKind.BOOLEAN) {
+            return BOOLEAN;
+        }
+        Object version = type.version();
+        synchronized (OPAQUE) {
+            WeakReference<OpaqueType> known = OPAQUE.get(version);
+            OpaqueType opaque = known == null ? null : known.get();
+            if (opaque == null) {
+                opaque = new OpaqueType(type, version);
+                OPAQUE.remove(version); // The entry must have the key to which the new value refers.
+                OPAQUE.put(version, new WeakReference<>(opaque));
+            }
+            return opaque;
+        }
     }
 
     public static SqlType fromCalcite(RelDataType type) {
@@ -52,28 +67,60 @@ public final class TypeMapping {
     }
 
     public static RelDataType rowType(List<SqlType> types) {
-        return structType(types.stream().map(TypeMapping::toCalcite).toList());
+        return structType(List.of(), types, TypeMapping::toCalcite);
     }
 
     /** Returns the row type of a projection. */
     public static RelDataType rowTypeOf(List<? extends RexNode> nodes) {
-        return structType(RexUtil.types(nodes));
+        return structType(List.of(), nodes, RexNode::getType);
     }
 
     /** Returns the row type with the fields of two others. */
     public static RelDataType concat(RelDataType left, RelDataType right) {
-        List<RelDataType> types = new ArrayList<>(left.getFieldCount() + right.getFieldCount());
-        left.getFieldList().forEach(field -> types.add(field.getType()));
-        right.getFieldList().forEach(field -> types.add(field.getType()));
-        return structType(types);
+        RelDataType first =
+                left instanceof RowType ? left : structType(List.of(), left.getFieldList(), RelDataTypeField::getType);
+        return structType(first.getFieldList(), right.getFieldList(), RelDataTypeField::getType);
     }
 
-    private static RelDataType structType(List<RelDataType> types) {
-        List<String> names = new ArrayList<>(types.size());
-        for (int i = 0; i < types.size(); i++) {
-            names.add(i < FIELD_NAMES.size() ? FIELD_NAMES.get(i) : "$" + i);
+    private static <T> RelDataType structType(
+            List<RelDataTypeField> leading, List<T> columns, Function<? super T, RelDataType> type) {
+        ImmutableList.Builder<RelDataTypeField> fields =
+                ImmutableList.builderWithExpectedSize(leading.size() + columns.size());
+        fields.addAll(leading);
+        for (int i = 0; i < columns.size(); i++) {
+            int index = leading.size() + i;
+            String name = index < FIELD_NAMES.size() ? FIELD_NAMES.get(index) : "$" + index;
+            fields.add(new RelDataTypeFieldImpl(name, index, type.apply(columns.get(i))));
         }
-        return FACTORY.createStructType(types, names);
+        return new RowType(fields.build());
+    }
+
+    /** The type of a relation. Calcite's factory would hash, print and index the fields of each one to share it. */
+    private static final class RowType extends RelDataTypeImpl {
+        private boolean hasDigest;
+
+        RowType(List<RelDataTypeField> fields) {
+            super(fields);
+        }
+
+        @Override
+        public RelDataTypeDigest getDigest() {
+            if (!hasDigest) {
+                hasDigest = true;
+                computeDigest();
+            }
+            return super.getDigest();
+        }
+
+        @Override
+        protected void generateTypeString(StringBuilder text, boolean withDetail) {
+            text.append(getFieldList());
+        }
+
+        @Override
+        public SqlTypeName getSqlTypeName() {
+            return SqlTypeName.ROW;
+        }
     }
 
     private static final class OpaqueType extends RelDataTypeImpl {
@@ -83,7 +130,11 @@ public final class TypeMapping {
         /** Distinguishes types of the same name in different databases. */
         private final long id = NEXT_ID.getAndIncrement();
 
-        OpaqueType(SqlType type) {
+        @SuppressWarnings("UnusedVariable") // Keeps the entry in the map.
+        private final Object version;
+
+        OpaqueType(SqlType type, Object version) {
+            this.version = version;
             this.type = type;
             computeDigest();
         }

@@ -24,6 +24,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
@@ -174,12 +175,8 @@ public final class Coercer {
                             : value)
                     .toList();
         }
-        if (values.stream()
-                        .map(Expr::type)
-                        .filter(type -> type.kind().isNamedOid())
-                        .distinct()
-                        .count()
-                > 1) {
+        List<Expr> named = Lists.filter(values, value -> value.type().kind().isNamedOid());
+        if (Lists.anyMatch(named, value -> !value.type().equals(named.get(0).type()))) {
             return values.stream().map(value -> coerce(value, SqlType.OID)).toList();
         }
         if (!Exprs.types(values).contains(SqlType.OID)) {

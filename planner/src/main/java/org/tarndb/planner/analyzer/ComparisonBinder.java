@@ -31,6 +31,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Let;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
@@ -138,7 +139,7 @@ final class ComparisonBinder {
     private Call apply(String operator, OutputColumn left, OutputColumn right) {
         List<Expr> operands = Arrays.asList(left.expr(), right.expr());
         operands.replaceAll(context.parameters()::refresh);
-        if (operands.stream().allMatch(value -> value.type().kind() == TypeKind.ROW)) {
+        if (Lists.allMatch(operands, value -> value.type().kind() == TypeKind.ROW)) {
             // Printed definitions contain NULL::record, which has no fields.
             Collections.replaceAll(
                     operands, Literal.ofNull(ResolvedCall.UNDEFINED_RECORD), Literal.ofNull(SqlType.UNKNOWN));

@@ -1,6 +1,7 @@
 package org.tarndb.planner.analyzer;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -71,7 +72,7 @@ public final class DomainBinder {
      */
     public static DomainDef.@Nullable Use unify(
             List<Expr> values, List<DomainDef.@Nullable Use> domains, BindContext context) {
-        if (domains.stream().allMatch(Objects::isNull)) {
+        if (Collections.frequency(domains, null) == domains.size()) {
             return null;
         }
         ColumnDef array = ExpressionDomains.commonArray(declarations(values, domains));

@@ -30,6 +30,7 @@ import org.tarndb.planner.analyzer.Scope.BoundSubquery;
 import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -254,8 +255,7 @@ public final class ExpressionBinder {
 
     /** Replaces each {@code *} in a row of VALUES with the fields that it stands for. */
     public RowConstructor expandStars(RowConstructor row) {
-        List<Expression> stars =
-                row.values().stream().filter(RowConstructor::isStar).toList();
+        List<Expression> stars = Lists.filter(row.values(), RowConstructor::isStar);
         if (stars.isEmpty()) {
             return row;
         }

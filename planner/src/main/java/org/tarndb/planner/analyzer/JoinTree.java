@@ -15,6 +15,7 @@ import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
 import org.tarndb.storage.catalog.TableDef;
@@ -111,14 +112,16 @@ public final class JoinTree {
 
     private void append(JoinTree tree, int offset, List<Side> enclosing, boolean merged, UnaryOperator<Expr> shift) {
         for (Condition condition : tree.conditions) {
-            conditions.add(new Condition(
-                    shift.apply(condition.test),
-                    condition.nullable.isEmpty()
-                            ? enclosing
-                            : condition.nullable.stream()
-                                    .map(side -> side.shift(offset))
-                                    .toList(),
-                    condition.confined));
+            Expr test = shift.apply(condition.test);
+            conditions.add(
+                    offset == 0 && enclosing.isEmpty() && test == condition.test
+                            ? condition
+                            : new Condition(
+                                    test,
+                                    condition.nullable.isEmpty()
+                                            ? enclosing
+                                            : Lists.map(condition.nullable, side -> side.shift(offset)),
+                                    condition.confined));
         }
         tree.definitions.forEach((column, definition) -> definitions.put(
                 column + offset, new Definition(shift.apply(definition.value), shift.apply(definition.marker))));

@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -52,7 +53,7 @@ public record OutputColumn(
 
     /** Returns a reference to each column of a row, the first of which has the index {@code offset}. */
     public static List<OutputColumn> references(List<ResultColumn> columns, int offset) {
-        List<OutputColumn> references = new ArrayList<>();
+        List<OutputColumn> references = new ArrayList<>(columns.size());
         for (ResultColumn column : columns) {
             references.add(new OutputColumn(
                     new ColumnRef(offset + references.size(), column.type(), column.nullable()), column));
@@ -71,11 +72,11 @@ public record OutputColumn(
     }
 
     public static List<Expr> exprs(List<OutputColumn> columns) {
-        return columns.stream().map(OutputColumn::expr).toList();
+        return Lists.map(columns, OutputColumn::expr);
     }
 
     public static List<ResultColumn> columns(List<OutputColumn> columns) {
-        return columns.stream().map(OutputColumn::column).toList();
+        return Lists.map(columns, OutputColumn::column);
     }
 
     public String label() {
@@ -102,6 +103,9 @@ public record OutputColumn(
 
     /** Returns a column with the same name and origin that is computed by another expression. */
     public OutputColumn withExpr(Expr value) {
+        if (value.type() == column.type() && value.nullable() == column.nullable()) {
+            return value == expr ? this : new OutputColumn(value, column, field);
+        }
         return new OutputColumn(
                 value,
                 new ResultColumn(

@@ -27,6 +27,7 @@ import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.RowAddress;
 import org.tarndb.planner.expr.RowValue;
@@ -103,9 +104,9 @@ public final class RowScope implements Scope {
         }
 
         private boolean matches(QualifiedName qualifier) {
-            QualifiedName prefix = qualifier.qualifier();
+            List<Identifier> parts = qualifier.parts();
             return qualifier.last().text().equals(name)
-                    && (prefix == null || prefix.last().text().equals(schema));
+                    && (parts.size() == 1 || parts.get(parts.size() - 2).text().equals(schema));
         }
 
         /** Returns whether the alias is not the user's. Tables of different schemas may have had the same name. */
@@ -176,16 +177,16 @@ public final class RowScope implements Scope {
     }
 
     public static List<ResultColumn> columnsOf(TableDef table) {
-        return table.columns().stream()
-                .map(column -> new ResultColumn(
+        return Lists.map(
+                table.columns(),
+                column -> new ResultColumn(
                         column.name(),
                         column.name(),
                         column.type(),
                         column.nullable(),
                         table.name(),
                         column.isAutoIncrement(),
-                        column.domain()))
-                .toList();
+                        column.domain()));
     }
 
     /** Applies a list of column aliases, which may be shorter than the list of columns. */
@@ -196,6 +197,9 @@ public final class RowScope implements Scope {
                     ErrorCode.INVALID_COLUMN_REFERENCE,
                     "table has " + columns.size() + " columns available but " + aliases.size() + " columns specified");
         }
+        if (aliases.isEmpty()) {
+            return columns;
+        }
         List<OutputColumn> renamed = new ArrayList<>(columns);
         for (int i = 0; i < aliases.size(); i++) {
             renamed.set(i, columns.get(i).withLabel(aliases.get(i).text()));
@@ -205,7 +209,7 @@ public final class RowScope implements Scope {
 
     /** Appends an item whose column indexes start at the current width, and returns this scope. */
     public RowScope add(Relation relation, boolean qualifiedOnly) {
-        if (relations.stream().anyMatch(relation::conflictsWith)) {
+        if (Lists.anyMatch(relations, relation::conflictsWith)) {
             String message = "table name \"" + relation.name + "\" specified more than once";
             throw relation.source == null
                     ? new TarnException(ErrorCode.DUPLICATE_ALIAS, message)
@@ -226,12 +230,19 @@ public final class RowScope implements Scope {
      */
     public List<OutputColumn> append(RowScope side, boolean nullExtended) {
         int offset = width;
+        if (offset == 0 && relations.isEmpty() && !nullExtended) { // Copying the columns would take quadratic time.
+            relations.addAll(side.relations);
+            width = side.width;
+            joinTree.append(side.joinTree, new JoinTree.Side(0, width), false, UnaryOperator.identity());
+            joins.putAll(side.joins);
+            visible.addAll(side.visible);
+            return side.visible;
+        }
         UnaryOperator<Expr> shift = expr -> Exprs.replaceColumns(
                 expr,
                 column -> new ColumnRef(column.index() + offset, column.type(), column.nullable() || nullExtended));
-        UnaryOperator<List<OutputColumn>> shiftAll = columns -> columns.stream()
-                .map(column -> column.withExpr(shift.apply(column.expr())))
-                .toList();
+        UnaryOperator<List<OutputColumn>> shiftAll =
+                columns -> Lists.map(columns, column -> column.withExpr(shift.apply(column.expr())));
         for (Relation item : side.relations) {
             add(
                     new Relation(
@@ -240,7 +251,7 @@ public final class RowScope implements Scope {
                             item.table,
                             item.source,
                             shiftAll.apply(item.columns),
-                            item.hidden.stream().map(shift).toList(),
+                            Lists.map(item.hidden, shift),
                             item.rowType,
                             item.domain),
                     true);
@@ -248,7 +259,9 @@ public final class RowScope implements Scope {
         width = offset + side.width;
         joinTree.append(side.joinTree, new JoinTree.Side(offset, width), nullExtended, shift);
         side.joins.forEach((column, join) -> joins.put(column.map(shift), join));
-        List<OutputColumn> columns = shiftAll.apply(side.visible);
+        boolean isOneItem = side.relations.size() == 1 && side.visible.equals(side.relations.get(0).columns);
+        List<OutputColumn> columns =
+                isOneItem ? relations.get(relations.size() - 1).columns : shiftAll.apply(side.visible);
         visible.addAll(columns);
         return columns;
     }
@@ -429,12 +442,12 @@ public final class RowScope implements Scope {
     /** Returns the column with a label, or null. Throws AMBIGUOUS_COLUMN if there are several. */
     public static @Nullable OutputColumn find(List<OutputColumn> columns, Identifier name) {
         OutputColumn found = null;
-        for (OutputColumn column : columns) {
-            if (column.label().equals(name.text())) {
+        for (int i = 0; i < columns.size(); i++) {
+            if (columns.get(i).label().equals(name.text())) {
                 if (found != null) {
                     throw errorAt(name, ErrorCode.AMBIGUOUS_COLUMN, "column reference \"" + name + "\" is ambiguous");
                 }
-                found = column;
+                found = columns.get(i);
             }
         }
         return found;
@@ -442,12 +455,16 @@ public final class RowScope implements Scope {
 
     /** Returns the item with a name, or null. */
     public @Nullable Relation relation(QualifiedName name) {
-        List<Relation> found =
-                relations.stream().filter(relation -> relation.matches(name)).toList();
-        if (found.size() > 1) {
-            throw errorAt(name, ErrorCode.AMBIGUOUS_ALIAS, "table reference \"" + name + "\" is ambiguous");
+        Relation found = null;
+        for (int i = 0; i < relations.size(); i++) {
+            if (relations.get(i).matches(name)) {
+                if (found != null) {
+                    throw errorAt(name, ErrorCode.AMBIGUOUS_ALIAS, "table reference \"" + name + "\" is ambiguous");
+                }
+                found = relations.get(i);
+            }
         }
-        return found.isEmpty() ? null : found.get(0);
+        return found;
     }
 
     @Override

@@ -7,6 +7,7 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
@@ -22,9 +23,7 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
 
     @Override
     public List<SqlType> outputTypes() {
-        return expressions.stream()
-                .map(expression -> expression.source().type())
-                .toList();
+        return Lists.map(expressions, expression -> expression.source().type());
     }
 
     @Override
@@ -65,7 +64,7 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
 
         @Override
         public long skip(long rows) {
-            return expressions.stream().allMatch(expression -> expression.source() instanceof ColumnRef)
+            return Lists.allMatch(expressions, expression -> expression.source() instanceof ColumnRef)
                     ? input.skip(rows)
                     : 0;
         }
@@ -73,7 +72,7 @@ public record Project(Plan input, List<CompiledExpr> expressions) implements Pla
         @Override
         public void offerFilter(int column, RuntimeFilter filter) {
             if (expressions.get(column).source() instanceof ColumnRef source
-                    && expressions.stream().noneMatch(expression -> Exprs.isVolatile(expression.source()))) {
+                    && Lists.noneMatch(expressions, expression -> Exprs.isVolatile(expression.source()))) {
                 input.offerFilter(source.index(), filter);
             }
         }

@@ -23,7 +23,7 @@ public record Call(Function function, List<Expr> arguments, SqlType type, boolea
         boolean nullable = switch (function.nullPolicy()) {
             case NEVER_NULL -> false;
             case NULLABLE, STRICT_NULLABLE -> true;
-            case STRICT -> arguments.stream().anyMatch(Expr::nullable);
+            case STRICT -> Lists.anyMatch(arguments, Expr::nullable);
         };
         return new Call(function, arguments, type, nullable);
     }

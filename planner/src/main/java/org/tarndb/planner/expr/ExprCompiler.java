@@ -1,6 +1,5 @@
 package org.tarndb.planner.expr;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -39,12 +38,7 @@ public final class ExprCompiler {
     }
 
     public static List<CompiledExpr> compileAll(List<? extends Expr> exprs) {
-        // A stream would need several times the stack for deeply nested expressions.
-        List<CompiledExpr> compiled = new ArrayList<>();
-        for (Expr expr : exprs) {
-            compiled.add(compile(expr));
-        }
-        return List.copyOf(compiled);
+        return Lists.map(exprs, ExprCompiler::compile);
     }
 
     /** Compiles an expression and converts its result to a comparison type. */

@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
@@ -64,36 +63,30 @@ public final class Exprs {
     /** Returns a copy of an expression with a function applied to each direct child. */
     public static Expr mapChildren(Expr expr, UnaryOperator<Expr> operator) {
         if (expr instanceof CompositeExpr composite) {
-            return composite.withChildren(map(composite.children(), operator));
+            return composite.withChildren(Lists.map(composite.children(), operator));
         }
         if (expr instanceof Call call) {
-            return Call.of(call.function(), call.type(), map(call.arguments(), operator));
+            return Call.of(call.function(), call.type(), Lists.map(call.arguments(), operator));
         }
         if (expr instanceof CastExpr cast) {
             return new CastExpr(operator.apply(cast.operand()), cast.type(), cast.assignment());
         }
         if (expr instanceof Logical logical) {
-            return new Logical(logical.kind(), map(logical.operands(), operator));
+            return new Logical(logical.kind(), Lists.map(logical.operands(), operator));
         }
         if (expr instanceof Coalesce coalesce) {
-            return new Coalesce(map(coalesce.operands(), operator), coalesce.type());
+            return new Coalesce(Lists.map(coalesce.operands(), operator), coalesce.type());
         }
         if (expr instanceof InSet in) {
-            return new InSet(operator.apply(in.operand()), map(in.items(), operator));
+            return new InSet(operator.apply(in.operand()), Lists.map(in.items(), operator));
         }
         if (expr instanceof Case caseExpr) {
-            List<Case.When> branches = caseExpr.branches().stream()
-                    .map(branch -> new Case.When(operator.apply(branch.condition()), operator.apply(branch.result())))
-                    .toList();
+            List<Case.When> branches = Lists.map(
+                    caseExpr.branches(),
+                    branch -> new Case.When(operator.apply(branch.condition()), operator.apply(branch.result())));
             return new Case(branches, operator.apply(caseExpr.otherwise()), caseExpr.type());
         }
         return expr;
-    }
-
-    private static List<Expr> map(List<Expr> exprs, UnaryOperator<Expr> operator) {
-        List<Expr> mapped = new ArrayList<>(exprs);
-        mapped.replaceAll(operator);
-        return mapped;
     }
 
     /** Returns a copy of an expression with its column references renumbered. */
@@ -120,8 +113,9 @@ public final class Exprs {
         if (test.test(expr)) {
             return true;
         }
-        for (Expr child : children(expr)) {
-            if (contains(child, test)) {
+        List<Expr> children = children(expr);
+        for (int i = 0; i < children.size(); i++) {
+            if (contains(children.get(i), test)) {
                 return true;
             }
         }
@@ -131,8 +125,9 @@ public final class Exprs {
     /** Visits an expression and all of its descendants. */
     public static void forEach(Expr expr, Consumer<Expr> action) {
         action.accept(expr);
-        for (Expr child : children(expr)) {
-            forEach(child, action);
+        List<Expr> children = children(expr);
+        for (int i = 0; i < children.size(); i++) {
+            forEach(children.get(i), action);
         }
     }
 
@@ -146,7 +141,7 @@ public final class Exprs {
     }
 
     public static boolean usesColumns(Expr expr) {
-        return contains(expr, ColumnRef.class::isInstance);
+        return contains(expr, part -> part instanceof ColumnRef);
     }
 
     /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
@@ -210,29 +205,32 @@ public final class Exprs {
     }
 
     public static List<SqlType> types(List<Expr> exprs) {
-        return exprs.stream().map(Expr::type).toList();
+        return Lists.map(exprs, Expr::type);
     }
 
     /** Returns references to consecutive nullable columns, starting at {@code offset}. */
     public static List<Expr> columns(List<SqlType> types, int offset) {
-        return IntStream.range(0, types.size())
-                .<Expr>mapToObj(i -> new ColumnRef(offset + i, types.get(i), true))
-                .toList();
+        Expr[] columns = new Expr[types.size()];
+        for (int i = 0; i < columns.length; i++) {
+            columns[i] = new ColumnRef(offset + i, types.get(i), true);
+        }
+        return List.of(columns);
     }
 
     /** Returns whether expressions are exactly the columns of an input, in order. */
     public static boolean isIdentity(List<Expr> exprs, int inputWidth) {
-        return exprs.size() == inputWidth
-                && IntStream.range(0, inputWidth)
-                        .allMatch(i -> exprs.get(i) instanceof ColumnRef column && column.index() == i);
+        for (int i = 0; i < exprs.size(); i++) {
+            if (!(exprs.get(i) instanceof ColumnRef column) || column.index() != i) {
+                return false;
+            }
+        }
+        return exprs.size() == inputWidth;
     }
 
     /** Splits a condition at its top-level ANDs. TRUE has no conjuncts. */
     public static List<Expr> conjuncts(Expr condition) {
         if (condition instanceof Logical and && and.kind() == Logical.Kind.AND) {
-            return and.operands().stream()
-                    .flatMap(operand -> conjuncts(operand).stream())
-                    .toList();
+            return Lists.filter(and.operands(), operand -> !Literal.TRUE.equals(operand)); // They are never nested.
         }
         return Literal.TRUE.equals(condition) ? List.of() : List.of(condition);
     }
@@ -246,10 +244,7 @@ public final class Exprs {
         or.operands().forEach(operand -> common.retainAll(new HashSet<>(conjuncts(operand))));
         List<Expr> factors = new ArrayList<>(common);
         factors.add(mapChildren(
-                or,
-                operand -> Logical.and(conjuncts(operand).stream()
-                        .filter(conjunct -> !common.contains(conjunct))
-                        .toList())));
+                or, operand -> Logical.and(Lists.filter(conjuncts(operand), conjunct -> !common.contains(conjunct)))));
         return factors;
     }
 
@@ -272,7 +267,10 @@ public final class Exprs {
         if (expr instanceof ColumnRef column) {
             destination.set(column.index());
         }
-        children(expr).forEach(child -> collectColumns(child, destination));
+        List<Expr> children = children(expr);
+        for (int i = 0; i < children.size(); i++) {
+            collectColumns(children.get(i), destination);
+        }
     }
 
     /**
@@ -296,8 +294,9 @@ public final class Exprs {
             return call.function() instanceof Intrinsic && mixesZoned(call.arguments());
         }
         if (expr instanceof Case || expr instanceof Coalesce) {
-            return children(expr).stream()
-                    .anyMatch(child -> child.type().kind() != TypeKind.BOOLEAN
+            return Lists.anyMatch(
+                    children(expr),
+                    child -> child.type().kind() != TypeKind.BOOLEAN
                             && child.type().kind() != TypeKind.UNKNOWN
                             && isZoned(child) != isZoned(expr));
         }
@@ -306,8 +305,8 @@ public final class Exprs {
 
     /** Returns whether a timestamp with time zone is mixed with a value that is converted using the session zone. */
     private static boolean mixesZoned(List<Expr> exprs) {
-        return exprs.stream().anyMatch(Exprs::isZoned)
-                && exprs.stream().anyMatch(other -> switch (other.type().kind()) {
+        return Lists.anyMatch(exprs, Exprs::isZoned)
+                && Lists.anyMatch(exprs, other -> switch (other.type().kind()) {
                     case DATE, TIME, TIMESTAMP, CHAR, VARCHAR, TEXT -> true;
                     default -> false;
                 });

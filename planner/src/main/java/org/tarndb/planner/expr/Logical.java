@@ -1,8 +1,8 @@
 package org.tarndb.planner.expr;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -19,11 +19,15 @@ public record Logical(Kind kind, List<Expr> operands) implements Expr {
 
     /** Creates the expression, merging operands that have the same operator. */
     public Logical {
-        operands = operands.stream()
-                .flatMap(operand -> operand instanceof Logical inner && inner.kind == kind
-                        ? inner.operands.stream()
-                        : Stream.of(operand))
-                .toList();
+        List<Expr> merged = new ArrayList<>(operands.size());
+        for (Expr operand : operands) {
+            if (operand instanceof Logical inner && inner.kind == kind) {
+                merged.addAll(inner.operands);
+            } else {
+                merged.add(operand);
+            }
+        }
+        operands = List.copyOf(merged);
     }
 
     /** Returns the conjunction of the operands, or TRUE if there are none. */
@@ -47,7 +51,7 @@ public record Logical(Kind kind, List<Expr> operands) implements Expr {
 
     @Override
     public boolean nullable() {
-        return operands.stream().anyMatch(Expr::nullable);
+        return Lists.anyMatch(operands, Expr::nullable);
     }
 
     @Override

@@ -7,7 +7,6 @@ import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexInputRef;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
@@ -24,6 +23,7 @@ import org.tarndb.planner.exec.setop.UnionAll;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Call;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.Intrinsic;
@@ -62,7 +62,7 @@ final class AggregatePlanner {
                     ? best
                     : JoinPlanner.cheapest(List.of(best, hashAggregate(aggregate, firstRows, ordered)), required);
         }
-        Candidate minMaxByIndex = calls.stream().allMatch(AggregatePlanner::isMinOrMax)
+        Candidate minMaxByIndex = Lists.allMatch(calls, AggregatePlanner::isMinOrMax)
                 ? minMaxByIndex(aggregate)
                 : countWithMinMax(aggregate.getInput(), calls);
         // A full scan is cheaper only while the table is tiny.
@@ -74,7 +74,7 @@ final class AggregatePlanner {
     private @Nullable Candidate firstOfEachGroup(Aggregate aggregate) {
         List<AggregateCall> calls = OpaqueAggregate.calls(aggregate);
         if (calls.size() > 1
-                || !calls.stream().allMatch(AggregatePlanner::isMinOrMax)
+                || !Lists.allMatch(calls, AggregatePlanner::isMinOrMax)
                 || !Rels.isSingleTable(aggregate.getInput())) {
             return null;
         }
@@ -95,13 +95,13 @@ final class AggregatePlanner {
     /** Compares a plan that reads all rows with those that stream the groups of a sorted input. */
     private Candidate firstGroups(Aggregate aggregate, RequiredProperties required, Candidate allRows) {
         List<Integer> columns = aggregate.getGroupSet().toList();
-        if (required.order().stream().anyMatch(key -> key.column() >= columns.size())) {
+        if (Lists.anyMatch(required.order(), key -> key.column() >= columns.size())) {
             return allRows;
         }
         List<List<SortKey>> orders = required.hasOrder()
-                ? List.of(required.order().stream()
-                        .map(key -> new SortKey(columns.get(key.column()), key.descending(), key.nullsFirst()))
-                        .toList())
+                ? List.of(Lists.map(
+                        required.order(),
+                        key -> new SortKey(columns.get(key.column()), key.descending(), key.nullsFirst())))
                 : columns.stream()
                         .limit(MAX_ORDERS)
                         .map(column -> List.of(new SortKey(column, false, false)))
@@ -118,10 +118,7 @@ final class AggregatePlanner {
         }
         List<Candidate> candidates = new ArrayList<>(List.of(allRows));
         for (List<SortKey> order : orders) {
-            double chunks = planner.estimator()
-                    .groups(
-                            aggregate.getInput(),
-                            order.stream().map(SortKey::column).toList());
+            double chunks = planner.estimator().groups(aggregate.getInput(), Lists.map(order, SortKey::column));
             double fraction = Math.min(1, required.rows() / allRows.rows() + 1 / chunks);
             Candidate input = planner.plan(aggregate.getInput(), new RequiredProperties(order, inputRows * fraction));
             if (input.ordered()) {
@@ -157,8 +154,7 @@ final class AggregatePlanner {
 
     /** Plans a count of a whole table beside MIN and MAX of indexed columns. Returns null for other calls. */
     private @Nullable Candidate countWithMinMax(RelNode input, List<AggregateCall> calls) {
-        List<AggregateCall> extremes =
-                calls.stream().filter(AggregatePlanner::isMinOrMax).toList();
+        List<AggregateCall> extremes = Lists.filter(calls, AggregatePlanner::isMinOrMax);
         int position =
                 (int) calls.stream().takeWhile(AggregatePlanner::isMinOrMax).count();
         Candidate count = extremes.size() == calls.size() - 1 ? countRows(input, calls.get(position)) : null;
@@ -182,8 +178,7 @@ final class AggregatePlanner {
                 && input instanceof Project values
                 && Rexes.toExpr(values.getProjects().get(column)) instanceof Literal literal
                 && literal.value() != null;
-        while (input instanceof Project project
-                && project.getProjects().stream().allMatch(RexUtil::isDeterministic)) {
+        while (input instanceof Project project && Lists.noneMatch(project.getProjects(), Rexes::isVolatile)) {
             column = column >= 0 && project.getProjects().get(column) instanceof RexInputRef source
                     ? source.getIndex()
                     : -1;

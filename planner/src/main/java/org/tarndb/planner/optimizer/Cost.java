@@ -32,6 +32,11 @@ final class Cost {
         return COMPARE * rows * log2(rows) + rows;
     }
 
+    /** Returns the cost of the best sort for a consumer that reads only some of the rows. */
+    static double sort(double rows, double needed) {
+        return needed < rows ? topN(rows, needed) : sort(rows);
+    }
+
     /** Returns the factor by which cache misses raise the cost of a seek or a fetch in a large table. */
     static double randomAccess(double tableRows) {
         return Math.min(MAX_RANDOM_ACCESS, log2(tableRows / CACHED_ROWS));

@@ -2,7 +2,6 @@ package org.tarndb.planner.optimizer;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rex.RexCall;
@@ -10,9 +9,11 @@ import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.scan.KeyBounds;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.type.SqlType;
 
@@ -25,7 +26,7 @@ import org.tarndb.storage.type.SqlType;
 record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> residual) {
     static JoinCondition of(Join join) {
         int leftFields = Rels.width(join.getLeft());
-        List<RexNode> conjuncts = RelOptUtil.conjunctions(join.getCondition());
+        List<RexNode> conjuncts = Rexes.conjuncts(join.getCondition());
         JoinKind kind = kindOf(join.getJoinType());
         HashJoin.Key notIn =
                 kind == JoinKind.ANTI && conjuncts.size() == 1 ? notIn(conjuncts.get(0), leftFields) : null;
@@ -86,9 +87,7 @@ record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> resid
 
     /** Returns the keys with the left and right sides swapped. */
     List<HashJoin.Key> swappedKeys() {
-        return keys.stream()
-                .map(key -> new HashJoin.Key(key.right(), key.left(), key.nullsMatch()))
-                .toList();
+        return Lists.map(keys, key -> new HashJoin.Key(key.right(), key.left(), key.nullsMatch()));
     }
 
     /** Returns whether the condition consists of keys for which a left value equals at most one distinct right value. */
@@ -97,6 +96,6 @@ record JoinCondition(JoinKind kind, List<HashJoin.Key> keys, List<RexNode> resid
         List<SqlType> right = Rels.types(join.getRight());
         return residual.isEmpty()
                 && !keys.isEmpty()
-                && keys.stream().allMatch(key -> KeyBounds.isSearchable(right.get(key.right()), left.get(key.left())));
+                && Lists.allMatch(keys, key -> KeyBounds.isSearchable(right.get(key.right()), left.get(key.left())));
     }
 }

@@ -1,11 +1,14 @@
 package org.tarndb.planner.optimizer;
 
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
+import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -24,6 +27,7 @@ import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
@@ -35,6 +39,7 @@ import org.tarndb.storage.type.TypeKind;
 /**
  * The planner for joins. It compares hash joins and lookup (index nested loop) joins in both directions, and considers
  * a plain nested loop if there is no equality. A correlated join is compared with its decorrelated equivalent.
+ * Alternatives that cannot win are not planned.
  */
 final class JoinPlanner {
     /** The cost below which a plan is not worth improving by a lookup into a join, a view or a subquery. */
@@ -43,11 +48,14 @@ final class JoinPlanner {
     /** The cost up to which an input may be read for each outer row, even without an index. */
     private static final double MAX_REPEATED_SCAN_COST = 100;
 
+    /** The estimate up to which an input counts as one row. It allows for rounding. */
+    private static final double SINGLE_ROW = 1 + 1e-9;
+
     private final PhysicalPlanner planner;
     private final LookupPlanner lookups;
 
     /** The decorrelated joins that must be a {@link GroupJoin}. */
-    private final IdentityHashMap<RelNode, Fallback> fallbacks = new IdentityHashMap<>();
+    private final Map<RelNode, Fallback> fallbacks = new HashMap<>();
 
     private record Fallback(RelNode perRow, int variable) {}
 
@@ -56,8 +64,58 @@ final class JoinPlanner {
         this.planner = planner;
     }
 
-    /** The inputs shared by all candidate plans for one join. */
-    private record Request(Join join, JoinCondition condition, RequiredProperties required, double rows) {
+    /** The inputs shared by all candidate plans for one join, and the best candidate so far. */
+    private static final class Request {
+        final Join join;
+        final JoinCondition condition;
+        final RequiredProperties required;
+        final double rows;
+        private @Nullable Candidate best;
+        private boolean isSwapped;
+
+        /** The cost of the best candidate, including any sort. */
+        double bound = Double.POSITIVE_INFINITY;
+
+        Request(Join join, RequiredProperties required, double rows) {
+            this.join = join;
+            this.condition = JoinCondition.of(join);
+            this.required = required;
+            this.rows = rows;
+        }
+
+        /** Keeps a candidate if it is the cheapest so far. {@code swap} says that the right input's columns come first. */
+        void offer(@Nullable Candidate candidate, boolean swap) {
+            if (candidate == null) {
+                return;
+            }
+            // Reordering copies no values, so its cost only breaks ties.
+            Candidate offered = new Candidate(
+                    candidate.plan(),
+                    candidate.cost() + (swap ? Cost.EVALUATE : 0),
+                    candidate.ordered() || !required.hasOrder());
+            double cost = ProjectFilterPlanner.costWithSort(offered, required);
+            if (best == null || cost < bound) {
+                best = offered;
+                isSwapped = swap;
+                bound = cost;
+            }
+        }
+
+        /** Returns the cheapest candidate, with the join's order of columns. */
+        Candidate result() {
+            Candidate chosen = Objects.requireNonNull(best);
+            if (!isSwapped) {
+                return chosen;
+            }
+            int width = leftFields() + rightFields();
+            List<Integer> columns = new ArrayList<>(width);
+            for (int i = 0; i < width; i++) {
+                columns.add((rightFields() + i) % width);
+            }
+            return new Candidate(
+                    ProjectFilterPlanner.selectColumns(chosen.plan(), columns), chosen.cost(), chosen.ordered());
+        }
+
         int leftFields() {
             return Rels.width(join.getLeft());
         }
@@ -78,44 +136,69 @@ final class JoinPlanner {
     }
 
     Candidate planJoin(Join join, RequiredProperties required) {
-        Request request = new Request(
-                join, JoinCondition.of(join), required, planner.estimator().rows(join));
+        Request request = new Request(join, required, planner.estimator().rows(join));
         Fallback fallback = fallbacks.get(join);
         if (fallback != null) {
             return groupJoin(request, fallback);
         }
-        List<Candidate> candidates = new ArrayList<>();
         JoinKind kind = request.condition.kind();
         JoinKind swapped = swapSides(kind);
+        if (offerSingleLookup(request, false, kind) || (swapped != null && offerSingleLookup(request, true, swapped))) {
+            return request.result();
+        }
         if (request.condition.keys().isEmpty()) {
-            candidates.add(nestedLoop(request));
+            request.offer(nestedLoop(request), false);
         } else {
             // PostgreSQL searches an index of the catalog, and some tools rely on the order that this preserves.
             boolean buildsRight = kind == JoinKind.INNER && Rels.isSmallCatalog(join.getRight());
             boolean buildsLeft = kind == JoinKind.INNER && !buildsRight && Rels.isSmallCatalog(join.getLeft());
             if (!buildsLeft) {
-                candidates.add(hash(request, false, kind));
+                request.offer(hash(request, false, kind), false);
             }
             if (swapped != null && !buildsRight) {
-                candidates.add(hash(request, true, swapped));
+                request.offer(hash(request, true, swapped), true);
             }
         }
         if (supportsCorrelation(kind) || (kind == JoinKind.NULL_AWARE_ANTI && !hasRowKey(request))) {
-            addLookup(request, false, kind, candidates);
+            request.offer(lookup(request, false, kind, Double.POSITIVE_INFINITY), false);
         }
         if (swapped != null && supportsCorrelation(swapped)) {
-            addLookup(request, true, swapped, candidates);
+            request.offer(lookup(request, true, swapped, Double.POSITIVE_INFINITY), true);
         }
         if (kind == JoinKind.SEMI
                 && request.condition.hasOnlyExactKeys(join)
-                && isWorthSearching(request, true, planner.estimator().rows(join.getRight()), candidates)) {
-            candidates.add(planner.plan(joinDistinct(request), required));
+                && isWorthSearching(request, true, planner.estimator().rows(join.getRight()))) {
+            request.offer(planner.plan(joinDistinct(request), required), false);
         }
         RelNode extreme = kind == JoinKind.SEMI || kind == JoinKind.ANTI ? joinExtreme(join) : null;
         if (extreme != null) {
-            candidates.add(planner.plan(extreme, required));
+            request.offer(planner.plan(extreme, required), false);
         }
-        return cheapest(candidates, required);
+        return request.result();
+    }
+
+    /**
+     * Offers a lookup join and returns true if it searches a table only once, for a row that was itself found by key. A
+     * hash join would read at least the same rows, and a lookup from the other side would open at least as many inputs.
+     * MySQL stops its search in the same way at {@code const} tables.
+     */
+    private boolean offerSingleLookup(Request request, boolean swap, JoinKind kind) {
+        RelNode outer = swap ? request.join.getRight() : request.join.getLeft();
+        if (!supportsCorrelation(kind)
+                || request.condition.keys().isEmpty()
+                || planner.estimator().rows(outer) > SINGLE_ROW
+                || !Rels.isSingleTable(swap ? request.join.getLeft() : request.join.getRight())) {
+            return false;
+        }
+        Candidate lookup = lookup(request, swap, kind, 2 * Cost.REOPEN * countLeaves(outer));
+        if (lookup == null
+                || (!lookup.ordered()
+                        && request.required.hasOrder()
+                        && Cost.sort(lookup.rows()) > MAX_REPEATED_SCAN_COST)) {
+            return false;
+        }
+        request.offer(lookup, swap);
+        return true;
     }
 
     /**
@@ -159,14 +242,15 @@ final class JoinPlanner {
         HashJoin join =
                 HashJoin.of(inputs.get(0), inputs.get(1), JoinKind.LEFT, keys, residual(request, false), request.rows);
         return new Candidate(
-                new GroupJoin(join, planner.plan(fallback.perRow), fallback.variable), plain.cost(), plain.ordered());
+                new GroupJoin(join, planner.plan(fallback.perRow), fallback.variable),
+                plain.cost(),
+                plain.ordered() || !request.required.hasOrder());
     }
 
     /** Rewrites a semi join as an inner join with the distinct right keys, which can then search the left table. */
     private static RelNode joinDistinct(Request request) {
         int leftFields = request.leftFields();
-        ImmutableBitSet keys = ImmutableBitSet.of(
-                request.condition.keys().stream().map(HashJoin.Key::right).toList());
+        ImmutableBitSet keys = ImmutableBitSet.of(Lists.map(request.condition.keys(), HashJoin.Key::right));
         RexNode condition = Rels.remapFields(
                 request.join.getCondition(),
                 field -> field < leftFields ? field : leftFields + keys.indexOf(field - leftFields));
@@ -227,7 +311,7 @@ final class JoinPlanner {
                 + inner.rows() * Cost.HASH_INSERT
                 + probes * Cost.HASH_PROBE
                 + plan.estimatedRows() * request.fractionRead(outer) * Cost.EVALUATE;
-        return finish(request, swap, plan, cost, outer.ordered());
+        return new Candidate(plan, cost, outer.ordered());
     }
 
     private Candidate nestedLoop(Request request) {
@@ -242,7 +326,7 @@ final class JoinPlanner {
                 + inner.cost()
                 + inner.rows()
                 + outer.rows() * request.fractionRead(outer) * Math.max(1, inner.rows()) * Cost.PAIR;
-        return finish(request, false, plan, cost, outer.ordered());
+        return new Candidate(plan, cost, outer.ordered());
     }
 
     private static double rows(Request request, Candidate outer, JoinKind kind) {
@@ -282,10 +366,12 @@ final class JoinPlanner {
     /** Returns the leading sort keys that belong to one input, in terms of its columns. */
     private static List<SortKey> keysOfSide(Request request, boolean right, List<SortKey> order) {
         int offset = right ? request.leftFields() : 0;
-        return order.stream()
-                .takeWhile(key -> (key.column() >= request.leftFields()) == right)
-                .map(key -> new SortKey(key.column() - offset, key.descending(), key.nullsFirst()))
-                .toList();
+        List<SortKey> keys = new ArrayList<>(order.size());
+        for (int i = 0; i < order.size() && (order.get(i).column() >= request.leftFields()) == right; i++) {
+            SortKey key = order.get(i);
+            keys.add(new SortKey(key.column() - offset, key.descending(), key.nullsFirst()));
+        }
+        return keys;
     }
 
     private static @Nullable Expr residual(Request request, boolean swap) {
@@ -298,26 +384,10 @@ final class JoinPlanner {
         return Logical.and(Rexes.toExpr(request.condition.residual(), columns));
     }
 
-    /** Creates the candidate, restoring the original column order if the inputs were swapped. */
-    private static Candidate finish(Request request, boolean swap, Plan plan, double cost, boolean ordered) {
-        boolean inOrder = ordered || !request.required.hasOrder();
-        if (!swap) {
-            return new Candidate(plan, cost, inOrder);
-        }
-        List<Integer> columns = IntStream.concat(
-                        IntStream.range(request.rightFields(), request.rightFields() + request.leftFields()),
-                        IntStream.range(0, request.rightFields()))
-                .boxed()
-                .toList();
-        Plan reordered = ProjectFilterPlanner.selectColumns(plan, columns);
-        // Reordering copies no values, so its cost only breaks ties.
-        return new Candidate(reordered, cost + Cost.EVALUATE, inOrder);
-    }
-
-    /** Adds a lookup join, which searches the inner input once for each outer row. */
-    private void addLookup(Request request, boolean swap, JoinKind kind, List<Candidate> candidates) {
+    /** Plans a lookup join, which searches the inner input once for each outer row. Returns null if it cannot win. */
+    private @Nullable Candidate lookup(Request request, boolean swap, JoinKind kind, double maxOuterCost) {
         if (request.join.getCondition().isAlwaysTrue()) {
-            return;
+            return null;
         }
         // If the leading sort keys identify an outer row, its matches can supply the rest of the order.
         List<SortKey> order = request.required.order();
@@ -326,19 +396,19 @@ final class JoinPlanner {
         if (outerOrder.size() + innerOrder.size() < order.size()
                 || (!innerOrder.isEmpty()
                         && !ColumnFacts.isUnique(
-                                side(request, swap),
-                                ImmutableBitSet.of(
-                                        outerOrder.stream().map(SortKey::column).toList())))) {
+                                side(request, swap), ImmutableBitSet.of(Lists.map(outerOrder, SortKey::column))))) {
             innerOrder = List.of();
         }
         Candidate outer = planOuter(request, swap, order.subList(0, order.size() - innerOrder.size()));
-        if (!isWorthSearching(request, swap, outer.rows() * request.fractionRead(outer), candidates)) {
-            return;
+        numberTables(request);
+        if (outer.cost() > maxOuterCost
+                || (innerOrder.isEmpty()
+                        && outer.cost() + runs(outer, request.fractionRead(outer)) * Cost.REOPEN >= request.bound)
+                || !isWorthSearching(request, swap, outer.rows() * request.fractionRead(outer))) {
+            return null;
         }
         RelNode inner = lookups.matches(request.join, swap, kind);
-        if (scansRepeatedly(request, swap, inner)) {
-            return;
-        }
+
         // Without a key, the first match cannot be expected to come early.
         double rowsNeeded = kind.outputsRight()
                 ? request.required.rows()
@@ -348,6 +418,11 @@ final class JoinPlanner {
                 outer.ordered() || !kind.outputsRight()
                         ? new RequiredProperties(innerOrder, rowsNeeded)
                         : RequiredProperties.NONE);
+        // Without a limit, no order can make the search cheaper.
+        boolean cheap = rowsNeeded == Double.POSITIVE_INFINITY && matches.cost() <= MAX_REPEATED_SCAN_COST;
+        if (!cheap && scansRepeatedly(request, swap, inner)) {
+            return null;
+        }
         if (!matches.ordered()) {
             outer = planOuter(request, swap, null);
         }
@@ -359,7 +434,18 @@ final class JoinPlanner {
                 rows(request, outer, kind));
         double cost =
                 outer.cost() + runs(outer, request.fractionRead(outer)) * (reopenCost(matches.plan()) + matches.cost());
-        candidates.add(finish(request, swap, plan, cost, outer.ordered()));
+        return new Candidate(plan, cost, outer.ordered());
+    }
+
+    /** Assigns variables to the tables that a join could search, so that EXPLAIN does not show which were considered. */
+    private void numberTables(Request request) {
+        JoinKind kind = request.condition.kind();
+        if (kind != JoinKind.RIGHT && Rels.isSingleTable(request.join.getRight())) {
+            lookups.variable(request.join.getRight());
+        }
+        if ((kind == JoinKind.INNER || kind == JoinKind.RIGHT) && Rels.isSingleTable(request.join.getLeft())) {
+            lookups.variable(request.join.getLeft());
+        }
     }
 
     /**
@@ -387,8 +473,11 @@ final class JoinPlanner {
                 || plan instanceof org.tarndb.planner.exec.Filter) {
             return reopenCost(plan.inputs().get(0));
         }
-        return Cost.REOPEN
-                + plan.inputs().stream().mapToDouble(JoinPlanner::reopenCost).sum();
+        double cost = Cost.REOPEN;
+        for (Plan input : plan.inputs()) {
+            cost += reopenCost(input);
+        }
+        return cost;
     }
 
     /**
@@ -396,16 +485,16 @@ final class JoinPlanner {
      * needs an indexed key and a good chance to beat the candidates. Its parts are then not searched for a second outer
      * row, which would make the planning time exponential.
      */
-    private boolean isWorthSearching(Request request, boolean left, double runs, List<Candidate> candidates) {
+    private boolean isWorthSearching(Request request, boolean left, double runs) {
         RelNode inner = request.join.getInput(left ? 0 : 1);
         if (Rels.isSingleTable(inner)) {
             return true;
         }
-        double best = ProjectFilterPlanner.costWithSort(cheapest(candidates, request.required), request.required);
+
         double estimate =
                 countLeaves(inner) * (runs * Cost.REOPEN + Math.min(request.rows, request.required.rows()) * Cost.SEEK);
         int offset = left ? 0 : request.leftFields();
-        return best > Math.max(MIN_NESTED_LOOKUP_COST, estimate)
+        return request.bound > Math.max(MIN_NESTED_LOOKUP_COST, estimate)
                 && Rexes.inputFields(List.of(request.join.getCondition()))
                         .get(offset, offset + Rels.width(inner))
                         .asList()
@@ -417,8 +506,17 @@ final class JoinPlanner {
     }
 
     private static int countLeaves(RelNode rel) {
-        return Math.max(
-                1, rel.getInputs().stream().mapToInt(JoinPlanner::countLeaves).sum());
+        if (rel instanceof BiRel join) {
+            return countLeaves(join.getLeft()) + countLeaves(join.getRight());
+        }
+        if (rel instanceof SingleRel single) {
+            return countLeaves(single.getInput());
+        }
+        int leaves = 0;
+        for (RelNode input : rel.getInputs()) {
+            leaves += countLeaves(input);
+        }
+        return Math.max(1, leaves);
     }
 
     Candidate planCorrelate(Correlate correlate, RequiredProperties required) {
@@ -437,7 +535,7 @@ final class JoinPlanner {
 
     private Candidate asCorrelate(Correlate correlate, RequiredProperties required) {
         int leftFields = Rels.width(correlate.getLeft());
-        boolean canPushOrder = required.order().stream().allMatch(key -> key.column() < leftFields);
+        boolean canPushOrder = Lists.allMatch(required.order(), key -> key.column() < leftFields);
         double rows = planner.estimator().rows(correlate);
         double fraction = rows <= 0 || !canPushOrder ? 1 : Math.min(1, required.rows() / rows);
         Candidate left = planner.plan(

@@ -2,18 +2,17 @@ package org.tarndb.planner.optimizer;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalUnion;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.tarndb.planner.algebra.OperatorRel;
@@ -26,6 +25,7 @@ import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
@@ -47,12 +47,13 @@ final class LookupPlanner {
     private final LogicalRules rules;
 
     /** The correlation variable through which each inner input reads the outer row. */
-    private final Map<RelNode, Integer> variables = new IdentityHashMap<>();
+    private final Map<RelNode, Integer> variables = new HashMap<>();
 
     /** The filtered relations. Equal searches share one node, so that it is planned once. */
     private final Map<Search, RelNode> searches = new HashMap<>();
 
-    private final Map<Join, List<RelNode>> restrictedInputs = new IdentityHashMap<>();
+    private final Map<Join, RelNode> restrictedLeft = new HashMap<>();
+    private final Map<Join, RelNode> restrictedRight = new HashMap<>();
 
     private record Search(RelNode rel, List<Expr> conditions) {}
 
@@ -108,7 +109,7 @@ final class LookupPlanner {
     private RelNode search(RelNode rel, List<Expr> conditions) {
         return searches.computeIfAbsent(new Search(rel, conditions), unused -> {
             if (Rels.isSingleTable(rel)) {
-                return Rels.filter(rel, Logical.and(conditions));
+                return filterTable(rel, Logical.and(conditions));
             }
             List<Expr> safe = new ArrayList<>();
             List<Expr> others = new ArrayList<>();
@@ -117,14 +118,23 @@ final class LookupPlanner {
         });
     }
 
+    /** Filters a table, below any projection that only selects columns. */
+    private static RelNode filterTable(RelNode rel, Expr condition) {
+        if (!(rel instanceof Project project)
+                || !Lists.allMatch(project.getProjects(), output -> output instanceof RexInputRef)) {
+            return Rels.filter(rel, condition);
+        }
+        Expr below = Exprs.remapColumns(
+                condition, column -> ((RexInputRef) project.getProjects().get(column)).getIndex());
+        return project.copy(project.getTraitSet(), List.of(Rels.filter(project.getInput(), below)));
+    }
+
     /**
      * Returns a join input with the conditions that its keys inherit from the other input: {@code a = b AND a = 1} implies
      * {@code b = 1}. They are added only now, because they would distort row estimates and slow down a lookup.
      */
     RelNode restricted(Join join, boolean left) {
-        return restrictedInputs
-                .computeIfAbsent(join, unused -> List.of(restrict(join, true), restrict(join, false)))
-                .get(left ? 0 : 1);
+        return (left ? restrictedLeft : restrictedRight).computeIfAbsent(join, unused -> restrict(join, left));
     }
 
     private RelNode restrict(Join join, boolean left) {
@@ -158,33 +168,36 @@ final class LookupPlanner {
      * the given plan has no index for that.
      */
     Candidate withHashTable(RelNode rel, RequiredProperties required, Candidate plain) {
-        List<RexNode> conjuncts = new ArrayList<>();
-        RelNode source = ProjectFilterPlanner.collectFilters(rel instanceof Project ? rel.getInput(0) : rel, conjuncts);
+        List<RexNode> conjuncts = new ArrayList<>(1);
+        RelNode source = ProjectFilterPlanner.collectFilters(
+                rel instanceof Project project ? project.getInput() : rel, conjuncts);
         if (rel instanceof Project && !(source instanceof TableScan)) {
             return plain;
         }
         List<Integer> columns = new ArrayList<>();
         List<Expr> values = new ArrayList<>();
-        List<Expr> invariant = new ArrayList<>();
-        List<Expr> remaining = new ArrayList<>();
-        for (Expr conjunct : Rexes.toExpr(conjuncts)) {
-            addKey(conjunct, columns, values);
-            (Exprs.contains(conjunct, LookupPlanner::varies) || Exprs.canFail(conjunct) ? remaining : invariant)
-                    .add(conjunct);
+        for (RexNode conjunct : conjuncts) {
+            addKey(Rexes.toExpr(conjunct), columns, values);
         }
         if (columns.isEmpty() || !Rels.isRepeatable(rel) || Rels.contains(source, LookupPlanner::varies)) {
             return plain;
         }
+        List<Expr> invariant = new ArrayList<>();
+        List<Expr> remaining = new ArrayList<>();
+        for (Expr conjunct : Rexes.toExpr(conjuncts)) {
+            (Exprs.contains(conjunct, LookupPlanner::varies) || Exprs.canFail(conjunct) ? remaining : invariant)
+                    .add(conjunct);
+        }
         List<Expr> outputs = rel instanceof Project project ? Rexes.toExpr(project.getProjects()) : Rels.columns(rel);
         ImmutableBitSet used = Rexes.inputFields(Rexes.toRex(outputs)).union(Rexes.inputFields(Rexes.toRex(remaining)));
-        RelNode stored = Rels.select(Rels.filter(source, Logical.and(invariant)), IntStream.of(used.toArray()));
+        RelNode stored = Rels.select(Rels.filter(source, Logical.and(invariant)), used.toList());
         Candidate all = planner.plan(stored, RequiredProperties.NONE);
         if (all.rows() < MIN_HASHED_ROWS
                 || 2 * planner.projections().plan(rel, RequiredProperties.NONE).cost() < all.cost()) {
             return plain;
         }
         double rows = Math.max(1, all.rows() / planner.estimator().sampledDistinct(source, columns.get(0), all.rows()));
-        List<Integer> keys = columns.stream().map(used::indexOf).toList();
+        List<Integer> keys = Lists.map(columns, used::indexOf);
         RelNode lookup = new OperatorRel(
                 rel.getCluster(),
                 List.of(stored),

@@ -1,14 +1,16 @@
 package org.tarndb.planner.optimizer;
 
-import java.util.HashSet;
+import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.Sargable;
+import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
@@ -18,14 +20,29 @@ final class OrderMatcher {
     private final KeyAccess access;
     private final List<IndexColumn> columns;
     private final List<Integer> key;
-    private final Set<Integer> fixed;
+    private final BitSet fixed;
     private final List<SortKey> order;
 
     /**
-     * @param fixed the terms that have the same value in all result rows
+     * Returns the simplest way to scan in an order, or null if there is none.
+     *
+     * @param conjuncts the conditions that all result rows satisfy
      * @param order the required order, whose column numbers are {@link TableTerms} numbers
      */
-    OrderMatcher(KeyAccess access, TableTerms terms, Set<Integer> fixed, List<SortKey> order) {
+    static @Nullable ScanOrder match(KeyAccess access, TableTerms terms, List<Expr> conjuncts, List<SortKey> order) {
+        if (order.isEmpty() || access.isUniqueLookup()) {
+            return ScanOrder.FORWARD;
+        }
+        OrderMatcher matcher = new OrderMatcher(
+                access, terms, ScanConditions.of(conjuncts, terms).fixedTerms(), order);
+        ScanOrder result = null;
+        for (int parts = 0; result == null && parts <= access.listedParts(); parts++) {
+            result = matcher.match(parts);
+        }
+        return result;
+    }
+
+    private OrderMatcher(KeyAccess access, TableTerms terms, BitSet fixed, List<SortKey> order) {
         this.access = access;
         this.columns = TableTerms.entryColumns(access.table(), access.index());
         this.key = terms.entryTerms(access.table(), access.index());
@@ -33,28 +50,15 @@ final class OrderMatcher {
         this.order = order;
     }
 
-    /** Returns the simplest way to scan in the required order, or null if there is none. */
-    @Nullable
-    ScanOrder match() {
-        if (access.isUniqueLookup()) {
-            return ScanOrder.FORWARD;
-        }
-        ScanOrder result = match(0);
-        for (int parts = 1; result == null && parts <= access.listedParts(); parts++) {
-            result = match(parts);
-        }
-        return result;
-    }
-
     private @Nullable ScanOrder match(int ignoredParts) {
-        Set<Integer> settled = new HashSet<>(fixed);
+        BitSet settled = (BitSet) fixed.clone();
         ScanOrder result = null;
         int part = ignoredParts;
         for (SortKey next : order) {
-            if (settled.contains(next.column()) || identifyRow(settled)) {
+            if (settled.get(next.column()) || identifyRow(settled)) {
                 continue;
             }
-            while (part < key.size() && settled.contains(key.get(part))) {
+            while (part < key.size() && has(settled, key.get(part))) {
                 part++;
             }
             if (part == key.size() || key.get(part) != next.column()) {
@@ -75,22 +79,26 @@ final class OrderMatcher {
                 }
                 result = new ScanOrder(backward, 0, false, 0, part);
             }
-            settled.add(next.column());
+            settled.set(next.column());
         }
         return result == null ? ScanOrder.FORWARD : result;
     }
 
     /** Returns whether no two rows agree in some terms, so that further sort keys are irrelevant. */
-    private boolean identifyRow(Set<Integer> terms) {
+    private boolean identifyRow(BitSet terms) {
         IndexDef index = access.index();
         boolean unique = index != null && index.isAlwaysUnique();
         for (int part = 0; index != null && part < index.columns().size(); part++) {
-            unique &= terms.contains(key.get(part))
+            unique &= has(terms, key.get(part))
                     && !(mayBeNull(part) && index.shape().nullsDistinct());
         }
         return unique
                 || (access.table().hasPrimaryKey()
-                        && terms.containsAll(access.table().primaryKey()));
+                        && Lists.allMatch(access.table().primaryKey(), terms::get));
+    }
+
+    private static boolean has(BitSet terms, int term) {
+        return term >= 0 && terms.get(term);
     }
 
     private boolean mayBeNull(int part) {
@@ -100,6 +108,6 @@ final class OrderMatcher {
                         || access.table().columns().get(column.ordinal()).nullable())
                 && (bound == null
                         || bound.isUnrestricted()
-                        || bound.points().stream().anyMatch(point -> point.match() == KeyBounds.Match.NOT_DISTINCT));
+                        || Lists.anyMatch(bound.points(), point -> point.match() == KeyBounds.Match.NOT_DISTINCT));
     }
 }

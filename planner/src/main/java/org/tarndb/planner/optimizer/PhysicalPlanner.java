@@ -26,6 +26,7 @@ import org.tarndb.planner.exec.setop.SetOperation;
 import org.tarndb.planner.exec.setop.UnionAll;
 import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.exec.window.Window;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
@@ -171,9 +172,7 @@ public final class PhysicalPlanner {
             if (ordered || required.rows() >= rows || inputs.size() > MAX_MERGED_INPUTS) {
                 return concatenated;
             }
-            List<Candidate> sorted = setOp.getInputs().stream()
-                    .map(input -> sorts.inOrder(input, required))
-                    .toList();
+            List<Candidate> sorted = Lists.map(setOp.getInputs(), input -> sorts.inOrder(input, required));
             return JoinPlanner.cheapest(List.of(concatenated, SortPlanner.merge(sorted, required)), required);
         }
         SetKind kind = setOp instanceof Union
@@ -192,7 +191,7 @@ public final class PhysicalPlanner {
 
     /** Plans UNION ALL, merging the inputs if they are all VALUES lists. */
     private static Plan unionAll(List<Plan> inputs) {
-        boolean constants = inputs.stream().allMatch(input -> input instanceof ValuesScan);
+        boolean constants = Lists.allMatch(inputs, input -> input instanceof ValuesScan);
         if (!constants) {
             return new UnionAll(inputs);
         }

@@ -9,7 +9,6 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
@@ -25,6 +24,8 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
@@ -38,6 +39,8 @@ import org.tarndb.storage.type.SqlType;
  * limits scans to the columns that are used.
  */
 final class ProjectFilterPlanner {
+    private static final TableTerms COLUMNS_ONLY = TableTerms.ofColumns(List.of());
+
     private final PhysicalPlanner planner;
 
     ProjectFilterPlanner(PhysicalPlanner planner) {
@@ -48,11 +51,11 @@ final class ProjectFilterPlanner {
         if (rel instanceof Project project) {
             return project(project, required);
         }
-        List<RexNode> conjuncts = new ArrayList<>();
+        List<RexNode> conjuncts = new ArrayList<>(1);
         RelNode source = collectFilters(rel, conjuncts);
         if (source instanceof TableScan scan) {
             ImmutableBitSet all = ImmutableBitSet.range(Rels.width(scan));
-            return scan(scan, conjuncts, all.asList(), all, required);
+            return scan(scan, conjuncts, all.toList(), all, required);
         }
         return filter(rel, source, conjuncts, required);
     }
@@ -61,18 +64,21 @@ final class ProjectFilterPlanner {
     static RelNode collectFilters(RelNode rel, List<RexNode> conjuncts) {
         RelNode node = rel;
         while (node instanceof org.apache.calcite.rel.core.Filter filter) {
-            conjuncts.addAll(0, RelOptUtil.conjunctions(filter.getCondition()));
+            conjuncts.addAll(0, Rexes.conjuncts(filter.getCondition()));
             node = filter.getInput();
         }
         return node;
     }
 
     private Candidate filter(RelNode rel, RelNode source, List<RexNode> conjuncts, RequiredProperties required) {
-        if (source instanceof Project project && Rels.isSingleTable(project) && canPushThrough(project, conjuncts)) {
-            List<RexNode> below = new ArrayList<>();
-            conjuncts.forEach(conjunct -> below.add(RelOptUtil.pushPastProject(conjunct, project)));
-            RelNode pushed = project.copy(project.getTraitSet(), List.of(Rels.filter(project.getInput(), below)));
-            return planner.plan(pushed, required);
+        if (source instanceof Project project
+                && Rels.isSingleTable(project)
+                && Lists.noneMatch(conjuncts, Rexes::isVolatile)) {
+            List<RexNode> below = RelOptUtil.pushPastProjectUnlessBloat(conjuncts, project, RelOptUtil.DEFAULT_BLOAT);
+            if (below != null) {
+                return planner.plan(
+                        project.copy(project.getTraitSet(), List.of(Rels.filter(project.getInput(), below))), required);
+            }
         }
         double rows = planner.estimator().rows(rel);
         double inputRows = planner.estimator().rows(source);
@@ -82,11 +88,6 @@ final class ProjectFilterPlanner {
         Plan plan = new Filter(input.plan(), ExprCompiler.compile(condition), Math.min(rows, input.rows()));
         return new Candidate(
                 plan, input.cost() + input.rowsRead(required.rows() / fraction) * Cost.EVALUATE, input.ordered());
-    }
-
-    private static boolean canPushThrough(Project project, List<RexNode> conjuncts) {
-        return RelOptUtil.pushPastProjectUnlessBloat(conjuncts, project, RelOptUtil.DEFAULT_BLOAT) != null
-                && conjuncts.stream().allMatch(RexUtil::isDeterministic);
     }
 
     /**
@@ -118,31 +119,19 @@ final class ProjectFilterPlanner {
 
     /** Returns the cost of a candidate, plus the cost of sorting if it lacks the required order. */
     static double costWithSort(Candidate candidate, RequiredProperties required) {
-        if (candidate.ordered()) {
-            return candidate.cost();
-        }
-        return candidate.cost()
-                + (required.rows() < candidate.rows()
-                        ? Cost.topN(candidate.rows(), required.rows())
-                        : Cost.sort(candidate.rows()));
+        return candidate.cost() + (candidate.ordered() ? 0 : Cost.sort(candidate.rows(), required.rows()));
     }
 
     /** Projects a plan to the specified columns. */
     static Plan selectColumns(Plan plan, List<Integer> columns) {
-        if (columns.equals(ImmutableBitSet.range(plan.outputTypes().size()).asList())) {
-            return plan;
-        }
         List<SqlType> types = plan.outputTypes();
-        return org.tarndb.planner.exec.Project.of(
-                plan,
-                columns.stream()
-                        .map(column -> new ColumnRef(column, types.get(column), true))
-                        .toList());
+        List<Expr> outputs = Lists.map(columns, column -> new ColumnRef(column, types.get(column), true));
+        return Exprs.isIdentity(outputs, types.size()) ? plan : org.tarndb.planner.exec.Project.of(plan, outputs);
     }
 
     private Candidate project(Project project, RequiredProperties required) {
 
-        List<RexNode> conjuncts = new ArrayList<>();
+        List<RexNode> conjuncts = new ArrayList<>(1);
         RelNode source = collectFilters(project.getInput(), conjuncts);
         if (source instanceof TableScan scan) {
             return planProjectedScan(project, scan, conjuncts, required);
@@ -186,48 +175,21 @@ final class ProjectFilterPlanner {
 
     private Candidate planProjectedScan(
             Project project, TableScan scan, List<RexNode> conjuncts, RequiredProperties required) {
-        List<RexNode> all = new ArrayList<>(project.getProjects());
-        all.addAll(conjuncts);
-        List<Integer> fields = plainColumns(project, conjuncts);
-        if (fields == null) {
-            fields = Rexes.inputFields(all).asList();
-        }
-        List<Integer> scanFields = fields;
-        List<SortKey> order = orderOfScan(project, scan, required.order());
         ImmutableBitSet used = Rexes.inputFields(project.getProjects());
+        ImmutableBitSet all = used.union(Rexes.inputFields(conjuncts));
+        // The scan can output the columns directly if they are distinct and include those that the conjuncts use.
+        boolean direct = all.equals(used)
+                && used.cardinality() == project.getProjects().size()
+                && Lists.allMatch(project.getProjects(), output -> output instanceof RexInputRef);
+        List<Integer> scanFields =
+                direct ? Lists.map(project.getProjects(), output -> ((RexInputRef) output).getIndex()) : all.toList();
+        List<SortKey> order = orderOfScan(project, scan, required.order());
         Candidate input = scan(scan, conjuncts, scanFields, used, below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
-        if (isIdentity(project.getProjects(), scanFields)) {
+        if (direct) {
             return new Candidate(input.plan(), input.cost(), ordered);
         }
         return addProjection(project, input, scanFields::indexOf, ordered, required);
-    }
-
-    /**
-     * Returns the projected fields if a scan can output them directly, otherwise null. They must be distinct column
-     * references that include every field used by the conjuncts.
-     */
-    private static @Nullable List<Integer> plainColumns(Project project, List<RexNode> conjuncts) {
-        List<Integer> fields = new ArrayList<>();
-        for (RexNode expression : project.getProjects()) {
-            if (!(expression instanceof RexInputRef input) || fields.contains(input.getIndex())) {
-                return null;
-            }
-            fields.add(input.getIndex());
-        }
-        return Rexes.inputFields(conjuncts).asList().stream().allMatch(fields::contains) ? fields : null;
-    }
-
-    private static boolean isIdentity(List<RexNode> expressions, List<Integer> fields) {
-        if (expressions.size() != fields.size()) {
-            return false;
-        }
-        for (int i = 0; i < fields.size(); i++) {
-            if (!(expressions.get(i) instanceof RexInputRef input) || input.getIndex() != fields.get(i)) {
-                return false;
-            }
-        }
-        return true;
     }
 
     /** Maps an order to table terms. Returns an empty list if a key is neither a column nor an indexed expression. */
@@ -241,11 +203,11 @@ final class ProjectFilterPlanner {
 
     /** Maps an order to the input of a projection. Returns an empty list if a key is a computed expression. */
     private static List<SortKey> orderBelow(List<RexNode> expressions, List<SortKey> order) {
-        return orderBelow(expressions, order, TableTerms.ofColumns(List.of()));
+        return orderBelow(expressions, order, COLUMNS_ONLY);
     }
 
     private static List<SortKey> orderBelow(List<RexNode> expressions, List<SortKey> order, TableTerms terms) {
-        List<SortKey> below = new ArrayList<>();
+        List<SortKey> below = new ArrayList<>(order.size());
         for (SortKey key : order) {
             Expr value = Rexes.toExpr(expressions.get(key.column()));
             while (terms.term(value) == TableTerms.NONE && value instanceof CastExpr cast && keepsOrder(cast)) {

@@ -6,6 +6,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
@@ -29,6 +30,7 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
@@ -92,7 +94,7 @@ final class ScanPlanner {
 
     ScanPlanner(TableStatistics statistics, RowEstimator estimator, AccessPaths allowedPaths) {
         this.statistics = statistics;
-        this.keys = new KeyRangeEstimator(statistics);
+        this.keys = estimator.keys();
         this.estimator = estimator;
         this.allowedPaths = allowedPaths;
     }
@@ -107,15 +109,24 @@ final class ScanPlanner {
     }
 
     /**
-     * An access path.
+     * An access path. Only the operators of the chosen one are built.
      *
      * @param fullCost the cost of returning all rows
      * @param rowCost the cost of reading one row
      */
-    private record Path(Candidate candidate, double fullCost, double rowCost) {
+    private record Path(
+            double cost, double rows, boolean ordered, double fullCost, double rowCost, Supplier<Plan> operators) {
         /** Returns the cost of the first rows if the limit does not help. */
         double worstCost() {
-            return fullCost + (candidate.ordered() ? 0 : Cost.sort(candidate.rows()));
+            return fullCost + (ordered ? 0 : Cost.sort(rows));
+        }
+
+        double costWithSort(RequiredProperties required) {
+            return ordered ? cost : cost + Cost.sort(rows, required.rows());
+        }
+
+        Candidate build(Request request) {
+            return new Candidate(request.source.applyAsOf(operators.get()), cost, ordered);
         }
     }
 
@@ -134,19 +145,18 @@ final class ScanPlanner {
         /** Returns the required order in terms of the output columns, or null if it involves an expression. */
         @Nullable
         List<SortKey> outputOrder() {
-            List<SortKey> order = required.order().stream()
-                    .map(key -> new SortKey(fields.indexOf(key.column()), key.descending(), key.nullsFirst()))
-                    .toList();
-            return order.stream().allMatch(key -> key.column() >= 0) ? order : null;
+            List<SortKey> order = Lists.map(
+                    required.order(),
+                    key -> new SortKey(fields.indexOf(key.column()), key.descending(), key.nullsFirst()));
+            return Lists.allMatch(order, key -> key.column() >= 0) ? order : null;
         }
 
         /** Returns the scan columns, with UNUSED in place of those that neither the filter nor the parent reads. */
         List<Integer> columnsUsed(List<Expr> filter) {
-            BitSet needed = used.toBitSet();
+            BitSet needed = new BitSet();
             filter.forEach(condition -> Exprs.collectColumns(condition, needed));
-            return fields.stream()
-                    .map(field -> needed.get(field) ? source.column(field) : TableColumns.UNUSED)
-                    .toList();
+            return Lists.map(
+                    fields, field -> used.get(field) || needed.get(field) ? source.column(field) : TableColumns.UNUSED);
         }
     }
 
@@ -167,7 +177,7 @@ final class ScanPlanner {
         Request request = new Request(scan, table, Rexes.toExpr(conjuncts), fields, used, required);
         List<Candidate> paths = new ArrayList<>(List.of(search(request)));
         for (int i = 0; i < conjuncts.size() && paths.get(0).cost() > CHEAP; i++) {
-            if (request.conjuncts.stream().noneMatch(Exprs::isVolatile)) {
+            if (Lists.noneMatch(request.conjuncts, Exprs::isVolatile)) {
                 addUnions(request, i, branches(request.conjuncts.get(i), terms(table)), paths);
             }
         }
@@ -176,79 +186,83 @@ final class ScanPlanner {
 
     /** Returns the cheapest search of one key. */
     private Candidate search(Request request) {
-        List<KeyAccess> searches = new ArrayList<>(statistics.searches(request.table(), request.conjuncts));
-        // Costs tie when the table is empty. The first path is then taken, so list the most selective first.
-        searches.sort(Comparator.comparing((KeyAccess access) -> !access.isUniqueLookup())
-                .thenComparingInt(access -> access.unused().size()));
-        ScanConditions conditions = ScanConditions.of(request.conjuncts, terms(request.source));
+        // Costs tie when the table is empty. The first path is then taken, which is the most selective.
+        List<KeyAccess> searches = statistics.searches(request.table(), request.conjuncts);
         double resultRows = statistics.rows(request.table())
                 * (request.conjuncts.isEmpty()
                         ? 1
-                        : estimator.selectivity(request.scan, Rexes.toRex(Logical.and(request.conjuncts))));
-        List<Path> paths = new ArrayList<>();
+                        : estimator.selectivity(request.scan, request.table(), request.conjuncts));
+        List<Path> paths = new ArrayList<>(searches.size());
         for (KeyAccess access : searches) {
-            addPath(request, conditions, access, resultRows, paths);
+            addPaths(request, access, resultRows, paths);
             if (access.isUniqueLookup() && !paths.isEmpty()) {
-                return paths.get(0).candidate;
+                return paths.get(0).build(request);
             }
         }
         InvertedAccess inverted = statistics.invertedSearch(request.table(), request.conjuncts);
-        if (inverted != null) {
-            addInverted(request, conditions, inverted, resultRows, paths);
+        if (inverted != null && allowedPaths == AccessPaths.ALL) {
+            paths.add(invertedPath(request, inverted, resultRows));
         }
-        if (cheapest(paths, request).candidate.cost() > CHEAP) {
+        if (cheapest(paths, request).cost > CHEAP) {
+            ScanConditions conditions = ScanConditions.of(request.conjuncts, terms(request.source));
             for (KeyAccess access : searches) {
                 KeyAccess skip = access.unused().isEmpty() ? null : conditions.skipScan(access.table(), access.index());
                 if (skip != null && keys.prefixes(skip, skip.listedParts() + 1) <= MAX_SKIPPED_VALUES) {
-                    addPath(request, conditions, skip, resultRows, paths);
+                    addPaths(request, skip, resultRows, paths);
                 }
             }
         }
-        return withFallback(
-                request, cheapest(paths, request), Collections.min(paths, Comparator.comparingDouble(Path::worstCost)));
+        return withFallback(request, cheapest(paths, request), paths);
     }
 
     private static Path cheapest(List<Path> paths, Request request) {
-        return Collections.min(
-                paths,
-                Comparator.comparingDouble(
-                        path -> ProjectFilterPlanner.costWithSort(path.candidate, request.required)));
+        Path best = paths.get(0);
+        for (int i = 1; i < paths.size(); i++) {
+            Path path = paths.get(i);
+            best = path.costWithSort(request.required) < best.costWithSort(request.required) ? path : best;
+        }
+        return best;
     }
 
     /** Bounds the cost of a path that is cheap only if its filter soon finds enough rows for a limit. */
-    private static Candidate withFallback(Request request, Path best, Path safest) {
-        List<SortKey> order = request.outputOrder();
-        if (!(best.candidate.plan() instanceof org.tarndb.planner.exec.scan.TableScan scan)
+    private static Candidate withFallback(Request request, Path best, List<Path> paths) {
+        Candidate chosen = best.build(request);
+        if (!best.ordered
+                || !(chosen.plan() instanceof org.tarndb.planner.exec.scan.TableScan scan)
                 || scan.filter() == null
-                || Exprs.isVolatile(scan.filter().source())
-                || !best.candidate.ordered()
-                || best.fullCost < 2 * Math.max(safest.worstCost(), CHEAP)
-                || order == null) {
-            return best.candidate;
+                || Exprs.isVolatile(scan.filter().source())) {
+            return chosen;
         }
-        Plan other = safest.candidate.ordered() ? safest.candidate.plan() : new Sort(safest.candidate.plan(), order);
-        long maxRejected = Math.round(Math.max(safest.worstCost() / 4, best.candidate.cost()) / best.rowCost);
-        return new Candidate(new AdaptiveScan(scan, maxRejected, other), best.candidate.cost(), true);
+        Path safest = Collections.min(paths, Comparator.comparingDouble(Path::worstCost));
+        List<SortKey> order = request.outputOrder();
+        if (best.fullCost < 2 * Math.max(safest.worstCost(), CHEAP) || order == null) {
+            return chosen;
+        }
+        Plan other = safest.build(request).plan();
+        long maxRejected = Math.round(Math.max(safest.worstCost() / 4, best.cost) / best.rowCost);
+        return new Candidate(
+                new AdaptiveScan(scan, maxRejected, safest.ordered ? other : new Sort(other, order)), best.cost, true);
     }
 
-    private void addPath(
-            Request request, ScanConditions conditions, KeyAccess access, double resultRows, List<Path> paths) {
+    private void addPaths(Request request, KeyAccess access, double resultRows, List<Path> paths) {
         IndexDef index = access.index();
-        ScanOrder order = new OrderMatcher(
-                        access, terms(request.source), conditions.fixedTerms(), request.required.order())
-                .match();
+        if (index != null && allowedPaths == AccessPaths.NO_INDEXES) {
+            return;
+        }
+        ScanOrder order =
+                OrderMatcher.match(access, terms(request.source), request.conjuncts, request.required.order());
         if (order != null && order.reversedParts() > 0 && groupRows(access, order) < MIN_REVERSED_GROUP_ROWS) {
             order = null;
         }
         boolean narrows =
                 index == null || access.isBounded() || !index.coversAllRows() || entryCost(request, access) < 1;
         if (narrows && (order == null || !order.isPlain())) {
-            addPath(request, access, null, resultRows, paths);
+            paths.add(path(request, access, null, resultRows));
         }
         if (order != null
                 && (narrows || request.required.hasOrder())
                 && keys.prefixes(access, order.ignoredParts()) <= MAX_MERGED) {
-            addPath(request, access, order, resultRows, paths);
+            paths.add(path(request, access, order, resultRows));
         }
     }
 
@@ -256,43 +270,40 @@ final class ScanPlanner {
         return statistics.rowsPerValue(access.table(), access.index(), order.reversedParts());
     }
 
-    /** Adds the path for a search. {@code order} is null if the path does not provide the required order. */
-    private void addPath(
-            Request request, KeyAccess access, @Nullable ScanOrder order, double resultRows, List<Path> paths) {
+    /** Returns the path for a search. {@code order} is null if the path does not provide the required order. */
+    private Path path(Request request, KeyAccess access, @Nullable ScanOrder order, double resultRows) {
         IndexDef index = access.index();
         double scanned = keys.rows(access);
         double result = Math.min(resultRows, scanned);
-        Expr filter = access.residual().isEmpty()
-                ? null
-                : Exprs.remapColumns(Logical.and(access.residual()), request.fields::indexOf);
+
         // The value of a subquery is unknown, and an index loses much less by a wrong guess than a table scan does.
-        boolean usesSubquery = access.bounds().stream()
-                .flatMap(Sargable::values)
-                .anyMatch(value -> Exprs.contains(value, Subquery.class::isInstance));
+        boolean usesSubquery = Lists.anyMatch(
+                access.bounds(),
+                bound -> bound.anyValue(value -> Exprs.contains(value, node -> node instanceof Subquery)));
         double read = usesSubquery ? Math.min(scanned, SUBQUERY_FRACTION * statistics.rows(request.table())) : scanned;
         if (order != null && request.required.rows() < result) {
             double risk = access.unused().isEmpty() ? 0 : FILTER_RISK;
             read = Math.min(read, request.required.rows() * (scanned / result + risk));
         }
         ScanOrder direction = order == null ? ScanOrder.FORWARD : order;
-        List<Integer> used = request.columnsUsed(access.residual());
-        boolean fetches = index != null && !covers(request.table(), index, used);
-        Plan plan = index == null || fetches
-                ? access.plan(columnsToRead(request, access.residual()), direction, filter, result)
-                : access.scan(true, used, direction, filter, result);
+        boolean fetches = index != null && !covers(request.table(), index, request.columnsUsed(access.residual()));
         double random = Cost.randomAccess(statistics.rows(request.table()));
         double perRow = (access.isBounded() ? 1 : entryCost(request, access))
                 + (fetches ? Cost.FETCH * random : 0)
-                + (filter == null ? 0 : Cost.EVALUATE + matchCost(request, access.residual()))
+                + (access.residual().isEmpty() ? 0 : Cost.EVALUATE + matchCost(request, access.residual()))
                 + (direction.merges() ? Cost.HASH_PROBE : 0)
                 + (direction.reversedParts() > 0 ? SKIP_COST / 2 * random / groupRows(access, direction) : 0);
         double seek = access.isSkipScan() ? SKIP_COST : Cost.SEEK;
         double startup = keys.seeks(access) * seek * random;
         double cost = startup + (index == null && access.isUniqueLookup() ? 0 : read * perRow);
-        if (allowedPaths.allows(plan)) {
-            Candidate candidate = new Candidate(request.source.applyAsOf(plan), cost, order != null);
-            paths.add(new Path(candidate, startup + scanned * perRow, perRow));
-        }
+        return new Path(cost, result, order != null, startup + scanned * perRow, perRow, () -> {
+            Expr filter = access.residual().isEmpty()
+                    ? null
+                    : Exprs.remapColumns(Logical.and(access.residual()), request.fields::indexOf);
+            return index == null || fetches
+                    ? access.plan(columnsToRead(request, access.residual()), direction, filter, result)
+                    : access.scan(true, request.columnsUsed(access.residual()), direction, filter, result);
+        });
     }
 
     /** Returns the cost for each row of the conditions that an inverted index could answer instead. */
@@ -301,16 +312,31 @@ final class ScanPlanner {
         return inverted == null || Collections.disjoint(filter, inverted.used()) ? 0 : Cost.MATCH;
     }
 
-    private void addInverted(
-            Request request, ScanConditions conditions, InvertedAccess access, double resultRows, List<Path> paths) {
+    private Path invertedPath(Request request, InvertedAccess access, double resultRows) {
         TableDef table = request.table();
         TableTerms terms = terms(request.source);
         KeyAccess allRows = ScanConditions.of(List.of(), terms).access(table, null);
-        ScanOrder order = new OrderMatcher(allRows, terms, conditions.fixedTerms(), request.required.order()).match();
+        ScanOrder order = OrderMatcher.match(allRows, terms, request.conjuncts, request.required.order());
         boolean ordered = order != null && order.isPlain();
         double found = statistics.rows(table, access);
         double result = Math.min(resultRows, found);
         double read = ordered && request.required.rows() < result ? request.required.rows() * found / result : found;
+        double random = Cost.randomAccess(statistics.rows(table));
+        // The rows are fetched in key order, so they are closer together the more there are.
+        double fetch = Cost.FETCH * Math.min(random, Math.max(1, statistics.rows(table) / Math.max(1, found) / 4));
+        double perRow = 1 + fetch + Cost.MATCH / 2;
+        double startup = access.condition().terms().count() * Cost.SEEK * random;
+        boolean descending = ordered && order != null && order.descending();
+        return new Path(
+                startup + read * perRow,
+                result,
+                ordered,
+                startup + found * perRow,
+                perRow,
+                () -> invertedScan(request, access, descending, result));
+    }
+
+    private Plan invertedScan(Request request, InvertedAccess access, boolean descending, double rows) {
         BitSet needed = request.used.toBitSet();
         access.unused().forEach(condition -> Exprs.collectColumns(condition, needed));
         List<Integer> columns = columnsToRead(request, request.conjuncts);
@@ -319,22 +345,13 @@ final class ScanPlanner {
                         ? columns.get(i)
                         : TableColumns.presenceOf(columns.get(i)))
                 .toList();
-        Plan plan = new InvertedScan(
-                table,
+        return new InvertedScan(
+                request.table(),
                 access.condition(),
-                ordered && order != null && order.descending(),
+                descending,
                 new InvertedScan.Rows(columns, filter(request, request.conjuncts)),
                 new InvertedScan.Rows(exactColumns, filter(request, access.unused())),
-                result);
-        double random = Cost.randomAccess(statistics.rows(table));
-        // The rows are fetched in key order, so they are closer together the more there are.
-        double fetch = Cost.FETCH * Math.min(random, Math.max(1, statistics.rows(table) / Math.max(1, found) / 4));
-        double perRow = 1 + fetch + Cost.MATCH / 2;
-        double startup = access.condition().terms().count() * Cost.SEEK * random;
-        if (allowedPaths.allows(plan)) {
-            Candidate candidate = new Candidate(request.source.applyAsOf(plan), startup + read * perRow, ordered);
-            paths.add(new Path(candidate, startup + found * perRow, perRow));
-        }
+                rows);
     }
 
     private static @Nullable CompiledExpr filter(Request request, List<Expr> conjuncts) {
@@ -350,12 +367,10 @@ final class ScanPlanner {
     @Nullable
     Candidate firstOfEachGroup(Plan plan, List<Integer> groupColumns) {
         if (plan instanceof Project project) {
-            List<Expr> outputs =
-                    project.expressions().stream().map(CompiledExpr::source).toList();
-            List<Integer> columns = groupColumns.stream()
-                    .map(column -> outputs.get(column) instanceof ColumnRef source ? source.index() : -1)
-                    .toList();
-            Candidate input = columns.contains(-1) || outputs.stream().anyMatch(Exprs::isVolatile)
+            List<Expr> outputs = Lists.map(project.expressions(), CompiledExpr::source);
+            List<Integer> columns = Lists.map(
+                    groupColumns, column -> outputs.get(column) instanceof ColumnRef source ? source.index() : -1);
+            Candidate input = columns.contains(-1) || Lists.anyMatch(outputs, Exprs::isVolatile)
                     ? null
                     : firstOfEachGroup(project.input(), columns);
             return input == null
@@ -370,9 +385,7 @@ final class ScanPlanner {
         IndexDef index = scan.index();
         List<Integer> key = index == null
                 ? scan.table().primaryKey()
-                : index.columns().stream()
-                        .map(column -> column.isExpression() ? TableColumns.UNUSED : column.ordinal())
-                        .toList();
+                : Lists.map(index.columns(), column -> column.isExpression() ? TableColumns.UNUSED : column.ordinal());
         int parts = 0;
         for (int column : groupColumns) {
             int part = key.indexOf(scan.columns().get(column));
@@ -398,12 +411,15 @@ final class ScanPlanner {
 
     /** Returns the columns for a scan of rows, without the large values that are unused or only tested for NULL. */
     private List<Integer> columnsToRead(Request request, List<Expr> filter) {
-        BitSet needed = request.used.toBitSet();
+        BitSet needed = new BitSet();
         filter.forEach(condition -> collectValues(condition, needed));
-        List<Integer> columns = new ArrayList<>();
+        List<Integer> columns = new ArrayList<>(request.fields.size());
         for (int field : request.fields) {
             int column = request.source.column(field);
-            boolean skips = column >= 0 && !needed.get(field) && hasLargeValues(request.table(), column);
+            boolean skips = column >= 0
+                    && !request.used.get(field)
+                    && !needed.get(field)
+                    && hasLargeValues(request.table(), column);
             columns.add(skips ? TableColumns.presenceOf(column) : column);
         }
         return columns;
@@ -424,8 +440,8 @@ final class ScanPlanner {
 
     /** Returns whether an index covers all of the columns. */
     private static boolean covers(TableDef table, IndexDef index, List<Integer> columns) {
-        return columns.stream()
-                .allMatch(column -> column == TableColumns.UNUSED || EntryColumns.covers(table, index, column));
+        return Lists.allMatch(
+                columns, column -> column == TableColumns.UNUSED || EntryColumns.covers(table, index, column));
     }
 
     /** Returns the operands of an OR, combining neighbors that one search can cover. */
@@ -441,7 +457,7 @@ final class ScanPlanner {
             groups.get(groups.size() - 1).add(operand);
             previous = term;
         }
-        return groups.stream().map(Logical::or).toList();
+        return Lists.map(groups, Logical::or);
     }
 
     /**
@@ -464,9 +480,9 @@ final class ScanPlanner {
             conjuncts.addAll(position, Exprs.conjuncts(branches.get(i)));
             conjuncts.addAll(
                     position,
-                    branches.subList(0, i).stream()
-                            .map(earlier -> Call.of(Intrinsic.IS_NOT_TRUE, SqlType.BOOLEAN, earlier))
-                            .toList());
+                    Lists.map(
+                            branches.subList(0, i),
+                            earlier -> Call.of(Intrinsic.IS_NOT_TRUE, SqlType.BOOLEAN, earlier)));
             Function<RequiredProperties, Candidate> branch = properties -> search(new Request(
                     request.scan,
                     request.source,
@@ -480,8 +496,7 @@ final class ScanPlanner {
             }
             cost += unordered.get(i).cost();
         }
-        paths.add(new Candidate(
-                new UnionAll(unordered.stream().map(Candidate::plan).toList()), cost, !required.hasOrder()));
+        paths.add(new Candidate(new UnionAll(Lists.map(unordered, Candidate::plan)), cost, !required.hasOrder()));
         if (mayMerge && order != null) {
             paths.add(SortPlanner.merge(ordered, required.withOrder(order)));
         }

@@ -26,6 +26,7 @@ import org.tarndb.planner.exec.window.Window;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -46,12 +47,12 @@ final class SortPlanner {
     }
 
     Candidate plan(Sort sort, RequiredProperties required) {
-        List<SortKey> keys = sort.getCollation().getFieldCollations().stream()
-                .map(key -> new SortKey(
+        List<SortKey> keys = Lists.map(
+                sort.getCollation().getFieldCollations(),
+                key -> new SortKey(
                         key.getFieldIndex(),
                         key.getDirection().isDescending(),
-                        key.nullDirection == RelFieldCollation.NullDirection.FIRST))
-                .toList();
+                        key.nullDirection == RelFieldCollation.NullDirection.FIRST));
         double offset = sort.offset == null ? 0 : planner.estimator().count(sort.offset);
         double fetch = sort.fetch == null
                 ? Double.POSITIVE_INFINITY
@@ -99,7 +100,7 @@ final class SortPlanner {
             return sort.apply(input, keys);
         }
         List<Expr> outputs = input instanceof Project project
-                ? project.expressions().stream().map(CompiledExpr::source).toList()
+                ? Lists.map(project.expressions(), CompiledExpr::source)
                 : Exprs.columns(scan.outputTypes(), 0);
         BitSet needed = new BitSet();
         keys.forEach(key -> Exprs.collectColumns(outputs.get(key.column()), needed));
@@ -113,7 +114,7 @@ final class SortPlanner {
                 fetched.put(i, columns.set(i, TableColumns.ROW));
             }
         }
-        if (fetched.isEmpty() || outputs.stream().anyMatch(Exprs::isVolatile)) {
+        if (fetched.isEmpty() || Lists.anyMatch(outputs, Exprs::isVolatile)) {
             return sort.apply(input, keys);
         }
         TableScan rows = scan.withColumns(columns);
@@ -149,8 +150,7 @@ final class SortPlanner {
         int longest = required.rows() < whole.rows() ? Math.min(required.order().size() - 1, MAX_PRESORTED) : 0;
         for (int count = longest; count > 0 && best.presorted == 0; count--) {
             List<SortKey> prefix = required.order().subList(0, count);
-            double groups = planner.estimator()
-                    .groups(rel, prefix.stream().map(SortKey::column).toList());
+            double groups = planner.estimator().groups(rel, Lists.map(prefix, SortKey::column));
             double rows = Math.min(whole.rows(), required.rows() + whole.rows() / groups);
             Sorted partial = new Sorted(planner.plan(rel, new RequiredProperties(prefix, rows)), count, rows);
             if (partial.source.ordered() && partial.cost(required.rows()) < best.cost(required.rows())) {
@@ -178,7 +178,7 @@ final class SortPlanner {
                 .takeWhile(key -> window.partition().contains(key.column()))
                 .toList());
         for (int column : window.partition()) {
-            if (keys.stream().noneMatch(key -> key.column() == column)) {
+            if (Lists.noneMatch(keys, key -> key.column() == column)) {
                 keys.add(new SortKey(column, false, false));
             }
         }

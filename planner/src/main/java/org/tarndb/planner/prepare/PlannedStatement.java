@@ -130,7 +130,9 @@ public record PlannedStatement(
             if (table != null) {
                 sizes.add(new TableSize(table, view.estimateRows(table)));
             }
-            node.inputs().forEach(input -> collectAssumptions(input, view));
+            for (Plan input : node.inputs()) {
+                collectAssumptions(input, view);
+            }
         }
     }
 

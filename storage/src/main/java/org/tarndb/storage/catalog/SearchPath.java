@@ -69,10 +69,12 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
         if (temporarySchema != null && !schemas.contains(TEMPORARY_ALIAS)) {
             order.add(temporarySchema);
         }
-        schemas.stream()
-                .map(this::expand)
-                .filter(schema -> isUsable(schema, catalog))
-                .forEach(order::add);
+        for (String listed : schemas) {
+            String schema = expand(listed);
+            if (isUsable(schema, catalog)) {
+                order.add(schema);
+            }
+        }
         return order;
     }
 

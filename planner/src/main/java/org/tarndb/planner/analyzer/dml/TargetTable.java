@@ -46,6 +46,7 @@ import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.PartAssignment;
 import org.tarndb.planner.expr.RowField;
@@ -63,6 +64,11 @@ public final class TargetTable {
     private final BindContext context;
     private final Map<Integer, ColumnValue> defaults = new HashMap<>();
     private final Map<Integer, DomainConversion> conversions = new HashMap<>();
+
+    /** The last column list that was resolved, which all rows of an INSERT share. */
+    private @Nullable List<ColumnTarget> resolvedNames;
+
+    private List<Integer> resolvedOrdinals = List.of();
 
     public TargetTable(TableDef table, BindContext context) {
         this(WriteTarget.of(table), context);
@@ -129,6 +135,9 @@ public final class TargetTable {
 
     /** Resolves the column list of INSERT, in which only a column with several assigned parts may repeat. */
     List<Integer> ordinalsOf(List<ColumnTarget> names) {
+        if (names == resolvedNames) {
+            return resolvedOrdinals;
+        }
         List<Integer> ordinals = new ArrayList<>();
         Map<Integer, ColumnTarget> seen = new HashMap<>();
         for (ColumnTarget listed : names) {
@@ -140,9 +149,11 @@ public final class TargetTable {
                 throw errorAt(name, ErrorCode.DUPLICATE_COLUMN, "column \"" + name + "\" specified more than once");
             }
         }
-        return names.isEmpty()
+        resolvedNames = names;
+        resolvedOrdinals = names.isEmpty()
                 ? IntStream.range(0, target.columns().size()).boxed().toList()
                 : ordinals;
+        return resolvedOrdinals;
     }
 
     /** Returns the ordinal of an assigned column in the relation that the statement names. */
@@ -219,7 +230,7 @@ public final class TargetTable {
         Supplier<List<ColumnValue>> binding =
                 () -> bindInsert(names, overriding, width, values, binder, placement, node);
         // A subscript sees the parameter types of the earlier columns.
-        return names.stream().allMatch(name -> name.steps().isEmpty())
+        return Lists.allMatch(names, name -> name.steps().isEmpty())
                 ? context.parameters().inRow(binding)
                 : binding.get();
     }

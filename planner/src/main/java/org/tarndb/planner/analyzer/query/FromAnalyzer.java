@@ -92,12 +92,14 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
 
     /** Analyzes a FROM list. An empty list has one row without columns. */
     FromItem analyze(List<TableReference> items) {
-        return items.stream()
-                .reduce((left, right) ->
-                        new Join(Join.Type.CROSS, false, left, right, null, List.of(), right.position()))
-                .map(this::analyze)
-                .orElseGet(() ->
-                        new FromItem(environment.compilation().values(List.of(List.of())), new RowScope(), false));
+        if (items.isEmpty()) {
+            return new FromItem(environment.compilation().values(List.of(List.of())), new RowScope(), false);
+        }
+        TableReference joined = items.get(0);
+        for (TableReference right : items.subList(1, items.size())) {
+            joined = new Join(Join.Type.CROSS, false, joined, right, null, List.of(), right.position());
+        }
+        return analyze(joined);
     }
 
     private FromItem analyze(TableReference item) {
@@ -168,9 +170,10 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                     null,
                     environment);
         }
-        SchemaObject relation = names.requireRelation(node.name());
+        SchemaObject object = names.catalog().object(name);
+        SchemaObject relation = object != null && object.kind().hasRows() ? object : names.requireRelation(node.name());
         PrivilegeCollector privileges = environment.context().privileges();
-        privileges.add(Objects.requireNonNull(names.find(node.name())), Privilege.SELECT);
+        privileges.add(Objects.requireNonNull(object), Privilege.SELECT);
         if (relation instanceof TableDef table && !table.isPopulated()) {
             locks.reject(label, ErrorCode.WRONG_OBJECT_TYPE, table.describe());
             RelNode scan = OperatorRel.leaf(compilation.cluster(), new UnpopulatedScan(table), List.of());
@@ -191,7 +194,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         if (version != null) {
             throw StatementErrors.unsupported("AS OF on a view", node);
         }
-        if (names.find(node.name()) instanceof SequenceDef sequence) {
+        if (object instanceof SequenceDef sequence) {
             locks.reject(label, ErrorCode.WRONG_OBJECT_TYPE, sequence.describe());
         }
         LockClauses inner = locks.forView(label, (ViewDef) relation, environment.context());
@@ -201,7 +204,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                 alias,
                 node.alias() == null ? name.schema() : null,
                 node,
-                () -> names.find(node.name()) instanceof ViewDef ? relation.rowType() : null,
+                () -> object instanceof ViewDef ? relation.rowType() : null,
                 null,
                 environment);
         return withLocks(item, query, inner);

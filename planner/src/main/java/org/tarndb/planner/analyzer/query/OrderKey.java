@@ -5,6 +5,7 @@ import java.util.function.ToIntFunction;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 
 /** A bound item of an ORDER BY clause. */
 record OrderKey(Expr expr, boolean descending, boolean nullsFirst) {
@@ -19,12 +20,10 @@ record OrderKey(Expr expr, boolean descending, boolean nullsFirst) {
     }
 
     static List<Expr> exprs(List<OrderKey> keys) {
-        return keys.stream().map(OrderKey::expr).toList();
+        return Lists.map(keys, OrderKey::expr);
     }
 
     static List<SortKey> toSortKeys(List<OrderKey> keys, ToIntFunction<Expr> columns) {
-        return keys.stream()
-                .map(key -> new SortKey(columns.applyAsInt(key.expr), key.descending, key.nullsFirst))
-                .toList();
+        return Lists.map(keys, key -> new SortKey(columns.applyAsInt(key.expr), key.descending, key.nullsFirst));
     }
 }

@@ -36,6 +36,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.Unprintable;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -137,11 +138,10 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
     @Override
     public AnalyzedQuery visitValues(Values node) {
         List<List<Expr>> rows = new ArrayList<>();
-        List<RowConstructor> expanded = node.rows().stream()
-                .map(environment.binder(new RowScope(), "VALUES")::expandStars)
-                .toList();
+        ExpressionBinder binder = environment.binder(new RowScope(), "VALUES");
+        List<RowConstructor> expanded = Lists.map(node.rows(), binder::expandStars);
         for (RowConstructor row : expanded) {
-            rows.add(bindRow(row));
+            rows.add(bindRow(row, binder));
             if (row.values().size() != rows.get(0).size()) {
                 throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
             }
@@ -169,9 +169,8 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         return new AnalyzedQuery(input, outputs, null, new JoinTree());
     }
 
-    private List<Expr> bindRow(RowConstructor row) {
-        ExpressionBinder binder = environment.binder(new RowScope(), "VALUES");
-        List<Expr> values = new ArrayList<>();
+    private List<Expr> bindRow(RowConstructor row, ExpressionBinder binder) {
+        List<Expr> values = new ArrayList<>(row.values().size());
         for (Expression value : row.values()) {
             ColumnDef target = values.size() < targets.size() ? targets.get(values.size()) : null;
             values.add(

@@ -13,6 +13,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 
 /**
  * The non-scalar calls of one SELECT. In bound expressions, each call appears as a virtual column that follows the
@@ -72,9 +73,7 @@ final class QueryCalls {
     }
 
     List<BoundCall> ofKind(CallKind... kinds) {
-        return calls.stream()
-                .filter(call -> List.of(kinds).contains(call.kind()))
-                .toList();
+        return Lists.filter(calls, call -> List.of(kinds).contains(call.kind()));
     }
 
     /** Returns the call behind a virtual column, or null for any other expression. */

@@ -1,6 +1,7 @@
 package org.tarndb.planner.analyzer.query;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
@@ -77,7 +78,7 @@ public final class QueryCompilation implements QueryPlanner {
     private final RelOptCluster cluster = Rels.newCluster();
     private final Subqueries subqueries = new Subqueries(this);
     private final List<ReadView> asOfViews = new ArrayList<>();
-    private final Map<RelNode, CommonTableDefinition> commonTableScans = new IdentityHashMap<>();
+    private final Map<RelNode, CommonTableDefinition> commonTableScans = new HashMap<>();
     private final Map<TableDef, TableTerms> terms = new IdentityHashMap<>(2);
     private final Set<SubPlan> subPlans = new LinkedHashSet<>();
     private Environment environment = Environment.root(this);
@@ -192,10 +193,11 @@ public final class QueryCompilation implements QueryPlanner {
     RelNode scan(Table table) {
         // Calcite identifies a table by name, but two references may read different versions.
         List<String> name = List.of("table" + countRelation());
-        return LogicalTableScan.create(
+        return new LogicalTableScan(
                 cluster,
-                RelOptTableImpl.create(null, table.getRowType(TypeMapping.FACTORY), name, table, type -> null),
-                List.of());
+                cluster.traitSet(),
+                List.of(),
+                RelOptTableImpl.create(null, table.getRowType(TypeMapping.FACTORY), name, table, type -> null));
     }
 
     /**

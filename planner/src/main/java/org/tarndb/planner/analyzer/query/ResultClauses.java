@@ -4,11 +4,10 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -31,6 +30,7 @@ import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.type.SqlType;
@@ -61,10 +61,8 @@ final class ResultClauses {
         this.outputs = outputs;
         this.locking = locking;
         clauses.orderBy().forEach(item -> addOrder(OrderKey.of(outputs.sortKey(item.expression(), "ORDER BY"), item)));
-        this.distinctOn = select.distinctOn().stream()
-                .map(node -> outputs.sortKey(node, "DISTINCT ON"))
-                .distinct()
-                .collect(Collectors.toCollection(ArrayList::new));
+        this.distinctOn = new ArrayList<>(
+                new LinkedHashSet<Expr>(Lists.map(select.distinctOn(), node -> outputs.sortKey(node, "DISTINCT ON"))));
         distinctOn.forEach(key -> addOrder(new OrderKey(key, false, false)));
         if (!distinctOn.containsAll(OrderKey.exprs(order.subList(0, distinctOn.size())))) {
             throw errorAt(
@@ -92,8 +90,9 @@ final class ResultClauses {
 
     /** Returns the select items and the sort keys. */
     List<Expr> expressions() {
-        return Stream.concat(OutputColumn.exprs(outputs.columns()).stream(), OrderKey.exprs(order).stream())
-                .toList();
+        List<Expr> all = new ArrayList<>(OutputColumn.exprs(outputs.columns()));
+        all.addAll(OrderKey.exprs(order));
+        return all;
     }
 
     /** Expands set-returning calls. If ORDER BY does not need them, PostgreSQL does so after DISTINCT ON. */
@@ -123,8 +122,7 @@ final class ResultClauses {
             return new AnalyzedQuery(pipeline.rel(), columns);
         }
         Projection input = new Projection();
-        Set<Expr> unclaimedKeys =
-                order.stream().map(key -> pipeline.resolve(key.expr())).collect(Collectors.toCollection(HashSet::new));
+        Set<Expr> unclaimedKeys = new HashSet<>(Lists.map(order, key -> pipeline.resolve(key.expr())));
         columns.replaceAll(
                 column -> column.withExpr(project(column.expr(), unclaimedKeys.remove(column.expr()), input)));
         List<SortKey> keys = OrderKey.toSortKeys(order, key -> input.add(pipeline.resolve(key)));

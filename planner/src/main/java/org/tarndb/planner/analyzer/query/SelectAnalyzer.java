@@ -29,6 +29,7 @@ import org.tarndb.planner.analyzer.query.AnalyzedQuery.Source;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.FunctionDefinition;
@@ -100,8 +101,7 @@ final class SelectAnalyzer {
         needed.addAll(List.of(having, qualify));
         calls.ofKind(CallKind.WINDOW).forEach(call -> needed.addAll(call.inputs()));
         Set<BoundCall> callsInKeys = calls.usedBy(grouping == null ? List.of() : grouping.keys());
-        calls.ofKind(CallKind.SET_RETURNING).stream()
-                .filter(call -> !callsInKeys.contains(call))
+        Lists.filter(calls.ofKind(CallKind.SET_RETURNING), call -> !callsInKeys.contains(call))
                 .forEach(call -> needed.addAll(call.inputs()));
         if (grouping != null) {
             aggregate(grouping, needed);

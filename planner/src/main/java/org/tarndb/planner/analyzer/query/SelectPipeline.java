@@ -25,6 +25,7 @@ import org.tarndb.planner.exec.window.WindowCall;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.ResolvedCall;
@@ -54,6 +55,9 @@ final class SelectPipeline {
 
     /** Rewrites a bound expression to read the current relation. */
     Expr resolve(Expr expr) {
+        if (computed.isEmpty()) {
+            return expr;
+        }
         Expr column = computed.get(expr);
         return column != null ? column : Exprs.mapChildren(expr, this::resolve);
     }
@@ -91,9 +95,8 @@ final class SelectPipeline {
                 .map(this::evaluateOnce)
                 .toList());
         List<BoundCall> bound = calls.ofKind(CallKind.AGGREGATE, CallKind.GROUPING);
-        List<AggregateCall> aggregates = bound.stream()
-                .map(call -> call.mapInputs(this::resolve, this::evaluateOnce).toAggregate(input::add))
-                .toList();
+        List<AggregateCall> aggregates = Lists.map(
+                bound, call -> call.mapInputs(this::resolve, this::evaluateOnce).toAggregate(input::add));
         rel = environment.subqueries().project(rel, input.expressions());
         boolean plain = grouping.sets().size() == 1;
         rel = plain
@@ -222,6 +225,9 @@ final class SelectPipeline {
 
     /** Returns the set-returning calls in some expressions that have not been expanded. */
     Set<BoundCall> pendingSets(List<Expr> exprs) {
+        if (calls.ofKind(CallKind.SET_RETURNING).isEmpty()) {
+            return Set.of();
+        }
         Set<BoundCall> pending = new LinkedHashSet<>();
         for (Expr expr : exprs) {
             if (!computed.containsKey(expr)) {

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
@@ -48,6 +47,7 @@ import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
@@ -76,7 +76,7 @@ final class Subqueries {
     private static final int MAX_BRANCHES = 4;
 
     private final QueryCompilation compilation;
-    private final Map<Subquery.Body, Definition> definitions = new IdentityHashMap<>();
+    private final Map<Subquery.Body, Definition> definitions = new IdentityHashMap<>(2);
     private final Map<Occurrence, Expr> expressions = new HashMap<>();
 
     /**
@@ -130,6 +130,9 @@ final class Subqueries {
 
     /** Plans the subqueries that remain in a tree. */
     void planAll(RelNode rel) {
+        if (definitions.isEmpty()) {
+            return;
+        }
         Rels.expressions(rel).forEach(this::planAll);
         rel.getInputs().forEach(this::planAll);
     }
@@ -151,11 +154,15 @@ final class Subqueries {
         Expr simplified = occurIn(condition) && !Exprs.isVolatile(condition)
                 ? new ConstantConditions(compilation.sources().guards()).condition(condition)
                 : condition;
-        Map<Boolean, List<Expr>> conjunctsByCost = Exprs.conjuncts(simplified).stream()
-                .flatMap(conjunct -> Exprs.factor(conjunct).stream())
-                .collect(Collectors.partitioningBy(conjunct -> occurIn(conjunct) || Exprs.isVolatile(conjunct)));
-        RelNode rel = Rels.filter(input, Logical.and(conjunctsByCost.getOrDefault(false, List.of())));
-        for (Expr conjunct : conjunctsByCost.getOrDefault(true, List.of())) {
+        List<Expr> cheap = new ArrayList<>();
+        List<Expr> others = new ArrayList<>();
+        for (Expr written : Exprs.conjuncts(simplified)) {
+            for (Expr conjunct : Exprs.factor(written)) {
+                (occurIn(conjunct) || Exprs.isVolatile(conjunct) ? others : cheap).add(conjunct);
+            }
+        }
+        RelNode rel = Rels.filter(input, Logical.and(cheap));
+        for (Expr conjunct : others) {
             compilation.countRelation();
             RelNode join = decidesLocks(input, conjunct) ? gate(rel, conjunct) : semiJoin(rel, conjunct);
             if (join == null && !Exprs.contains(simplified, CorrelationRef.class::isInstance)) {
@@ -190,7 +197,7 @@ final class Subqueries {
 
     RelNode project(RelNode input, List<Expr> exprs) {
         AggregateJoiner joiner = new AggregateJoiner(input);
-        List<Expr> remaining = exprs.stream().map(joiner::replace).toList();
+        List<Expr> remaining = Lists.map(exprs, joiner::replace);
         return Rels.project(joiner.rel, remaining);
     }
 

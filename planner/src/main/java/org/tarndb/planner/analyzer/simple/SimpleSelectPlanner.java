@@ -32,11 +32,11 @@ import org.tarndb.planner.exec.scan.ValuesScan;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
-import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -182,7 +182,7 @@ public final class SimpleSelectPlanner {
         if (access == null || mayProtectBounds(access)) {
             return null;
         }
-        List<Expr> values = outputs.get().stream().map(scanned::defer).toList();
+        List<Expr> values = Lists.map(outputs.get(), scanned::defer);
         LockRows.Locks locked = locks.resolve(row, context, scanned);
         Expr cursor = context.cursorOf((NamedTable) select.from().get(0));
         Plan plan = cursor == null ? scan(table, access) : CursorLookup.of(table, cursor, scannedColumns(table));
@@ -211,10 +211,10 @@ public final class SimpleSelectPlanner {
      * ?}.
      */
     private static boolean mayProtectBounds(KeyAccess access) {
-        return !access.residual().stream().allMatch(Exprs::usesColumns)
-                && !access.bounds().stream()
-                        .flatMap(Sargable::values)
-                        .allMatch(value -> value instanceof Literal || value instanceof ParameterRef);
+        return !Lists.allMatch(access.residual(), Exprs::usesColumns)
+                && Lists.anyMatch(
+                        access.bounds(),
+                        bound -> bound.anyValue(value -> !(value instanceof Literal || value instanceof ParameterRef)));
     }
 
     private Plan scan(TableDef table, KeyAccess access) {
@@ -227,9 +227,7 @@ public final class SimpleSelectPlanner {
     }
 
     private List<Integer> scannedColumns(TableDef table) {
-        return scanned.expressions().stream()
-                .map(column -> TableColumns.ofField(table, ((ColumnRef) column).index()))
-                .toList();
+        return Lists.map(scanned.expressions(), column -> TableColumns.ofField(table, ((ColumnRef) column).index()));
     }
 
     /** Abandons the fast path when the binder meets a subquery or a function that is not scalar. */

@@ -1,6 +1,7 @@
 package org.tarndb.planner.exec.join;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.storage.type.SqlType;
@@ -37,6 +38,6 @@ public enum JoinKind {
     static List<SqlType> concatTypes(Plan left, Plan right) {
         List<SqlType> types = new ArrayList<>(left.outputTypes());
         types.addAll(right.outputTypes());
-        return List.copyOf(types);
+        return Collections.unmodifiableList(types);
     }
 }

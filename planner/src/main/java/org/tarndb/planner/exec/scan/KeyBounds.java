@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
@@ -100,7 +101,7 @@ public record KeyBounds(
     }
 
     public KeyBounds {
-        points = points.stream().map(List::copyOf).toList();
+        points = Lists.map(points, List::copyOf);
         intervals = List.copyOf(intervals);
     }
 
@@ -114,8 +115,7 @@ public record KeyBounds(
 
     /** Returns bounds that fix each leading key part to a single value. */
     public static KeyBounds equalTo(List<? extends Expr> values) {
-        return new KeyBounds(
-                values.stream().map(value -> List.of(Point.of(value))).toList(), List.of());
+        return new KeyBounds(Lists.map(values, value -> List.of(Point.of(value))), List.of());
     }
 
     /** Returns whether searching a key part for a value of the specified type is equivalent to the SQL comparison. */

@@ -11,6 +11,7 @@ import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.NormalForm;
@@ -50,7 +51,7 @@ public final class ImplicationProver {
     /** Returns whether every conclusion is provably TRUE whenever all conditions are TRUE. */
     public boolean implies(List<Expr> conditions, List<Expr> conclusions) {
         List<Fact> facts = facts(conditions);
-        return conclusions.stream().allMatch(conclusion -> follows(facts, conclusion, MAX_SPLITS));
+        return Lists.allMatch(conclusions, conclusion -> follows(facts, conclusion, MAX_SPLITS));
     }
 
     private List<Fact> facts(List<Expr> conditions) {
@@ -65,24 +66,23 @@ public final class ImplicationProver {
 
     private boolean follows(List<Fact> facts, Expr conclusion, int splits) {
         Expr expr = NormalForm.of(conclusion);
-        if (Literal.TRUE.equals(expr) || facts.stream().anyMatch(fact -> fact.expr.equals(expr))) {
+        if (Literal.TRUE.equals(expr) || Lists.anyMatch(facts, fact -> fact.expr.equals(expr))) {
             return true;
         }
         if (is(conclusion, Logical.Kind.AND)) {
-            return Exprs.children(conclusion).stream().allMatch(operand -> follows(facts, operand, splits));
+            return Lists.allMatch(Exprs.children(conclusion), operand -> follows(facts, operand, splits));
         }
         if (expr instanceof Call call
                 && call.function() == Intrinsic.IS_NOT_NULL
-                && facts.stream()
-                        .anyMatch(
-                                fact -> rejectsNull(fact.expr, call.arguments().get(0)::equals))) {
+                && Lists.anyMatch(
+                        facts, fact -> rejectsNull(fact.expr, call.arguments().get(0)::equals))) {
             return true;
         }
         if (followsFromRanges(facts, conclusion)) {
             return true;
         }
         if (is(conclusion, Logical.Kind.OR)
-                && Exprs.children(conclusion).stream().anyMatch(operand -> follows(facts, operand, splits))) {
+                && Lists.anyMatch(Exprs.children(conclusion), operand -> follows(facts, operand, splits))) {
             return true;
         }
         return splits > 0 && followsInEachCase(facts, conclusion, splits - 1);
@@ -99,7 +99,7 @@ public final class ImplicationProver {
             }
             List<Fact> others = new ArrayList<>(facts);
             others.remove(fact);
-            boolean proven = Exprs.children(fact.expr).stream().allMatch(disjunct -> {
+            boolean proven = Lists.allMatch(Exprs.children(fact.expr), disjunct -> {
                 List<Fact> inThisCase = new ArrayList<>(others);
                 inThisCase.addAll(facts(List.of(disjunct)));
                 return follows(inThisCase, conclusion, splits);
@@ -121,13 +121,13 @@ public final class ImplicationProver {
         }
         if (expr instanceof Logical logical) {
             return logical.kind() == Logical.Kind.AND
-                    ? logical.operands().stream().anyMatch(child -> rejectsNull(child, isNull))
-                    : logical.operands().stream().allMatch(child -> rejectsNull(child, isNull));
+                    ? Lists.anyMatch(logical.operands(), child -> rejectsNull(child, isNull))
+                    : Lists.allMatch(logical.operands(), child -> rejectsNull(child, isNull));
         }
         if (expr instanceof Call call && call.function() instanceof Intrinsic operator) {
             Expr first = call.arguments().get(0);
             if (operator == Intrinsic.NOT && is(first, Logical.Kind.OR)) {
-                return Exprs.children(first).stream().anyMatch(child -> rejectsNull(Exprs.not(child), isNull));
+                return Lists.anyMatch(Exprs.children(first), child -> rejectsNull(Exprs.not(child), isNull));
             }
             if (operator == Intrinsic.IS_TRUE || operator == Intrinsic.IS_FALSE || operator == Intrinsic.IS_NOT_NULL) {
                 return isStrict(first, isNull);
@@ -145,11 +145,11 @@ public final class ImplicationProver {
             return isStrict(in.operand(), isNull);
         }
         if (expr instanceof Logical logical) {
-            return logical.operands().stream().allMatch(child -> isStrict(child, isNull));
+            return Lists.allMatch(logical.operands(), child -> isStrict(child, isNull));
         }
         boolean strict =
                 expr instanceof Call call ? call.function().nullPolicy().isStrict() : expr instanceof CastExpr;
-        return strict && Exprs.children(expr).stream().anyMatch(child -> isStrict(child, isNull));
+        return strict && Lists.anyMatch(Exprs.children(expr), child -> isStrict(child, isNull));
     }
 
     /** Returns whether the facts restrict the conclusion's term to values that satisfy the conclusion. */
@@ -198,8 +198,9 @@ public final class ImplicationProver {
         boolean onlyLiterals = excluded != null
                 && excluded.exact()
                 && excluded.intervals().isEmpty()
-                && excluded.points().stream()
-                        .allMatch(point -> point.match() == KeyBounds.Match.EQUAL
+                && Lists.allMatch(
+                        excluded.points(),
+                        point -> point.match() == KeyBounds.Match.EQUAL
                                 && point.value() instanceof Literal literal
                                 && literal.value() != null);
         return onlyLiterals ? excluded : null;

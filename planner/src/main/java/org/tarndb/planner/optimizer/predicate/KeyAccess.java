@@ -1,6 +1,7 @@
 package org.tarndb.planner.optimizer.predicate;
 
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
@@ -10,6 +11,7 @@ import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -33,7 +35,7 @@ public record KeyAccess(
         List<Expr> unused) {
     /** Returns whether the bounds fix a whole unique key, so that at most one row matches. */
     public boolean isUniqueLookup() {
-        return listsUniqueKeys() && bounds.stream().allMatch(Sargable::isPoint);
+        return listsUniqueKeys() && Lists.allMatch(bounds, Sargable::isPoint);
     }
 
     /** Returns whether at most one row matches each combination of the values in the bounds. */
@@ -44,19 +46,31 @@ public record KeyAccess(
                 || (index != null
                         && index.isAlwaysUnique()
                         && parts >= declared
-                        && bounds.stream()
-                                .flatMap(bound -> bound.points().stream())
-                                .allMatch(point -> point.match() != KeyBounds.Match.NOT_DISTINCT));
+                        && Lists.allMatch(
+                                bounds,
+                                bound -> Lists.allMatch(
+                                        bound.points(), point -> point.match() != KeyBounds.Match.NOT_DISTINCT)));
     }
 
     /** Returns the number of leading key parts for which the bounds list the values. */
     public int listedParts() {
-        return (int)
-                bounds.stream().takeWhile(bound -> !bound.points().isEmpty()).count();
+        int parts = 0;
+        while (parts < bounds.size() && !bounds.get(parts).points().isEmpty()) {
+            parts++;
+        }
+        return parts;
+    }
+
+    /** Returns whether a test holds for any value in the bounds, the exclusions or the alternatives. */
+    public boolean anyValue(Predicate<Expr> test) {
+        Predicate<Sargable> passes = bound -> bound.anyValue(test);
+        return Lists.anyMatch(bounds, passes)
+                || Lists.anyMatch(excluded, prefix -> Lists.anyMatch(prefix, passes))
+                || Lists.anyMatch(alternatives, alternative -> alternative.anyValue(test));
     }
 
     public boolean isSkipScan() {
-        return bounds.stream().anyMatch(Sargable::isUnrestricted);
+        return Lists.anyMatch(bounds, Sargable::isUnrestricted);
     }
 
     /** Returns whether the search reads only a part of the keys. */
@@ -76,7 +90,7 @@ public record KeyAccess(
     }
 
     private static List<Expr> except(List<Expr> conditions, List<Expr> removed) {
-        return conditions.stream().filter(expr -> !removed.contains(expr)).toList();
+        return Lists.filter(conditions, expr -> !removed.contains(expr));
     }
 
     public KeyBounds keyBounds() {
@@ -84,8 +98,8 @@ public record KeyAccess(
         return new KeyBounds(
                 included.points(),
                 included.intervals(),
-                excluded.stream().map(Sargable::keyBounds).toList(),
-                alternatives.stream().map(KeyAccess::keyBounds).toList());
+                Lists.map(excluded, Sargable::keyBounds),
+                Lists.map(alternatives, KeyAccess::keyBounds));
     }
 
     /** Creates a scan, which reads either table rows or only the entries of the index. */
@@ -108,9 +122,7 @@ public record KeyAccess(
             return scan(false, columns, order, filter, estimatedRows);
         }
         Plan lookup = KeyLookup.of(
-                table,
-                bounds.stream().map(bound -> bound.points().get(0).value()).toList(),
-                columns);
+                table, Lists.map(bounds, bound -> bound.points().get(0).value()), columns);
         return filter == null ? lookup : Filter.of(lookup, filter, estimatedRows);
     }
 }

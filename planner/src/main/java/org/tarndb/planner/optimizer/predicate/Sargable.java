@@ -3,12 +3,13 @@ package org.tarndb.planner.optimizer.predicate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyBounds.Match;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 
 /**
@@ -47,13 +48,21 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         return points.isEmpty() && intervals.isEmpty();
     }
 
-    /** Returns all values and interval ends. */
-    public Stream<Expr> values() {
-        return Stream.concat(
-                points.stream().map(Point::value),
-                intervals.stream()
-                        .flatMap(interval ->
-                                Stream.concat(Stream.ofNullable(interval.lower), Stream.ofNullable(interval.upper))));
+    /** Returns whether a test holds for any value or interval end. */
+    public boolean anyValue(Predicate<Expr> test) {
+        for (int i = 0; i < points.size(); i++) {
+            if (test.test(points.get(i).value)) {
+                return true;
+            }
+        }
+        for (int i = 0; i < intervals.size(); i++) {
+            Interval interval = intervals.get(i);
+            if ((interval.lower != null && test.test(interval.lower))
+                    || (interval.upper != null && test.test(interval.upper))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean isPoint() {
@@ -62,7 +71,7 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
 
     /** Returns whether all values and interval ends are literals. */
     public boolean isLiteral() {
-        return values().allMatch(Literal.class::isInstance);
+        return !anyValue(value -> !(value instanceof Literal));
     }
 
     /** Compiles scan bounds from one condition per leading key part. Only the last may have intervals. */
@@ -71,9 +80,9 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         List<KeyBounds.Interval> intervals = new ArrayList<>();
         for (Sargable bound : bounds) {
             if (bound.intervals().isEmpty()) {
-                points.add(bound.points().stream()
-                        .map(point -> new KeyBounds.Point(ExprCompiler.compile(point.value()), point.match()))
-                        .toList());
+                points.add(Lists.map(
+                        bound.points(),
+                        point -> new KeyBounds.Point(ExprCompiler.compile(point.value()), point.match())));
             }
             for (Interval interval : bound.intervals()) {
                 intervals.add(KeyBounds.Interval.of(

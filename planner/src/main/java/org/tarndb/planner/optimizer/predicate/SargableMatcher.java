@@ -17,6 +17,7 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.KeyLimit;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.NormalForm;
@@ -275,7 +276,7 @@ final class SargableMatcher {
             exact &= part.exact();
         }
         if (!points.isEmpty() && !intervals.isEmpty()) {
-            if (points.stream().anyMatch(point -> point.match() != Match.EQUAL)) {
+            if (Lists.anyMatch(points, point -> point.match() != Match.EQUAL)) {
                 return null;
             }
             points.forEach(point -> intervals.add(new Interval(point.value(), true, point.value(), true)));

@@ -1,18 +1,18 @@
 package org.tarndb.planner.optimizer.predicate;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.RowAddress;
 import org.tarndb.planner.expr.Subquery;
@@ -49,23 +49,22 @@ public final class ScanConditions {
 
     public static ScanConditions of(List<Expr> conjuncts, TableTerms terms) {
         return new ScanConditions(
-                conjuncts.stream()
-                        .map(conjunct -> new Condition(conjunct, Sargable.of(conjunct, terms)))
-                        .toList(),
-                terms);
+                Lists.map(conjuncts, conjunct -> new Condition(conjunct, Sargable.of(conjunct, terms))), terms);
     }
 
     public List<Expr> conjuncts() {
-        return conditions.stream().map(Condition::expr).toList();
+        return Lists.map(conditions, Condition::expr);
     }
 
     /** Returns the terms that the conditions restrict to one value. */
-    public Set<Integer> fixedTerms() {
-        return conditions.stream()
-                .flatMap(condition -> Stream.ofNullable(condition.sargable))
-                .filter(Sargable::isPoint)
-                .map(Sargable::term)
-                .collect(Collectors.toSet());
+    public BitSet fixedTerms() {
+        BitSet fixed = new BitSet();
+        for (Condition condition : conditions) {
+            if (condition.sargable != null && condition.sargable.isPoint()) {
+                fixed.set(condition.sargable.term());
+            }
+        }
+        return fixed;
     }
 
     /** Returns the narrowest search of an index, or of the primary key if {@code index} is null. */
@@ -84,9 +83,7 @@ public final class ScanConditions {
                         List.of(),
                         search,
                         conjuncts(),
-                        conjuncts().stream()
-                                .filter(other -> !other.equals(condition.expr))
-                                .toList());
+                        Lists.filter(conjuncts(), other -> !other.equals(condition.expr)));
             }
         }
         return access;
@@ -95,7 +92,7 @@ public final class ScanConditions {
     /** Returns the values to which a condition restricts {@code ctid}, or null. */
     private static @Nullable Sargable addresses(Expr condition) {
         List<Expr> operands = Exprs.children(condition);
-        if (operands.stream().noneMatch(ScanConditions::isAddress)) {
+        if (Lists.noneMatch(operands, ScanConditions::isAddress)) {
             return null;
         }
         Expr address = new ColumnRef(0, SystemType.TID, false);
@@ -106,8 +103,9 @@ public final class ScanConditions {
         return found != null
                         && found.term() == 0
                         && !found.points().isEmpty()
-                        && found.points().stream()
-                                .allMatch(point -> point.match() != KeyBounds.Match.NOT_DISTINCT
+                        && Lists.allMatch(
+                                found.points(),
+                                point -> point.match() != KeyBounds.Match.NOT_DISTINCT
                                         && point.value().type().baseType().equals(SystemType.TID))
                 ? found
                 : null;
@@ -159,8 +157,7 @@ public final class ScanConditions {
      * operand narrows the search.
      */
     private @Nullable KeyAccess split(KeyAccess plain, Condition or, List<Expr> operands) {
-        List<Condition> others =
-                conditions.stream().filter(other -> other != or).toList();
+        List<Condition> others = Lists.filter(conditions, other -> other != or);
         List<KeyAccess> alternatives = new ArrayList<>();
         Set<Expr> residual = Collections.newSetFromMap(new IdentityHashMap<>());
         Set<Expr> unused = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -179,7 +176,7 @@ public final class ScanConditions {
             }
             alternatives.add(alternative);
             residual.addAll(alternative.residual());
-            if (own.conjuncts().stream().anyMatch(residual::contains)) {
+            if (Lists.anyMatch(own.conjuncts(), residual::contains)) {
                 residual.add(or.expr);
             }
         }
@@ -189,14 +186,14 @@ public final class ScanConditions {
                 plain.bounds(),
                 List.of(),
                 alternatives,
-                conjuncts().stream().filter(residual::contains).toList(),
-                conjuncts().stream().filter(unused::contains).toList());
+                Lists.filter(conjuncts(), residual::contains),
+                Lists.filter(conjuncts(), unused::contains));
     }
 
     private KeyAccess search(TableDef table, @Nullable IndexDef index, boolean maySkip) {
         List<Integer> key = terms.entryTerms(table, index);
         int declared = index == null ? key.size() : index.columns().size();
-        List<Sargable> bounds = new ArrayList<>();
+        List<Sargable> bounds = new ArrayList<>(key.size());
         List<List<Sargable>> excluded = new ArrayList<>();
         List<Expr> residual = new ArrayList<>(conjuncts());
         List<Expr> unused = new ArrayList<>(residual);
@@ -225,7 +222,7 @@ public final class ScanConditions {
                 }
             }
             boolean isRange = !bound.sargable.intervals().isEmpty();
-            if (isRange && bounds.stream().allMatch(Sargable::isPoint)) {
+            if (isRange && Lists.allMatch(bounds, Sargable::isPoint)) {
                 excludeRowPrefixes(key, bounds, excluded, unused);
             }
             if (isRange && !skips) {
@@ -240,10 +237,11 @@ public final class ScanConditions {
     }
 
     private static long seeks(Sargable bound) {
-        return bound.intervals().size()
-                + bound.points().stream()
-                        .mapToLong(point -> point.match() == KeyBounds.Match.ANY_ELEMENT ? LONG_ARRAY : 1)
-                        .sum();
+        long seeks = bound.intervals().size();
+        for (Sargable.Point point : bound.points()) {
+            seeks += point.match() == KeyBounds.Match.ANY_ELEMENT ? LONG_ARRAY : 1;
+        }
+        return seeks;
     }
 
     /** Narrows a range with further conditions on its term, because the tighter bound is known only at execution. */
@@ -286,7 +284,9 @@ public final class ScanConditions {
     }
 
     private static <T> List<T> concat(List<T> first, List<T> second) {
-        return Stream.concat(first.stream(), second.stream()).toList();
+        List<T> both = new ArrayList<>(first);
+        both.addAll(second);
+        return both;
     }
 
     /** Returns the best bound on a term, or null. Fewer values are preferred to more, and values to intervals. */

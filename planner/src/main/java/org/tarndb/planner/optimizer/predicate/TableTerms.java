@@ -15,6 +15,7 @@ import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.function.SessionInfo;
@@ -61,7 +62,7 @@ public final class TableTerms {
 
     /** Returns the terms of a table, ignoring expression indexes and partial indexes. */
     public static TableTerms ofColumns(TableDef table) {
-        return new TableTerms(table.columns().stream().map(ColumnDef::type).toList());
+        return new TableTerms(Lists.map(table.columns(), ColumnDef::type));
     }
 
     /** Returns the terms of a table. {@code binder} binds index expressions and predicates. */
@@ -100,7 +101,7 @@ public final class TableTerms {
 
     /** Returns these terms without the indexes whose requirement on the session is not met. */
     public TableTerms usable(Predicate<Predicate<SessionInfo>> isMet) {
-        if (requirements.values().stream().allMatch(isMet)) {
+        if (requirements.isEmpty() || requirements.values().stream().allMatch(isMet)) {
             return this;
         }
         TableTerms result = new TableTerms(columns);
@@ -192,8 +193,11 @@ public final class TableTerms {
 
     /** Returns the term number of each of the {@link #entryColumns}. */
     public List<Integer> entryTerms(TableDef table, @Nullable IndexDef index) {
+        if (index == null) {
+            return table.primaryKey();
+        }
         List<Integer> key = new ArrayList<>();
-        for (int part = 0; index != null && part < index.columns().size(); part++) {
+        for (int part = 0; part < index.columns().size(); part++) {
             key.add(term(index, part));
         }
         key.addAll(table.primaryKey());

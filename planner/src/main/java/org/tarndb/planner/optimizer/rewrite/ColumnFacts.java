@@ -5,7 +5,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
@@ -31,6 +30,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.catalog.IndexDef;
@@ -63,8 +63,8 @@ public final class ColumnFacts {
 
     public static List<Equality> equalities(Join join) {
         int leftWidth = Rels.width(join.getLeft());
-        List<Equality> equalities = new ArrayList<>();
-        for (RexNode conjunct : RelOptUtil.conjunctions(join.getCondition())) {
+        List<Equality> equalities = new ArrayList<>(1);
+        for (RexNode conjunct : Rexes.conjuncts(join.getCondition())) {
             if (conjunct.isA(SqlKind.EQUALS)
                     && ((RexCall) conjunct).getOperands().get(0) instanceof RexInputRef a
                     && ((RexCall) conjunct).getOperands().get(1) instanceof RexInputRef b
@@ -94,12 +94,15 @@ public final class ColumnFacts {
 
     /** Returns the columns of one join input that have a single value in the matches of any row of the other. */
     private static ImmutableBitSet matchedColumns(Join join, boolean right) {
-        return ImmutableBitSet.of(equalities(join).stream()
-                .filter(key -> right
-                        ? KeyBounds.isSearchable(key.rightType, key.leftType)
-                        : KeyBounds.isSearchable(key.leftType, key.rightType))
-                .map(key -> right ? key.right : key.left)
-                .toList());
+        ImmutableBitSet.Builder columns = ImmutableBitSet.builder();
+        for (Equality key : equalities(join)) {
+            if (right
+                    ? KeyBounds.isSearchable(key.rightType, key.leftType)
+                    : KeyBounds.isSearchable(key.leftType, key.rightType)) {
+                columns.set(right ? key.right : key.left);
+            }
+        }
+        return columns.build();
     }
 
     /** Tests for uniqueness among the rows without a NULL in the {@code notNull} columns. */
@@ -112,10 +115,8 @@ public final class ColumnFacts {
             return table != null && hasKey(table.table(), columns, notNull);
         }
         if (rel instanceof Filter filter) {
-            ImmutableBitSet fixed = ImmutableBitSet.of(Rels.conjuncts(filter.getCondition()).stream()
-                    .map(ColumnFacts::fixedColumn)
-                    .filter(column -> column >= 0)
-                    .toList());
+            ImmutableBitSet fixed = ImmutableBitSet.of(Lists.filter(
+                    Lists.map(Rels.conjuncts(filter.getCondition()), ColumnFacts::fixedColumn), column -> column >= 0));
             return isUnique(filter.getInput(), columns.union(fixed), notNull.union(fixed));
         }
         if (rel instanceof Project project) {
@@ -151,14 +152,15 @@ public final class ColumnFacts {
     }
 
     private static boolean hasKey(TableDef table, ImmutableBitSet columns, ImmutableBitSet notNull) {
-        if (table.hasPrimaryKey() && table.primaryKey().stream().allMatch(columns::get)) {
+        if (table.hasPrimaryKey() && Lists.allMatch(table.primaryKey(), columns::get)) {
             return true;
         }
         for (IndexDef index : table.indexes()) {
             if (index.isAlwaysUnique()
                     && index.coversAllRows()
-                    && index.columns().stream()
-                            .allMatch(part -> !part.isExpression()
+                    && Lists.allMatch(
+                            index.columns(),
+                            part -> !part.isExpression()
                                     && columns.get(part.ordinal())
                                     && (notNull.get(part.ordinal())
                                             || !table.columns()
@@ -172,10 +174,13 @@ public final class ColumnFacts {
 
     /** Returns the input columns that a projection passes on as the given outputs. */
     private static ImmutableBitSet sources(Project project, ImmutableBitSet outputs) {
-        return Rexes.inputFields(outputs.asList().stream()
-                .map(project.getProjects()::get)
-                .filter(RexInputRef.class::isInstance)
-                .toList());
+        ImmutableBitSet.Builder sources = ImmutableBitSet.builder();
+        for (int output : outputs) {
+            if (project.getProjects().get(output) instanceof RexInputRef input) {
+                sources.set(input.getIndex());
+            }
+        }
+        return sources.build();
     }
 
     /** Returns the column that a condition restricts to one value, or -1. */
@@ -217,7 +222,7 @@ public final class ColumnFacts {
             return;
         }
         if (rel instanceof Filter filter) {
-            collectFromConjuncts(RelOptUtil.conjunctions(filter.getCondition()), column, found);
+            collectFromConjuncts(Rexes.conjuncts(filter.getCondition()), column, found);
             collect(filter.getInput(), column, found);
         } else if (rel instanceof OperatorRel lock && lock.isFilterableLock()) {
             collectFromConjuncts(Rexes.toRex(lock.expressions()), column, found);
@@ -267,13 +272,13 @@ public final class ColumnFacts {
     private static boolean isComparison(Expr test) {
         List<Expr> operands = Exprs.children(test);
         if (test instanceof Logical) {
-            return operands.stream().allMatch(ColumnFacts::isComparison);
+            return Lists.allMatch(operands, ColumnFacts::isComparison);
         }
         boolean compares = test instanceof Call call
                 ? COMPARISONS.contains(call.function())
                 : test instanceof InSet || test instanceof AnyElement;
         return compares
-                && operands.stream().anyMatch(ColumnRef.class::isInstance)
-                && operands.stream().allMatch(operand -> operand instanceof ColumnRef || !Exprs.usesColumns(operand));
+                && Lists.anyMatch(operands, ColumnRef.class::isInstance)
+                && Lists.allMatch(operands, operand -> operand instanceof ColumnRef || !Exprs.usesColumns(operand));
     }
 }

@@ -1,8 +1,8 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
@@ -19,13 +19,13 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.tarndb.planner.algebra.OpaqueAggregate;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.storage.type.SqlType;
@@ -93,12 +93,12 @@ public final class ColumnPruner {
         if (rel instanceof OperatorRel operator && operator.readColumns() != null) {
             return operator(operator, operator.readColumns(), used);
         }
-        return new Pruned(Rels.select(Rels.mapInputs(rel, ColumnPruner::prune), IntStream.of(used.toArray())), used);
+        return new Pruned(Rels.select(Rels.mapInputs(rel, ColumnPruner::prune), used.toList()), used);
     }
 
     private RelNode exactly(RelNode rel, ImmutableBitSet used) {
         Pruned pruned = prune(rel, used);
-        return Rels.select(pruned.rel, IntStream.of(used.toArray()).map(pruned.kept::indexOf));
+        return Rels.select(pruned.rel, Lists.map(used.toList(), pruned.kept::indexOf));
     }
 
     /** Returns whether a join only adds unused columns to each left row. */
@@ -127,13 +127,13 @@ public final class ColumnPruner {
             columns.set(i, needed.get(i) ? new ColumnRef(pruned.kept.indexOf(i), type, true) : Literal.ofNull(type));
         }
         RelNode rel = operator.copy(operator.getTraitSet(), List.of(Rels.project(pruned.rel, columns)));
-        return new Pruned(Rels.select(rel, IntStream.of(used.toArray())), used);
+        return new Pruned(Rels.select(rel, used.toList()), used);
     }
 
     private Pruned filter(Filter filter, ImmutableBitSet needed) {
         if (filter.getInput() instanceof TableScan && !Rels.isVolatile(filter)) {
             // The filter stays next to the scan, where it can become key bounds.
-            return new Pruned(Rels.select(filter, IntStream.of(needed.toArray())), needed);
+            return new Pruned(Rels.select(filter, needed.toList()), needed);
         }
         Pruned input = prune(filter.getInput(), needed);
         return new Pruned(Rels.filter(input.rel, List.of(input.remap(filter.getCondition()))), input.kept);
@@ -141,14 +141,16 @@ public final class ColumnPruner {
 
     private Pruned project(Project project, ImmutableBitSet used) {
         List<RexNode> all = project.getProjects();
-        List<Integer> fields = IntStream.range(0, all.size())
-                .filter(field -> used.get(field) || !RexUtil.isDeterministic(all.get(field)))
-                .boxed()
-                .toList();
-        List<RexNode> kept = fields.stream().map(all::get).toList();
+        ImmutableBitSet.Builder fields = ImmutableBitSet.builder();
+        List<RexNode> kept = new ArrayList<>(all.size());
+        for (int field = 0; field < all.size(); field++) {
+            if (used.get(field) || Rexes.isVolatile(all.get(field))) {
+                fields.set(field);
+                kept.add(all.get(field));
+            }
+        }
         Pruned input = prune(project.getInput(), Rexes.inputFields(kept));
-        return new Pruned(
-                Rels.projectNodes(input.rel, kept.stream().map(input::remap).toList()), ImmutableBitSet.of(fields));
+        return new Pruned(Rels.projectNodes(input.rel, Lists.map(kept, input::remap)), fields.build());
     }
 
     private Pruned join(BiRel rel, ImmutableBitSet needed) {
@@ -184,21 +186,18 @@ public final class ColumnPruner {
                         || call.function() == AggregateFunction.MIN
                         || call.function() == AggregateFunction.MAX);
         Pruned input = (distinct ? DISTINCT_ROWS : ALL_ROWS).prune(aggregate.getInput(), needed.build());
-        UnaryOperator<List<Integer>> remap =
-                fields -> fields.stream().map(input.kept::indexOf).toList();
+        UnaryOperator<List<Integer>> remap = fields -> Lists.map(fields, input.kept::indexOf);
         ImmutableBitSet keys =
                 ImmutableBitSet.of(remap.apply(aggregate.getGroupSet().toList()));
         if (calls.isEmpty() && groups > 0 && ColumnFacts.isUnique(input.rel, keys) && Rels.isRepeatable(input.rel)) {
-            return prune(Rels.select(input.rel, IntStream.of(keys.toArray())), used);
+            return prune(Rels.select(input.rel, keys.toList()), used);
         }
         RelNode pruned = aggregate.copy(
                 aggregate.getTraitSet(),
                 input.rel,
                 keys,
                 null,
-                calls.stream()
-                        .map(call -> call.withArgList(remap.apply(call.getArgList())))
-                        .toList());
+                Lists.map(calls, call -> call.withArgList(remap.apply(call.getArgList()))));
         return new Pruned(pruned, used.union(ImmutableBitSet.range(groups)));
     }
 
@@ -212,9 +211,9 @@ public final class ColumnPruner {
         Pruned input = prune(
                 sort.getInput(),
                 used.union(ImmutableBitSet.of(sort.getCollation().getKeys())));
-        List<RelFieldCollation> keys = sort.getCollation().getFieldCollations().stream()
-                .map(key -> key.withFieldIndex(input.kept.indexOf(key.getFieldIndex())))
-                .toList();
+        List<RelFieldCollation> keys = Lists.map(
+                sort.getCollation().getFieldCollations(),
+                key -> key.withFieldIndex(input.kept.indexOf(key.getFieldIndex())));
         return new Pruned(LogicalSort.create(input.rel, RelCollations.of(keys), sort.offset, sort.fetch), input.kept);
     }
 }

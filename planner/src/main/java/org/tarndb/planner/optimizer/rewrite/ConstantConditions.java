@@ -14,6 +14,7 @@ import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
@@ -95,7 +96,8 @@ public final class ConstantConditions {
             return constant ? Literal.TRUE : Literal.FALSE;
         }
         if (!(original instanceof Logical logical)) {
-            Expr chosen = unwrap(chooseBranches(original));
+            boolean branches = Exprs.contains(original, part -> part instanceof Case || part instanceof Coalesce);
+            Expr chosen = unwrap(branches ? chooseBranches(original) : original);
             return chosen.equals(original) ? original : condition(chosen);
         }
         boolean and = logical.kind() == Logical.Kind.AND;
@@ -130,7 +132,7 @@ public final class ConstantConditions {
             return Exprs.not(test);
         }
         if (call.function() == Intrinsic.NOT && test instanceof Logical logical && !Exprs.canFail(test)) {
-            List<Expr> negated = logical.operands().stream().map(Exprs::not).toList();
+            List<Expr> negated = Lists.map(logical.operands(), Exprs::not);
             return logical.kind() == Logical.Kind.AND ? Logical.or(negated) : Logical.and(negated);
         }
         return condition;

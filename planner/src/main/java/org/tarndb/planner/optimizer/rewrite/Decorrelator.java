@@ -26,6 +26,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
@@ -95,8 +96,8 @@ public final class Decorrelator {
         Decorrelator decorrelator = new Decorrelator(correlate, (join, perRow) -> {});
         PullResult pulled = decorrelator.pull(correlate.getRight());
         return pulled != null
-                        && pulled.conditions.stream().anyMatch(Decorrelator::isKeyEquality)
-                        && pulled.conditions.stream().noneMatch(Exprs::canFail)
+                        && Lists.anyMatch(pulled.conditions, Decorrelator::isKeyEquality)
+                        && Lists.noneMatch(pulled.conditions, Exprs::canFail)
                 ? decorrelator.joinFiltered(pulled)
                 : rel;
     }
@@ -194,17 +195,16 @@ public final class Decorrelator {
     /** Pulls conditions above a projection, adding the columns that they need to its output. */
     private @Nullable PullResult project(List<Expr> outputs, PullResult input) {
         List<Expr> exprs = new ArrayList<>(outputs);
-        if (exprs.stream().anyMatch(expr -> Exprs.contains(expr, this::isVariable))) {
+        if (Lists.anyMatch(exprs, expr -> Exprs.contains(expr, this::isVariable))) {
             return null;
         }
         ImmutableBitSet needed = input.conditionColumns();
         needed.toList().stream().map(Rels.columns(input.rel)::get).forEach(exprs::add);
         return new PullResult(
                 Rels.project(input.rel, exprs),
-                input.conditions.stream()
-                        .map(condition ->
-                                Exprs.remapColumns(condition, column -> outputs.size() + needed.indexOf(column)))
-                        .toList());
+                Lists.map(
+                        input.conditions,
+                        condition -> Exprs.remapColumns(condition, column -> outputs.size() + needed.indexOf(column))));
     }
 
     /** Joins an aggregate without GROUP BY and the projections above it. Every outer row gets a result row. */
@@ -227,8 +227,8 @@ public final class Decorrelator {
         PullResult input = pull(aggregate.getInput());
         // An ordered call may be a hypothetical-set aggregate, whose result for no rows is neither NULL nor zero.
         if (input == null
-                || !input.conditions.stream().allMatch(Decorrelator::isKeyEquality)
-                || calls.stream().anyMatch(call -> !call.order().isEmpty())) {
+                || !Lists.allMatch(input.conditions, Decorrelator::isKeyEquality)
+                || Lists.anyMatch(calls, call -> !call.order().isEmpty())) {
             return null;
         }
         ImmutableBitSet keys = input.conditionColumns();
@@ -237,7 +237,7 @@ public final class Decorrelator {
                 Rels.aggregate(input.rel, keys, calls),
                 overJoin(Logical.and(input.conditions), keys::indexOf),
                 JoinRelType.LEFT);
-        if (calls.stream().anyMatch(Decorrelator::canFail) || Rels.canFailForSomeRows(input.rel)) {
+        if (Lists.anyMatch(calls, Decorrelator::canFail) || Rels.canFailForSomeRows(input.rel)) {
             List<Expr> group = new ArrayList<>();
             keys.forEach(key -> group.add(Literal.ofNull(Rels.types(input.rel).get(key))));
             group.addAll(Rels.columns(aggregate));

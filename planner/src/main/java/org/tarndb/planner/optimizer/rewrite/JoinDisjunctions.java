@@ -3,7 +3,6 @@ package org.tarndb.planner.optimizer.rewrite;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -14,6 +13,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
@@ -27,7 +27,7 @@ public final class JoinDisjunctions {
     public static RelNode apply(RelNode original) {
         RelNode rel = Rels.mapInputs(original, JoinDisjunctions::apply);
         if (!(rel instanceof Join join)
-                || RelOptUtil.conjunctions(join.getCondition()).stream().noneMatch(conjunct -> conjunct.isA(SqlKind.OR))
+                || Lists.noneMatch(Rexes.conjuncts(join.getCondition()), conjunct -> conjunct.isA(SqlKind.OR))
                 || Rels.isVolatile(join)) {
             return rel;
         }
@@ -50,11 +50,10 @@ public final class JoinDisjunctions {
             addImplied(or, join.getRight(), offset + Rels.width(join.getLeft()), conjuncts);
             return;
         }
-        List<Expr> branches = or.operands().stream()
-                .map(branch -> Logical.and(Exprs.conjuncts(branch).stream()
-                        .filter(part -> isSimpleTest(part, offset, offset + Rels.width(rel)))
-                        .toList()))
-                .toList();
+        List<Expr> branches = Lists.map(
+                or.operands(),
+                branch -> Logical.and(Lists.filter(
+                        Exprs.conjuncts(branch), part -> isSimpleTest(part, offset, offset + Rels.width(rel)))));
         if (!branches.contains(Literal.TRUE)) {
             conjuncts.add(Logical.or(branches));
         }
@@ -71,6 +70,6 @@ public final class JoinDisjunctions {
                 || (expr instanceof Call call
                         && call.function() instanceof Intrinsic
                         && call.type().equals(SqlType.BOOLEAN));
-        return safe && Exprs.children(expr).stream().allMatch(child -> isSimpleTest(child, from, to));
+        return safe && Lists.allMatch(Exprs.children(expr), child -> isSimpleTest(child, from, to));
     }
 }

@@ -1,13 +1,13 @@
 package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
-import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
@@ -15,10 +15,10 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.storage.error.Cancellation;
 
@@ -56,7 +56,7 @@ public final class JoinOrder {
                     || (join.getJoinType() != JoinRelType.FULL && !Rels.isVolatile(join));
         }
         boolean transparent = rel instanceof Project project
-                ? project.getProjects().stream().allMatch(RexInputRef.class::isInstance)
+                ? Lists.allMatch(project.getProjects(), RexInputRef.class::isInstance)
                 : rel instanceof Filter && !Rels.isVolatile(rel);
         return transparent && isReorderable(rel.getInput(0));
     }
@@ -80,7 +80,7 @@ public final class JoinOrder {
      *
      * <p>Small graphs are searched exhaustively with the DPsub algorithm (Moerkotte and Neumann, "Analysis of Two Existing
      * and One New Dynamic Programming Algorithm", VLDB 2006). Larger graphs use a greedy search that repeatedly joins the
-     * pair with the smallest result. The rows of a cross join count double.
+     * pair with the smallest result. Its cost also bounds the exhaustive search. The rows of a cross join count double.
      */
     private static final class JoinGraph {
         /** The size limit that results from representing sets of inputs as long bit masks. */
@@ -88,6 +88,9 @@ public final class JoinOrder {
 
         private static final int MAX_EXHAUSTIVE_INPUTS = 9;
         private static final double DEFAULT_SELECTIVITY = 0.25;
+
+        /** The factor that keeps a bound from excluding a tree whose cost differs only by rounding. */
+        private static final double ROUNDING = 1 + 1e-9;
 
         private final RowEstimator estimator;
         private final UnaryOperator<RelNode> optimizeInput;
@@ -98,6 +101,9 @@ public final class JoinOrder {
 
         private final Map<Long, List<RexNode>> conjunctsByInputs = new LinkedHashMap<>();
         private final List<Edge> edges = new ArrayList<>();
+
+        /** The joins as they were written, by their left input. One that the best tree contains is not built again. */
+        private final Map<RelNode, Join> written = new HashMap<>();
 
         private record Input(
                 RelNode rel, int firstField, @Nullable Dependency dependency) {}
@@ -135,15 +141,14 @@ public final class JoinOrder {
 
         RelNode reorder(RelNode rel) {
             List<Integer> outputs = add(rel);
-            conjunctsByInputs.forEach(
-                    (set, group) -> edges.add(edge(RexUtil.composeConjunction(Rexes.BUILDER, group), set)));
-            ReorderedJoin best = build(inputs.size() <= MAX_EXHAUSTIVE_INPUTS ? exhaustive() : greedy());
-            List<Edge> remaining = edges.stream()
-                    .filter(edge -> Long.bitCount(edge.inputs) < 2 && dependency(edge.inputs) == null)
-                    .toList();
+            conjunctsByInputs.forEach((set, group) -> edges.add(edge(Rexes.and(group), set)));
+            Tree greedy = greedy();
+            ReorderedJoin best = build(inputs.size() <= MAX_EXHAUSTIVE_INPUTS ? exhaustive(greedy) : greedy);
+            List<Edge> remaining =
+                    Lists.filter(edges, edge -> Long.bitCount(edge.inputs) < 2 && dependency(edge.inputs) == null);
             return Rels.select(
                     Rels.filter(best.rel, conditions(remaining, best.fields)),
-                    outputs.stream().mapToInt(best.fields::indexOf));
+                    Lists.map(outputs, best.fields::indexOf));
         }
 
         /** Adds the inputs and conditions of a relation, and returns the numbers of its fields. */
@@ -153,24 +158,23 @@ public final class JoinOrder {
             }
             if (rel instanceof Project project) {
                 List<Integer> fields = add(project.getInput());
-                return project.getProjects().stream()
-                        .map(output -> fields.get(((RexInputRef) output).getIndex()))
-                        .toList();
+                return Lists.map(project.getProjects(), output -> fields.get(((RexInputRef) output).getIndex()));
             }
             long before = allInputs();
             if (rel instanceof Filter filter) {
                 List<Integer> fields = add(filter.getInput());
-                for (RexNode conjunct : RelOptUtil.conjunctions(Rels.remapFields(filter.getCondition(), fields::get))) {
+                for (RexNode conjunct : Rexes.conjuncts(Rels.remapFields(filter.getCondition(), fields::get))) {
                     addConjunct(conjunct, inputsOf(conjunct) | precedingInputs(conjunct, before));
                 }
                 return fields;
             }
             Join join = (Join) rel;
+            written.put(join.getLeft(), join);
             if (join.getJoinType() != JoinRelType.INNER) {
                 return addDependentJoin(join, before);
             }
             List<Integer> fields = concat(add(join.getLeft()), add(join.getRight()));
-            for (RexNode conjunct : RelOptUtil.conjunctions(Rels.remapFields(join.getCondition(), fields::get))) {
+            for (RexNode conjunct : Rexes.conjuncts(Rels.remapFields(join.getCondition(), fields::get))) {
                 addConjunct(conjunct, inputsOf(conjunct));
             }
             return fields;
@@ -203,7 +207,7 @@ public final class JoinOrder {
         private List<Integer> addInput(RelNode rel, @Nullable Dependency dependency) {
             List<Integer> fields = fields(inputOfField.size(), rel);
             Input input = new Input(optimizeInput.apply(rel), inputOfField.size(), dependency);
-            fields.forEach(field -> inputOfField.add(inputs.size()));
+            inputOfField.addAll(Collections.nCopies(fields.size(), inputs.size()));
             inputs.add(input);
             return fields;
         }
@@ -213,11 +217,16 @@ public final class JoinOrder {
         }
 
         private static List<Integer> fields(int first, RelNode rel) {
-            return IntStream.range(first, first + Rels.width(rel)).boxed().toList();
+            List<Integer> fields = new ArrayList<>(Rels.width(rel));
+            for (int i = 0; i < Rels.width(rel); i++) {
+                fields.add(first + i);
+            }
+            return fields;
         }
 
         private static List<Integer> concat(List<Integer> left, List<Integer> right) {
-            List<Integer> both = new ArrayList<>(left);
+            List<Integer> both = new ArrayList<>(left.size() + right.size());
+            both.addAll(left);
             both.addAll(right);
             return both;
         }
@@ -254,55 +263,55 @@ public final class JoinOrder {
             return new Tree(1L << input, null, null, Math.max(1, estimator.rows(inputs.get(input).rel)), 0);
         }
 
-        /** Returns the join of two trees, or null if it would change the result. */
-        private @Nullable Tree join(Tree left, Tree right) {
+        /** Returns the join of two trees, or null if it would change the result or cost more than a limit. */
+        private @Nullable Tree join(Tree left, Tree right, double maxCost) {
             Dependency dependency = dependency(right.inputs);
             if (dependency(left.inputs) != null) {
-                return dependency == null ? join(right, left) : null;
+                return dependency == null ? join(right, left, maxCost) : null;
             }
             if (dependency != null && (dependency.required & ~left.inputs) != 0) {
                 return null;
             }
             double rows = left.rows * (dependency == null ? right.rows : dependency.factor);
             boolean connected = dependency != null;
-            for (Edge edge : edges) {
+            for (int i = 0; i < edges.size(); i++) {
+                Edge edge = edges.get(i);
                 if (edge.appliesAt(left, right, dependency != null)) {
                     rows *= edge.selectivity;
                     connected = true;
                 }
             }
             double cost = left.cost + right.cost + rows + (connected ? 0 : rows);
-            return new Tree(left.inputs | right.inputs, left, right, Math.max(1, rows), cost);
+            return cost > maxCost ? null : new Tree(left.inputs | right.inputs, left, right, Math.max(1, rows), cost);
         }
 
-        private Tree exhaustive() {
+        /** Returns the best tree, ignoring the subtrees that cost more than a known one. */
+        private Tree exhaustive(Tree known) {
             int all = (int) allInputs();
             @Nullable Tree[] best = new @Nullable Tree[all + 1];
             for (int set = 1; set <= all; set++) {
-                best[set] = Long.bitCount(set) == 1 ? leaf(Long.numberOfTrailingZeros(set)) : bestOf(set, best);
+                best[set] = Long.bitCount(set) == 1
+                        ? leaf(Long.numberOfTrailingZeros(set))
+                        : bestOf(set, best, known.cost * ROUNDING);
             }
-            return Objects.requireNonNull(best[all]);
+            return Objects.requireNonNullElse(best[all], known);
         }
 
-        private @Nullable Tree bestOf(int set, @Nullable Tree[] best) {
+        private @Nullable Tree bestOf(int set, @Nullable Tree[] best, double maxCost) {
             Tree result = null;
             int lowest = Integer.lowestOneBit(set);
-            for (int part = (set - 1) & set; part > 0; part = (part - 1) & set) {
-                Tree left = best[part];
-                Tree right = best[set & ~part];
+            int rest = set & ~lowest;
+            for (int others = (rest - 1) & rest; others != rest; others = (others - 1) & rest) {
+                Tree left = best[lowest | others];
+                Tree right = best[rest & ~others];
+                double limit = result == null ? maxCost : result.cost;
                 // A join costs at least as much as its inputs.
-                if ((part & lowest) == 0
-                        || left == null
-                        || right == null
-                        || (result != null && left.cost + right.cost > result.cost)) {
-                    continue;
-                }
-                Tree joined = join(left, right);
+                Tree joined = left == null || right == null || left.cost + right.cost > limit
+                        ? null
+                        : join(left, right, limit);
                 // On a tie, dependent inputs keep their written order.
                 if (joined != null
-                        && (result == null
-                                || joined.cost < result.cost
-                                || (joined.cost == result.cost && dependency(set & ~part) != null))) {
+                        && (result == null || joined.cost < result.cost || dependency(rest & ~others) != null)) {
                     result = joined;
                 }
             }
@@ -311,24 +320,44 @@ public final class JoinOrder {
 
         private Tree greedy() {
             List<Tree> trees = new ArrayList<>();
+            List<Tree> joins = new ArrayList<>();
             for (int i = 0; i < inputs.size(); i++) {
-                trees.add(leaf(i));
+                addTree(leaf(i), trees, joins);
             }
             while (trees.size() > 1) {
-                Tree best = null;
-                for (int i = 0; i < trees.size(); i++) {
-                    for (int j = i + 1; j < trees.size(); j++) {
-                        Tree joined = join(trees.get(i), trees.get(j));
-                        if (joined != null && (best == null || incrementalCost(joined) < incrementalCost(best))) {
-                            best = joined;
-                        }
-                    }
+                Tree best = joins.get(0);
+                for (int i = 1; i < joins.size(); i++) {
+                    best = isBetter(joins.get(i), best, trees) ? joins.get(i) : best;
                 }
-                Tree cheapest = Objects.requireNonNull(best);
-                trees.removeIf(tree -> tree == cheapest.left || tree == cheapest.right);
-                trees.add(cheapest);
+                long joined = best.inputs;
+                trees.removeIf(tree -> (tree.inputs & joined) != 0);
+                joins.removeIf(join -> (join.inputs & joined) != 0);
+                addTree(best, trees, joins);
             }
             return trees.get(0);
+        }
+
+        /** Adds a tree, and its possible join with each earlier one. */
+        private void addTree(Tree tree, List<Tree> trees, List<Tree> joins) {
+            for (int i = 0; i < trees.size(); i++) {
+                Tree joined = join(trees.get(i), tree, Double.POSITIVE_INFINITY);
+                if (joined != null) {
+                    joins.add(joined);
+                }
+            }
+            trees.add(tree);
+        }
+
+        /** Compares a join with an earlier one. On a tie, the one with the oldest tree is better. */
+        private static boolean isBetter(Tree join, Tree earlier, List<Tree> trees) {
+            if (incrementalCost(join) != incrementalCost(earlier)) {
+                return incrementalCost(join) < incrementalCost(earlier);
+            }
+            int oldest = 0;
+            while ((trees.get(oldest).inputs & (join.inputs | earlier.inputs)) == 0) {
+                oldest++;
+            }
+            return (trees.get(oldest).inputs & earlier.inputs) == 0;
         }
 
         private static double incrementalCost(Tree tree) {
@@ -350,24 +379,29 @@ public final class JoinOrder {
             List<Integer> fields = concat(left.fields, right.fields);
             Dependency dependency = dependency(rightTree.inputs);
             List<RexNode> conditions = conditions(
-                    edges.stream()
-                            .filter(edge -> edge.appliesAt(leftTree, rightTree, dependency != null))
-                            .toList(),
-                    fields);
+                    Lists.filter(edges, edge -> edge.appliesAt(leftTree, rightTree, dependency != null)), fields);
             if (dependency == null) {
-                RexNode condition = RexUtil.composeConjunction(Rexes.BUILDER, conditions);
-                return new ReorderedJoin(Rels.join(left.rel, right.rel, condition, JoinRelType.INNER), fields);
+                RexNode condition = Rexes.and(conditions);
+                return new ReorderedJoin(newJoin(left.rel, right.rel, condition, JoinRelType.INNER), fields);
             }
-            RelNode join = Rels.join(
+            RelNode join = newJoin(
                     left.rel, right.rel, Rels.remapFields(dependency.condition, fields::indexOf), dependency.type);
             return new ReorderedJoin(
                     Rels.filter(join, conditions), dependency.type.projectsRight() ? fields : left.fields);
         }
 
+        private RelNode newJoin(RelNode left, RelNode right, RexNode condition, JoinRelType type) {
+            Join same = written.get(left);
+            return same != null
+                            && same.getRight() == right
+                            && same.getJoinType() == type
+                            && same.getCondition() == condition
+                    ? same
+                    : Rels.join(left, right, condition, type);
+        }
+
         private static List<RexNode> conditions(List<Edge> edges, List<Integer> fields) {
-            return edges.stream()
-                    .map(edge -> Rels.remapFields(edge.condition, fields::indexOf))
-                    .toList();
+            return Lists.map(edges, edge -> Rels.remapFields(edge.condition, fields::indexOf));
         }
 
         private long allInputs() {

@@ -1,7 +1,7 @@
 package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.apache.calcite.plan.RelHintsPropagator;
@@ -12,12 +12,12 @@ import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.plan.RelRule;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
 import org.apache.calcite.rel.rules.FilterCorrelateRule;
-import org.apache.calcite.rel.rules.FilterJoinRule;
 import org.apache.calcite.rel.rules.FilterMergeRule;
 import org.apache.calcite.rel.rules.FilterProjectTransposeRule;
 import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
@@ -28,7 +28,6 @@ import org.apache.calcite.rel.rules.ProjectRemoveRule;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.OperatorRel;
@@ -41,6 +40,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
@@ -58,8 +58,6 @@ public final class LogicalRules {
 
     private static final List<RelOptRule> RULES = List.of(
             toRule(FilterProjectTransposeRule.Config.DEFAULT.withCopyFilter(false)),
-            new PushIntoJoinRule(FilterJoinRule.FilterIntoJoinRule.FilterIntoJoinRuleConfig.DEFAULT),
-            new PushIntoJoinRule(FilterJoinRule.JoinConditionPushRule.JoinConditionPushRuleConfig.DEFAULT),
             toRule(FilterMergeRule.Config.DEFAULT),
             toRule(FilterAggregateTransposeRule.Config.DEFAULT),
             toRule(FilterSetOpTransposeRule.Config.DEFAULT),
@@ -73,7 +71,7 @@ public final class LogicalRules {
 
     private final Cancellation cancellation;
     /** The result for each visited node. A node to which no rule applies is its own result. */
-    private final Map<RelNode, RelNode> results = new IdentityHashMap<>();
+    private final Map<RelNode, RelNode> results = new HashMap<>();
 
     public LogicalRules(Cancellation cancellation) {
         this.cancellation = cancellation;
@@ -85,9 +83,16 @@ public final class LogicalRules {
 
     /** Returns whether a join does more than compare columns. Calcite's rule would copy any join to find that out. */
     private static boolean hasExpressions(Join join) {
-        return !RelOptUtil.conjunctions(join.getCondition()).stream()
-                .allMatch(conjunct -> conjunct.isA(SqlKind.EQUALS)
-                        && ((RexCall) conjunct).getOperands().stream().allMatch(RexInputRef.class::isInstance));
+        return !Lists.allMatch(
+                Rexes.conjuncts(join.getCondition()),
+                conjunct -> conjunct.isA(SqlKind.EQUALS)
+                        && Lists.allMatch(((RexCall) conjunct).getOperands(), RexInputRef.class::isInstance));
+    }
+
+    /** Returns whether each conjunct of a join equates a column of each input, so that no rule applies. */
+    private static boolean onlyEquatesInputs(Join join) {
+        return ColumnFacts.equalities(join).size()
+                == Rexes.conjuncts(join.getCondition()).size();
     }
 
     /** Applies the rules from the root downward until none changes the tree. Skips the results of earlier calls. */
@@ -111,6 +116,9 @@ public final class LogicalRules {
 
     /** Returns the result of the first rule that changes a node, or null if there is none. */
     private static @Nullable RelNode applyFirstRule(RelNode rel) {
+        if (rel instanceof TableScan) {
+            return null;
+        }
         if (rel instanceof LogicalFilter filter && Rels.isVolatile(filter) && !Rels.isRepeatable(filter.getInput())) {
             RelNode pushed = pushBelowLock(filter.getInput(), Rexes.toExpr(filter.getCondition()));
             if (pushed != null) {
@@ -125,10 +133,25 @@ public final class LogicalRules {
         if (rel instanceof LogicalFilter filter && filter.getInput() instanceof OperatorRel operator) {
             RelNode pushed = Rels.isVolatile(filter)
                     ? null
-                    : pushBelowOperator(RelOptUtil.conjunctions(filter.getCondition()), operator);
+                    : pushBelowOperator(Rexes.conjuncts(filter.getCondition()), operator);
             return pushed != null ? pushed : limitRowNumbers(filter, operator);
         }
-        for (RelOptRule rule : RULES) {
+        if (rel instanceof LogicalFilter filter && filter.getInput() instanceof Join join) {
+            return Rels.isVolatile(filter) || Rels.isVolatile(join)
+                    ? null
+                    : JoinFilters.push(Rexes.conjuncts(filter.getCondition()), join);
+        }
+        if (rel instanceof Join join) {
+            if (onlyEquatesInputs(join)) {
+                return null;
+            }
+            RelNode pushed = Rels.isVolatile(join) ? null : JoinFilters.push(List.of(), join);
+            if (pushed != null) {
+                return pushed;
+            }
+        }
+        for (int i = 0; i < RULES.size(); i++) {
+            RelOptRule rule = RULES.get(i);
             RuleCall call = match(rule.getOperand(), rel);
             if (call != null && rule.matches(call) && isSafe(call)) {
                 rule.onMatch(call);
@@ -144,9 +167,9 @@ public final class LogicalRules {
     private static @Nullable RelNode pushBelowVolatileColumns(LogicalFilter filter, LogicalProject project) {
         List<RexNode> below = new ArrayList<>();
         List<RexNode> above = new ArrayList<>();
-        for (RexNode conjunct : RelOptUtil.conjunctions(filter.getCondition())) {
+        for (RexNode conjunct : Rexes.conjuncts(filter.getCondition())) {
             RexNode pushed = RelOptUtil.pushPastProject(conjunct, project);
-            if (RexUtil.isDeterministic(pushed)) {
+            if (!Rexes.isVolatile(pushed)) {
                 below.add(pushed);
             } else {
                 above.add(conjunct);
@@ -203,7 +226,7 @@ public final class LogicalRules {
                 || expr instanceof Logical
                 || expr instanceof InSet
                 || (expr instanceof Call call && call.function() instanceof Intrinsic operator && operator.isTest());
-        return safe ? Exprs.children(expr).stream().allMatch(LogicalRules::isLeakproof) : !Exprs.usesColumns(expr);
+        return safe ? Lists.allMatch(Exprs.children(expr), LogicalRules::isLeakproof) : !Exprs.usesColumns(expr);
     }
 
     /** Limits the input of {@code row_number()} if there is only one partition and a filter bounds the number. */
@@ -288,34 +311,6 @@ public final class LogicalRules {
         public void transformTo(RelNode rel, Map<RelNode, RelNode> equivalents, RelHintsPropagator hints) {
             RelOptUtil.verifyTypeEquivalence(rels[0], rel, rule);
             result = rel;
-        }
-    }
-
-    /**
-     * Calcite's rule for conditions in or above a join, without its inference of equalities. Equality is not transitive
-     * across types: a CHAR value can equal two different VARCHAR values.
-     */
-    private static final class PushIntoJoinRule extends FilterJoinRule<FilterJoinRule.Config> {
-        PushIntoJoinRule(FilterJoinRule.Config config) {
-            super(config.withRelBuilderFactory(Rels.FACTORY)
-                    .withDescription(config.getClass().getSimpleName())
-                    .as(FilterJoinRule.Config.class));
-        }
-
-        @Override
-        public void onMatch(RelOptRuleCall call) {
-            // Calcite fails on a semi join whose left input has no columns.
-            if (Rels.width(call.rels[0]) > 0) {
-                perform(
-                        call,
-                        call.rels[0] instanceof LogicalFilter filter ? filter : null,
-                        call.rel(call.rels.length - 1));
-            }
-        }
-
-        @Override
-        protected List<RexNode> inferJoinEqualConditions(List<RexNode> conditions, Join join) {
-            return conditions;
         }
     }
 }

@@ -1,12 +1,12 @@
 package org.tarndb.planner.optimizer.rewrite;
 
-import java.util.HashSet;
-import java.util.Set;
+import java.util.BitSet;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
@@ -14,6 +14,7 @@ import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
 
 /**
@@ -30,11 +31,14 @@ public final class OuterJoins {
 
     private static boolean hasOuterJoin(RelNode rel) {
         return (rel instanceof Join join && join.getJoinType().isOuterJoin())
-                || rel.getInputs().stream().anyMatch(OuterJoins::hasOuterJoin);
+                || Lists.anyMatch(rel.getInputs(), OuterJoins::hasOuterJoin);
     }
 
     /** Rewrites a relation whose consumers ignore the rows with a NULL in any of the {@code required} columns. */
     private static RelNode reduce(RelNode rel, ImmutableBitSet required) {
+        if (rel instanceof TableScan || (rel instanceof Filter filter && filter.getInput() instanceof TableScan)) {
+            return rel;
+        }
         if (rel instanceof Join join && !Rels.isVolatile(join)) {
             return reduceJoin(join, required);
         }
@@ -79,12 +83,13 @@ public final class OuterJoins {
         Expr condition = Rexes.toExpr(node);
         ImmutableBitSet.Builder columns = ImmutableBitSet.builder();
         for (Expr conjunct : Exprs.conjuncts(condition)) {
-            Set<ColumnRef> used = new HashSet<>();
+            BitSet used = new BitSet();
             Exprs.forEach(conjunct, part -> {
-                if (part instanceof ColumnRef column
-                        && used.add(column)
-                        && ImplicationProver.rejectsNull(conjunct, column::equals)) {
-                    columns.set(column.index());
+                if (part instanceof ColumnRef column && !used.get(column.index())) {
+                    used.set(column.index());
+                    if (ImplicationProver.rejectsNull(conjunct, column::equals)) {
+                        columns.set(column.index());
+                    }
                 }
             });
         }

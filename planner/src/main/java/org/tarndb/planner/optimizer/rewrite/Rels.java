@@ -17,6 +17,7 @@ import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -34,7 +35,6 @@ import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.tools.RelBuilder;
 import org.apache.calcite.tools.RelBuilderFactory;
@@ -50,6 +50,7 @@ import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.Subquery;
@@ -75,14 +76,20 @@ public final class Rels {
             (RelFactories.ProjectFactory) (input, hints, nodes, names, variables) -> newProject(input, nodes),
             (RelFactories.FilterFactory) (input, condition, variables) -> filter(input, List.of(condition))));
 
+    /** Each cluster needs a planner, although none ever runs or changes. */
+    private static final RelOptPlanner PLANNER =
+            new HepPlanner(HepProgram.builder().build());
+
+    static {
+        // Calcite's default constant folder and metadata provider both generate and compile Java code.
+        PLANNER.setExecutor((builder, constants, reduced) -> reduced.addAll(constants));
+    }
+
     private Rels() {}
 
     /** Creates the environment for the nodes of one statement. */
     public static RelOptCluster newCluster() {
-        RelOptPlanner planner = new HepPlanner(HepProgram.builder().build());
-        // Calcite's default constant folder and metadata provider both generate and compile Java code.
-        planner.setExecutor((builder, constants, reduced) -> reduced.addAll(constants));
-        RelOptCluster cluster = RelOptCluster.create(planner, Rexes.BUILDER);
+        RelOptCluster cluster = RelOptCluster.create(PLANNER, Rexes.BUILDER);
         cluster.setMetadataQuerySupplier(
                 () -> new RelMetadataQuery(new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE)));
         return cluster;
@@ -93,9 +100,7 @@ public final class Rels {
     }
 
     public static List<SqlType> types(RelNode rel) {
-        return rel.getRowType().getFieldList().stream()
-                .map(field -> TypeMapping.fromCalcite(field.getType()))
-                .toList();
+        return Lists.map(rel.getRowType().getFieldList(), field -> TypeMapping.fromCalcite(field.getType()));
     }
 
     /** Returns a mutable list with a reference to each column. */
@@ -120,15 +125,13 @@ public final class Rels {
     }
 
     /** Projects the columns with the given indexes. */
-    public static RelNode select(RelNode input, IntStream indexes) {
-        return projectNodes(
-                input,
-                indexes.mapToObj(index -> RexInputRef.of(index, input.getRowType()))
-                        .toList());
+    public static RelNode select(RelNode input, List<Integer> indexes) {
+        RelDataType row = input.getRowType();
+        return projectNodes(input, Lists.map(indexes, index -> RexInputRef.of(index, row)));
     }
 
     public static RelNode firstColumns(RelNode input, int count) {
-        return select(input, IntStream.range(0, count));
+        return select(input, ImmutableBitSet.range(count).toList());
     }
 
     /** Adds a filter unless the condition is TRUE. */
@@ -141,12 +144,17 @@ public final class Rels {
 
     /** Adds a filter. The conversion flattens nested ANDs and ORs, as Calcite requires. */
     public static RelNode filter(RelNode input, List<RexNode> conjuncts) {
+        if (conjuncts.size() == 1
+                && conjuncts.get(0) instanceof RexCall call
+                && !call.getOperands().isEmpty()
+                && RexUtil.isFlat(call)) {
+            return new LogicalFilter(input.getCluster(), input.getCluster().traitSet(), input, call, ImmutableSet.of());
+        }
         return filter(input, Logical.and(Rexes.toExpr(conjuncts)));
     }
 
     public static RelNode join(RelNode left, RelNode right, Expr condition, JoinRelType type) {
-        return join(
-                left, right, RexUtil.composeConjunction(Rexes.BUILDER, Rexes.toRex(Exprs.conjuncts(condition))), type);
+        return join(left, right, Rexes.and(Rexes.toRex(Exprs.conjuncts(condition))), type);
     }
 
     public static RelNode join(RelNode left, RelNode right, RexNode condition, JoinRelType type) {
@@ -177,16 +185,14 @@ public final class Rels {
         return select(
                 join,
                 IntStream.concat(
-                        columns.stream().mapToInt(reordered::indexOf), IntStream.range(reordered.size(), width(join))));
+                                columns.stream().mapToInt(reordered::indexOf),
+                                IntStream.range(reordered.size(), width(join)))
+                        .boxed()
+                        .toList());
     }
 
     public static RelNode aggregate(RelNode input, ImmutableBitSet keys, List<AggregateCall> calls) {
-        return LogicalAggregate.create(
-                input,
-                List.of(),
-                keys,
-                null,
-                calls.stream().map(OpaqueAggregate::toCalcite).toList());
+        return LogicalAggregate.create(input, List.of(), keys, null, Lists.map(calls, OpaqueAggregate::toCalcite));
     }
 
     /** Adds ORDER BY, OFFSET and LIMIT, or returns the input if all are absent. */
@@ -194,16 +200,16 @@ public final class Rels {
         if (keys.isEmpty() && offset == null && fetch == null) {
             return input;
         }
-        List<RelFieldCollation> order = keys.stream()
-                .map(key -> new RelFieldCollation(
+        List<RelFieldCollation> order = Lists.map(
+                keys,
+                key -> new RelFieldCollation(
                         key.column(),
                         key.descending()
                                 ? RelFieldCollation.Direction.DESCENDING
                                 : RelFieldCollation.Direction.ASCENDING,
                         key.nullsFirst()
                                 ? RelFieldCollation.NullDirection.FIRST
-                                : RelFieldCollation.NullDirection.LAST))
-                .toList();
+                                : RelFieldCollation.NullDirection.LAST));
         return LogicalSort.create(
                 input,
                 RelCollations.of(order),
@@ -217,19 +223,34 @@ public final class Rels {
 
     /** Returns a node with a function applied to each input. */
     public static RelNode mapInputs(RelNode rel, UnaryOperator<RelNode> operator) {
-        List<RelNode> inputs = new ArrayList<>(rel.getInputs());
-        inputs.replaceAll(operator);
-        return inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
+        List<RelNode> inputs = rel.getInputs();
+        List<RelNode> changed = null;
+        for (int i = 0; i < inputs.size(); i++) {
+            RelNode input = operator.apply(inputs.get(i));
+            if (input != inputs.get(i)) {
+                changed = changed == null ? new ArrayList<>(inputs) : changed;
+                changed.set(i, input);
+            }
+        }
+        return changed == null ? rel : rel.copy(rel.getTraitSet(), changed);
     }
 
-    /** Returns a copy of an expression with its input fields renumbered. */
+    /** Returns an expression with its input fields renumbered. */
     public static RexNode remapFields(RexNode node, IntUnaryOperator fields) {
-        return node.accept(new RexShuttle() {
-            @Override
-            public RexNode visitInputRef(RexInputRef input) {
-                return new RexInputRef(fields.applyAsInt(input.getIndex()), input.getType());
+        if (node instanceof RexInputRef input) {
+            int index = fields.applyAsInt(input.getIndex());
+            return index == input.getIndex() ? input : new RexInputRef(index, input.getType());
+        }
+        if (!(node instanceof RexCall call)) {
+            return node;
+        }
+        List<RexNode> operands = Lists.map(call.getOperands(), operand -> remapFields(operand, fields));
+        for (int i = 0; i < operands.size(); i++) {
+            if (operands.get(i) != call.getOperands().get(i)) {
+                return call.clone(call.getType(), operands);
             }
-        });
+        }
+        return call;
     }
 
     /** Returns the expressions of one node. */
@@ -237,36 +258,47 @@ public final class Rels {
         if (rel instanceof OperatorRel operator) {
             return operator.expressions();
         }
-        List<Expr> exprs = new ArrayList<>();
-        rel.accept(new RexShuttle() {
-            @Override
-            public RexNode visitCall(RexCall call) {
-                exprs.add(Rexes.toExpr(call));
-                return call;
-            }
-        });
-        return exprs;
+        return Rexes.toExpr(Lists.filter(nodes(rel), node -> node instanceof RexCall));
+    }
+
+    private static List<RexNode> nodes(RelNode rel) {
+        if (rel instanceof LogicalProject project) {
+            return project.getProjects();
+        }
+        if (rel instanceof Join join) {
+            return List.of(join.getCondition());
+        }
+        if (rel instanceof LogicalFilter filter) {
+            return List.of(filter.getCondition());
+        }
+        List<RexNode> counts = new ArrayList<>(0);
+        if (rel instanceof LogicalSort sort && sort.offset != null) {
+            counts.add(sort.offset);
+        }
+        if (rel instanceof LogicalSort sort && sort.fetch != null) {
+            counts.add(sort.fetch);
+        }
+        return counts;
     }
 
     /** Returns whether one node evaluates a volatile expression. */
     public static boolean isVolatile(RelNode rel) {
         if (rel instanceof LogicalProject project) {
-            return !project.getProjects().stream().allMatch(RexUtil::isDeterministic);
+            return Lists.anyMatch(project.getProjects(), Rexes::isVolatile);
         }
-        if (rel instanceof Join join) {
-            return !RexUtil.isDeterministic(join.getCondition());
-        }
-        return rel instanceof LogicalFilter filter && !RexUtil.isDeterministic(filter.getCondition());
+        return rel instanceof Join join
+                ? Rexes.isVolatile(join.getCondition())
+                : rel instanceof LogicalFilter filter && Rexes.isVolatile(filter.getCondition());
     }
 
     /** Returns whether a relation can run any number of times, or only in part, without another visible effect. */
     public static boolean isRepeatable(RelNode rel) {
         boolean repeatable = rel instanceof OperatorRel || rel instanceof LogicalSort
-                ? expressions(rel).stream().noneMatch(Exprs::isVolatile)
+                ? Lists.noneMatch(expressions(rel), Exprs::isVolatile)
                 : !isVolatile(rel);
         return repeatable
                 && !(rel instanceof OperatorRel operator && !operator.isRepeatable())
-                && rel.getInputs().stream().allMatch(Rels::isRepeatable);
+                && Lists.allMatch(rel.getInputs(), Rels::isRepeatable);
     }
 
     /**
@@ -296,7 +328,7 @@ public final class Rels {
     public static RelNode withoutCalculations(RelNode rel) {
         RelNode node = rel;
         while ((node instanceof LogicalFilter || node instanceof LogicalProject) && !isVolatile(node)) {
-            node = node.getInput(0);
+            node = ((SingleRel) node).getInput();
         }
         return node;
     }
@@ -304,12 +336,11 @@ public final class Rels {
     /** Returns whether two plans for a relation might return different rows, as for a limit without a unique order. */
     public static boolean dependsOnInputOrder(RelNode rel) {
         boolean depends = rel instanceof LogicalAggregate aggregate
-                ? !OpaqueAggregate.calls(aggregate).stream()
-                        .allMatch(call -> ORDER_INDEPENDENT.contains(call.function()))
+                ? !Lists.allMatch(OpaqueAggregate.calls(aggregate), call -> ORDER_INDEPENDENT.contains(call.function()))
                 : rel instanceof LogicalSort sort
                         ? sort.offset != null || sort.fetch != null
                         : rel instanceof OperatorRel && !rel.getInputs().isEmpty();
-        return depends || rel.getInputs().stream().anyMatch(Rels::dependsOnInputOrder);
+        return depends || Lists.anyMatch(rel.getInputs(), Rels::dependsOnInputOrder);
     }
 
     /** Returns whether an expression in a relation might raise an error for some rows but not for others. */
@@ -331,12 +362,12 @@ public final class Rels {
 
     /** Returns whether a test holds for any part of any expression in a tree. */
     public static boolean contains(RelNode rel, Predicate<Expr> test) {
-        return expressions(rel).stream().anyMatch(expr -> Exprs.contains(expr, test))
-                || rel.getInputs().stream().anyMatch(input -> contains(input, test));
+        return Lists.anyMatch(expressions(rel), expr -> Exprs.contains(expr, test))
+                || Lists.anyMatch(rel.getInputs(), input -> contains(input, test));
     }
 
     public static boolean hasNode(RelNode rel, Class<? extends RelNode> type) {
-        return type.isInstance(rel) || rel.getInputs().stream().anyMatch(input -> hasNode(input, type));
+        return type.isInstance(rel) || Lists.anyMatch(rel.getInputs(), input -> hasNode(input, type));
     }
 
     /** Returns whether a relation is an aggregation without GROUP BY, which produces exactly one row. */

@@ -1,9 +1,12 @@
 package org.tarndb.planner.optimizer.statistics;
 
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.KeyRanges;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.storage.catalog.IndexDef;
@@ -22,6 +25,7 @@ public final class KeyRangeEstimator {
     private static final int MAX_COUNTED = 16;
 
     private final TableStatistics statistics;
+    private final Map<KeyAccess, Double> estimates = new IdentityHashMap<>(8);
 
     public KeyRangeEstimator(TableStatistics statistics) {
         this.statistics = statistics;
@@ -29,20 +33,36 @@ public final class KeyRangeEstimator {
 
     /** Estimates the number of rows that a search reads. */
     public double rows(KeyAccess access) {
+        Double rows = estimates.get(access);
+        if (rows == null) {
+            rows = estimate(access);
+            estimates.put(access, rows);
+        }
+        return rows;
+    }
+
+    private double estimate(KeyAccess access) {
         TableDef table = access.table();
         IndexDef index = access.index();
         boolean isLongList = listsValues(access) && seeks(access) > MAX_COUNTED;
-        if (access.listsUniqueKeys() || isLongList || !isObservable(access) || (!access.isBounded() && index == null)) {
+        if (access.listsUniqueKeys()
+                || isLongList
+                || access.anyValue(value -> !PlanGuards.isObservable(value))
+                || (!access.isBounded() && index == null)) {
             return guess(access);
         }
         if (!access.isBounded() && index != null && index.coversAllRows()) {
             return statistics.rows(table);
         }
         KeyBounds bounds = access.keyBounds();
+        boolean usesParameters = access.anyValue(PlanGuards::usesParameters);
         return statistics.observe(
                 table,
                 access.withoutConditions(),
                 (view, values) -> {
+                    if (usesParameters && PlanGuards.isPreparing(values)) {
+                        return Double.NaN;
+                    }
                     List<KeyRange> ranges = new KeyRanges(view, index, values).of(bounds);
                     return count(view, index, ranges);
                 },
@@ -61,16 +81,7 @@ public final class KeyRangeEstimator {
 
     private static boolean listsValues(KeyAccess access) {
         return access.listedParts() == access.bounds().size()
-                && access.alternatives().stream().allMatch(KeyRangeEstimator::listsValues);
-    }
-
-    private static boolean isObservable(KeyAccess access) {
-        return access.bounds().stream().flatMap(Sargable::values).allMatch(PlanGuards::isObservable)
-                && access.excluded().stream()
-                        .flatMap(List::stream)
-                        .flatMap(Sargable::values)
-                        .allMatch(PlanGuards::isObservable)
-                && access.alternatives().stream().allMatch(KeyRangeEstimator::isObservable);
+                && Lists.allMatch(access.alternatives(), KeyRangeEstimator::listsValues);
     }
 
     /** Estimates the rows without the values of the bounds. */
@@ -83,9 +94,7 @@ public final class KeyRangeEstimator {
                     access.alternatives().stream().mapToDouble(this::guess).sum());
         }
         if (bounds.size() == 1
-                && bounds.get(0)
-                        .values()
-                        .anyMatch(value -> value.type().baseType().equals(SystemType.TID))) {
+                && bounds.get(0).anyValue(value -> value.type().baseType().equals(SystemType.TID))) {
             return Math.min(entries, seeks(access));
         }
         List<Sargable.Interval> intervals =

@@ -27,7 +27,9 @@ import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.EvaluationContext;
@@ -110,12 +112,13 @@ public final class PlanGuards {
 
     /** Returns the guards that a finished plan needs. */
     public List<Guard> neededBy(@Nullable Plan plan) {
+        if (guards.isEmpty()) {
+            return List.of();
+        }
         boolean suitsAnyCount = plan != null && readsOnlyItsResult(plan, false);
         Set<Guard> own = new HashSet<>();
         boolean ignoresOtherPaths = suitsAnyCount || (plan != null && readsFewRows(plan, own));
-        return guards.stream()
-                .filter(guard -> guard.kind != Kind.ROWS || !ignoresOtherPaths || own.contains(guard))
-                .toList();
+        return Lists.filter(guards, guard -> guard.kind != Kind.ROWS || !ignoresOtherPaths || own.contains(guard));
     }
 
     /**
@@ -130,18 +133,15 @@ public final class PlanGuards {
             return true; // The limit alone bounds the work, as at the head of a queue.
         }
         if (plan instanceof TableScan scan) {
-            List<Guard> counts =
-                    guards.stream().filter(guard -> guard.countsKeysOf(scan)).toList();
+            List<Guard> counts = Lists.filter(guards, guard -> guard.countsKeysOf(scan));
             own.addAll(counts);
-            if (counts.isEmpty()
-                    ? scan.filter() != null
-                    : counts.stream().anyMatch(guard -> guard.expected > FEW_ROWS)) {
+            if (counts.isEmpty() ? scan.filter() != null : Lists.anyMatch(counts, guard -> guard.expected > FEW_ROWS)) {
                 return false;
             }
         }
         return !(plan instanceof InvertedScan)
                 && plan.estimatedRows() <= FEW_ROWS
-                && plan.inputs().stream().allMatch(input -> readsFewRows(input, own));
+                && Lists.allMatch(plan.inputs(), input -> readsFewRows(input, own));
     }
 
     private static boolean fetchesFewRows(Limit limit) {
@@ -162,7 +162,7 @@ public final class PlanGuards {
         boolean isTotal =
                 plan instanceof Aggregate total && total.groupColumns().isEmpty() && !limited;
         return (plan instanceof Project || plan instanceof UnionAll || isTotal)
-                && plan.inputs().stream().allMatch(input -> readsOnlyItsResult(input, limited));
+                && Lists.allMatch(plan.inputs(), input -> readsOnlyItsResult(input, limited));
     }
 
     /**
@@ -194,6 +194,15 @@ public final class PlanGuards {
         }
     }
 
+    static boolean usesParameters(Expr expr) {
+        return Exprs.contains(expr, node -> node instanceof ParameterRef);
+    }
+
+    /** Returns whether a statement with parameters has no values yet. Evaluating them would raise an error. */
+    static boolean isPreparing(EvaluationContext values) {
+        return values.parameters().count() == 0;
+    }
+
     /** Returns whether an expression can be evaluated before the statement runs, cheaply and without any effect. */
     public static boolean isObservable(Expr expr) {
         return !Exprs.contains(
@@ -213,7 +222,11 @@ public final class PlanGuards {
             return null;
         }
         CompiledExpr compiled = ExprCompiler.compile(condition);
-        return decide(condition, values -> Boolean.TRUE.equals(compiled.value(values)));
+        // Unlike a call, OR and CASE may not need their parameters.
+        return decide(
+                condition,
+                condition instanceof Call && usesParameters(condition),
+                values -> Boolean.TRUE.equals(compiled.value(values)));
     }
 
     /** Returns whether the session is known to pass a test. Tests with equal keys are recorded once. */
@@ -224,9 +237,14 @@ public final class PlanGuards {
     /** Returns the outcome of a test, or null if it is unknown. Tests with equal keys are recorded once. */
     @Nullable
     Boolean decide(Object key, Predicate<EvaluationContext> test) {
+        return decide(key, false, test);
+    }
+
+    private @Nullable Boolean decide(Object key, boolean needsParameters, Predicate<EvaluationContext> test) {
         double outcome = outcomes.computeIfAbsent(key, unused -> {
-            Probe probe = (ignored, values) -> test.test(values) ? 1 : 0;
-            double measured = measure(probe, view, ConstantContext.INSTANCE);
+            Probe probe = (ignored, values) ->
+                    needsParameters && isPreparing(values) ? Double.NaN : test.test(values) ? 1 : 0;
+            double measured = needsParameters ? Double.NaN : measure(probe, view, ConstantContext.INSTANCE);
             if (Double.isNaN(measured)) {
                 measured = measure(probe, view, execution);
                 guards.add(0, new Guard(probe, measured, Kind.DECISION, null)); // These are cheaper than counts.
@@ -242,11 +260,13 @@ public final class PlanGuards {
             return fallback;
         }
         CompiledExpr compiled = ExprCompiler.compile(expr);
+        boolean usesParameters = usesParameters(expr);
         return estimate(
                 expr,
                 Kind.SIZE,
                 Exprs.dependsOnSession(expr),
-                (ignored, values) -> size.applyAsDouble(compiled.value(values)),
+                (ignored, values) ->
+                        usesParameters && isPreparing(values) ? Double.NaN : size.applyAsDouble(compiled.value(values)),
                 () -> fallback);
     }
 

@@ -2,12 +2,12 @@ package org.tarndb.planner.optimizer.statistics;
 
 import java.util.Collections;
 import java.util.Comparator;
-import java.util.IdentityHashMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
-import org.apache.calcite.plan.RelOptUtil;
+import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
@@ -30,6 +30,8 @@ import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.algebra.SnapshotRelation;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.expr.CastExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -45,12 +47,18 @@ public final class RowEstimator {
     private static final double DEFAULT_MATCH_FRACTION = 0.5;
 
     private final TableStatistics statistics;
+    private final KeyRangeEstimator keys;
     private final Selectivity selectivity;
-    private final Map<RelNode, Double> cache = new IdentityHashMap<>();
+    private final Map<RelNode, Double> cache = new HashMap<>();
 
     public RowEstimator(TableStatistics statistics) {
         this.statistics = statistics;
+        this.keys = new KeyRangeEstimator(statistics);
         this.selectivity = new Selectivity(this, statistics);
+    }
+
+    public KeyRangeEstimator keys() {
+        return keys;
     }
 
     public double rows(RelNode rel) {
@@ -67,17 +75,23 @@ public final class RowEstimator {
         return selectivity.of(rel, condition);
     }
 
+    /** Estimates the fraction of a table's rows that satisfy some conjuncts. */
+    public double selectivity(TableScan scan, TableDef table, List<Expr> conjuncts) {
+        return selectivity.ofScan(scan, table, conjuncts);
+    }
+
     private double estimate(RelNode rel) {
         if (rel instanceof TableScan scan) {
             CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
+            if (table != null) {
+                return statistics.rows(table.table());
+            }
             SnapshotRelation snapshot = scan.getTable().unwrap(SnapshotRelation.class);
             VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
             if (view != null) {
                 return view.estimatedRows();
             }
-            return table != null
-                    ? statistics.rows(table.table())
-                    : snapshot != null ? snapshot.rowCount() : DEFAULT_ROWS;
+            return snapshot != null ? snapshot.rowCount() : DEFAULT_ROWS;
         }
         if (rel instanceof Filter filter) {
             return rows(filter.getInput()) * selectivity(filter.getInput(), filter.getCondition());
@@ -134,7 +148,7 @@ public final class RowEstimator {
 
     /** Estimates the fraction of row pairs that satisfy a join condition. */
     public double joinSelectivity(RelNode left, RelNode right, RexNode condition) {
-        return selectivity.ofJoin(left, right, RelOptUtil.conjunctions(condition));
+        return selectivity.ofJoin(left, right, Rexes.conjuncts(condition));
     }
 
     private double correlate(Correlate correlate) {
@@ -207,8 +221,9 @@ public final class RowEstimator {
         }
         TableTerms terms = statistics.terms(origin.table);
         return origin.table.primaryKey().contains(origin.term)
-                || origin.table.indexes().stream()
-                        .anyMatch(index -> IntStream.range(0, index.columns().size())
+                || Lists.anyMatch(
+                        origin.table.indexes(),
+                        index -> IntStream.range(0, index.columns().size())
                                 .anyMatch(part -> terms.term(index, part) == origin.term));
     }
 
@@ -248,9 +263,9 @@ public final class RowEstimator {
                     ? origin(project.getInput(), input.getIndex())
                     : expressionOrigin(project.getInput(), expression);
         }
-        if (rel instanceof Join || rel instanceof Correlate) {
-            int left = rel.getInput(0).getRowType().getFieldCount();
-            return field < left ? origin(rel.getInput(0), field) : origin(rel.getInput(1), field - left);
+        if (rel instanceof BiRel join) {
+            int left = join.getLeft().getRowType().getFieldCount();
+            return field < left ? origin(join.getLeft(), field) : origin(join.getRight(), field - left);
         }
         return rel instanceof Aggregate aggregate && field < aggregate.getGroupCount()
                 ? origin(aggregate.getInput(), aggregate.getGroupSet().nth(field))

@@ -1,7 +1,5 @@
 package org.tarndb.planner.optimizer.statistics;
 
-import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +19,7 @@ import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
-import org.tarndb.planner.expr.Logical;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.InvertedAccess;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
@@ -48,38 +46,33 @@ final class Selectivity {
 
     double of(RelNode rel, RexNode condition) {
         CatalogTable table = rel instanceof TableScan scan ? scan.getTable().unwrap(CatalogTable.class) : null;
-        return table == null ? withoutIndex(rel, condition) : ofScan(rel, table.table(), condition);
+        return table == null
+                ? withoutIndex(rel, condition)
+                : ofScan(rel, table.table(), Rexes.toExpr(Rexes.conjuncts(condition)));
     }
 
     /** Estimates with the search that uses the most conjuncts, and then continues with the others. */
-    private double ofScan(RelNode scan, TableDef table, RexNode condition) {
-        List<Expr> conjuncts = Rexes.toExpr(RelOptUtil.conjunctions(condition));
-        KeyAccess best = Collections.min(
-                statistics.searches(table, conjuncts),
-                Comparator.comparing((KeyAccess access) -> !access.isUniqueLookup())
-                        .thenComparingInt(access -> access.unused().size()));
+    double ofScan(RelNode scan, TableDef table, List<Expr> conjuncts) {
+        KeyAccess best = statistics.searches(table, conjuncts).get(0);
         if (best.unused().size() == conjuncts.size()) {
             InvertedAccess inverted = statistics.invertedSearch(table, conjuncts);
             if (inverted != null) {
                 double found = Math.min(1, statistics.rows(table, inverted) / Math.max(1, statistics.rows(table)));
-                return inverted.unused().isEmpty()
-                        ? found
-                        : found * ofScan(scan, table, Rexes.toRex(Logical.and(inverted.unused())));
+                return inverted.unused().isEmpty() ? found : found * ofScan(scan, table, inverted.unused());
             }
             double product = 1;
             double measured = 1;
-            for (RexNode conjunct : RelOptUtil.conjunctions(condition)) {
+            for (RexNode conjunct : Rexes.toRex(conjuncts)) {
                 double factor = withoutIndex(scan, conjunct);
                 product *= factor;
                 measured *= factor < EQUALITY ? factor : 1; // Only a count or a sample yields so little.
             }
             return Math.max(product, Math.min(MIN_GUESS, measured));
         }
-        double fraction =
-                Math.min(1, new KeyRangeEstimator(statistics).rows(best) / Math.max(1, statistics.rows(table)));
+        double fraction = Math.min(1, estimator.keys().rows(best) / Math.max(1, statistics.rows(table)));
         return best.unused().isEmpty() || best.isUniqueLookup()
                 ? fraction
-                : fraction * ofScan(scan, table, Rexes.toRex(Logical.and(best.unused())));
+                : fraction * ofScan(scan, table, best.unused());
     }
 
     private double withoutIndex(RelNode rel, RexNode condition) {
@@ -160,6 +153,9 @@ final class Selectivity {
                     && (a.getIndex() < leftFields) != (b.getIndex() < leftFields)) {
                 JoinColumn first = new JoinColumn(left, Math.min(a.getIndex(), b.getIndex()));
                 JoinColumn second = new JoinColumn(right, Math.max(a.getIndex(), b.getIndex()) - leftFields);
+                if (conjuncts.size() == 1) {
+                    return 1 / distinctKeys(first, second);
+                }
                 // Several equalities between two tables usually form one foreign key, so they are not independent.
                 double referencedRows = Math.min(estimator.rows(first.source()), estimator.rows(second.source()));
                 keyValues.merge(
@@ -180,16 +176,18 @@ final class Selectivity {
                 };
             }
         }
-        return result / keyValues.values().stream().reduce(1.0, (x, y) -> x * y);
+        double combinations = 1;
+        for (double values : keyValues.values()) {
+            combinations *= values;
+        }
+        return result / combinations;
     }
     /** Returns the conjuncts that use both inputs. The others have usually been applied to an input already. */
     private static List<RexNode> betweenSides(RexNode condition, int leftFields) {
-        return RelOptUtil.conjunctions(condition).stream()
-                .filter(conjunct -> {
-                    ImmutableBitSet fields = Rexes.inputFields(List.of(conjunct));
-                    return fields.length() > leftFields && fields.nextSetBit(0) < leftFields;
-                })
-                .toList();
+        return Lists.filter(Rexes.conjuncts(condition), conjunct -> {
+            ImmutableBitSet fields = Rexes.inputFields(List.of(conjunct));
+            return fields.length() > leftFields && fields.nextSetBit(0) < leftFields;
+        });
     }
 
     /** Estimates the number of values that two joined columns take before any filter. A column without an index is assumed to reference one that has an index. */

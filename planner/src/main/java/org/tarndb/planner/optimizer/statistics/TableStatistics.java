@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +26,7 @@ import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.NormalForm;
@@ -78,6 +80,7 @@ public final class TableStatistics {
     private final PlanGuards guards;
     private final List<ReadView> earlier;
     private final Function<TableDef, TableTerms> terms;
+    private final Map<TableDef, TableTerms> usableTerms = new HashMap<>();
     private final Map<TableDef, Double> counts = new HashMap<>();
     private final Map<TableDef, Double> rowBytes = new HashMap<>();
     private final Map<PrefixKey, Double> rowsPerValue = new HashMap<>();
@@ -107,7 +110,12 @@ public final class TableStatistics {
 
     /** Returns the columns and indexed expressions of a table. */
     public TableTerms terms(TableDef table) {
-        return terms.apply(table).usable(requirement -> guards.decideBySession(requirement, requirement));
+        TableTerms usable = usableTerms.get(table);
+        if (usable == null) {
+            usable = terms.apply(table).usable(requirement -> guards.decideBySession(requirement, requirement));
+            usableTerms.put(table, usable);
+        }
+        return usable;
     }
 
     public PlanGuards guards() {
@@ -115,8 +123,8 @@ public final class TableStatistics {
     }
 
     /**
-     * Returns the search of the primary key, followed by that of each index that the conditions allow. A lookup by a
-     * unique key makes the other indexes irrelevant.
+     * Returns the search of the primary key and of each index that the conditions allow, starting with the one that uses
+     * the most conditions. A lookup by a unique key comes first, and makes the other indexes irrelevant.
      */
     public List<KeyAccess> searches(TableDef table, List<Expr> conjuncts) {
         Map.Entry<TableDef, List<Expr>> key = Map.entry(table, List.copyOf(conjuncts));
@@ -130,10 +138,7 @@ public final class TableStatistics {
 
     private List<KeyAccess> findSearches(TableDef table, List<Expr> conjuncts) {
         ScanConditions conditions = ScanConditions.of(
-                conjuncts.stream()
-                        .map(conjunct -> matchExpressions(conjunct, terms(table)))
-                        .toList(),
-                terms(table));
+                Lists.map(conjuncts, conjunct -> matchExpressions(conjunct, terms(table))), terms(table));
         KeyAccess primary = conditions.access(table, null);
         List<KeyAccess> all = new ArrayList<>(List.of(primary));
         for (IndexDef index : primary.isUniqueLookup() ? List.<IndexDef>of() : table.indexes()) {
@@ -142,15 +147,17 @@ public final class TableStatistics {
                     : null;
             if (predicate != null && (predicate.isEmpty() || implies(table, conjuncts, predicate))) {
                 KeyAccess access = conditions.access(table, index);
-                access = access.without(access.residual().stream()
-                        .filter(condition -> !predicate.isEmpty() && implies(table, predicate, List.of(condition)))
-                        .toList());
+                if (!predicate.isEmpty()) {
+                    access = access.without(Lists.filter(
+                            access.residual(), condition -> implies(table, predicate, List.of(condition))));
+                }
                 if (access.isUniqueLookup()) {
-                    return List.of(primary, access);
+                    return List.of(access, primary);
                 }
                 all.add(access);
             }
         }
+        all.sort(Comparator.comparingInt(access -> access.unused().size()));
         return all;
     }
 
@@ -225,10 +232,10 @@ public final class TableStatistics {
         }
         BitSet columns = new BitSet();
         conclusions.forEach(conclusion -> Exprs.collectColumns(conclusion, columns));
-        Expr premise = Logical.and(conditions.stream()
-                .filter(condition -> Exprs.contains(
-                        condition, node -> node instanceof ColumnRef column && columns.get(column.index())))
-                .toList());
+        Expr premise = Logical.and(Lists.filter(
+                conditions,
+                condition -> Exprs.contains(
+                        condition, node -> node instanceof ColumnRef column && columns.get(column.index()))));
         Expr conclusion = Logical.and(conclusions);
         return !premise.equals(Literal.TRUE)
                 && Exprs.contains(Logical.and(List.of(premise, conclusion)), ParameterRef.class::isInstance)
