@@ -167,8 +167,15 @@ public final class Rexes {
     }
 
     public static boolean isVolatile(RexNode node) {
-        return node instanceof RexCall call
-                && (!call.getOperator().isDeterministic() || Lists.anyMatch(call.getOperands(), Rexes::isVolatile));
+        if (!(node instanceof RexCall call)) {
+            return false;
+        }
+        for (int i = 0; i < call.getOperands().size(); i++) {
+            if (isVolatile(call.getOperands().get(i))) {
+                return true;
+            }
+        }
+        return !call.getOperator().isDeterministic();
     }
 
     private static List<RexNode> operands(RexNode node) {

@@ -74,7 +74,8 @@ public final class JoinTree {
 
     /** Records that an outer, semi or anti join encloses the conditions that have been added so far. */
     public void confineConditions() {
-        conditions.replaceAll(condition -> new Condition(condition.test, condition.nullable, true));
+        conditions.replaceAll(
+                condition -> condition.confined ? condition : new Condition(condition.test, condition.nullable, true));
     }
 
     /** Returns the conjuncts of the conditions, in {@linkplain #expand expanded} form. */

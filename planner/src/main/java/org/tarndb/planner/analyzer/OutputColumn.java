@@ -44,7 +44,9 @@ public record OutputColumn(
     }
 
     public OutputColumn withDomain(DomainDef.@Nullable Use domain) {
-        return new OutputColumn(expr, column.withDomain(domain), field);
+        return domain == null && column.domain() == null
+                ? this
+                : new OutputColumn(expr, column.withDomain(domain), field);
     }
 
     public OutputColumn withField(RowField origin) {

@@ -10,6 +10,7 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -251,8 +252,6 @@ public final class ParameterTypes {
 
     /** Returns the types by parameter index. A parameter whose type could not be inferred is text. */
     public List<SqlType> toList() {
-        return types.stream()
-                .map(type -> type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type)
-                .toList();
+        return Lists.map(types, type -> type.kind() == TypeKind.UNKNOWN ? SqlType.TEXT : type);
     }
 }

@@ -7,6 +7,7 @@ import java.util.Map;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 
 /** A list of expressions that is built up as the input of a plan node. Equal expressions share a column. */
 public final class Projection {
@@ -24,7 +25,7 @@ public final class Projection {
     }
 
     public List<Integer> addAll(List<Expr> exprs) {
-        return exprs.stream().map(this::add).toList();
+        return Lists.map(exprs, this::add);
     }
 
     /** Adds an expression and returns a reference to its column. */

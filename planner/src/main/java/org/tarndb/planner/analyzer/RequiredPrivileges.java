@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -50,11 +51,9 @@ public record RequiredPrivileges(
 
     /** Returns the tables and views of a catalog that the plan names. AS OF can name others. */
     public List<SchemaObject> relationsIn(Catalog catalog) {
-        return requirements.stream()
-                .map(Requirement::object)
-                .filter(object -> object.kind().hasRows())
-                .filter(object -> catalog.object(object.id()) == object)
-                .toList();
+        return Lists.filter(
+                Lists.map(requirements, Requirement::object),
+                object -> object.kind().hasRows() && catalog.object(object.id()) == object);
     }
 
     public boolean callsRoutines() {

@@ -38,7 +38,12 @@ public final class ExprCompiler {
     }
 
     public static List<CompiledExpr> compileAll(List<? extends Expr> exprs) {
-        return Lists.map(exprs, ExprCompiler::compile);
+        // A stream would need several times the stack for deeply nested expressions.
+        CompiledExpr[] compiled = new CompiledExpr[exprs.size()];
+        for (int i = 0; i < compiled.length; i++) {
+            compiled[i] = compile(exprs.get(i));
+        }
+        return List.of(compiled);
     }
 
     /** Compiles an expression and converts its result to a comparison type. */

@@ -157,7 +157,7 @@ final class ProjectFilterPlanner {
         if (!(plan instanceof org.tarndb.planner.exec.Project project)) {
             return null;
         }
-        List<Integer> columns = new ArrayList<>();
+        List<Integer> columns = new ArrayList<>(project.expressions().size());
         for (CompiledExpr expression : project.expressions()) {
             if (!(expression.source() instanceof ColumnRef column)) {
                 return null;

@@ -73,6 +73,8 @@ public final class DmlPlanner {
     private final DmlStatement statement;
 
     private List<Action> actions = List.of();
+
+    private @Nullable ExpressionBinder subscriptBinder;
     private @Nullable OnConflict onConflict;
     private @Nullable Recheck recheck;
     private List<OutputColumn> returning = List.of();
@@ -223,7 +225,10 @@ public final class DmlPlanner {
     }
 
     private ExpressionBinder subscriptBinder() {
-        return planner.binder(new RowScope(), "INSERT column lists");
+        if (subscriptBinder == null) {
+            subscriptBinder = planner.binder(new RowScope(), "INSERT column lists");
+        }
+        return subscriptBinder;
     }
 
     private OnConflict bindOnConflict(ConflictClause clause, ModifyScope scope) {

@@ -50,8 +50,8 @@ final class JoinFilters {
         }
         return filter(
                 Rels.join(
-                        filter(join.getLeft(), inputs.left),
-                        filter(join.getRight(), inputs.right),
+                        below(join.getLeft(), inputs.left),
+                        below(join.getRight(), inputs.right),
                         Rexes.and(within),
                         type),
                 remaining);
@@ -83,6 +83,14 @@ final class JoinFilters {
 
     private boolean usesRight(RexNode node) {
         return Rexes.usesFields(node, leftWidth, Integer.MAX_VALUE);
+    }
+
+    /** Filters an input. If that is a join too, the conjuncts move on at once, so that its parent is built only once. */
+    private static RelNode below(RelNode input, List<RexNode> conjuncts) {
+        RelNode pushed = !conjuncts.isEmpty() && input instanceof Join join && !Rels.isVolatile(join)
+                ? push(Rexes.conjuncts(Rexes.and(conjuncts)), join)
+                : null;
+        return pushed != null ? pushed : filter(input, conjuncts);
     }
 
     private static RelNode filter(RelNode input, List<RexNode> conjuncts) {

@@ -151,14 +151,15 @@ public final class JoinOrder {
                     Lists.map(outputs, best.fields::indexOf));
         }
 
-        /** Adds the inputs and conditions of a relation, and returns the numbers of its fields. */
+        /** Adds the inputs and conditions of a relation, and returns a new list with the numbers of its fields. */
         private List<Integer> add(RelNode rel) {
             if (!isReorderable(rel)) {
                 return addInput(rel, null);
             }
             if (rel instanceof Project project) {
                 List<Integer> fields = add(project.getInput());
-                return Lists.map(project.getProjects(), output -> fields.get(((RexInputRef) output).getIndex()));
+                return new ArrayList<>(
+                        Lists.map(project.getProjects(), output -> fields.get(((RexInputRef) output).getIndex())));
             }
             long before = allInputs();
             if (rel instanceof Filter filter) {
@@ -173,7 +174,7 @@ public final class JoinOrder {
             if (join.getJoinType() != JoinRelType.INNER) {
                 return addDependentJoin(join, before);
             }
-            List<Integer> fields = concat(add(join.getLeft()), add(join.getRight()));
+            List<Integer> fields = append(add(join.getLeft()), add(join.getRight()));
             for (RexNode conjunct : Rexes.conjuncts(Rels.remapFields(join.getCondition(), fields::get))) {
                 addConjunct(conjunct, inputsOf(conjunct));
             }
@@ -186,7 +187,7 @@ public final class JoinOrder {
             RelNode right = join.getInput(swap ? 0 : 1);
             List<Integer> leftFields = add(left);
             List<Integer> rightFields = fields(inputOfField.size(), right);
-            List<Integer> fields = swap ? concat(rightFields, leftFields) : concat(leftFields, rightFields);
+            List<Integer> fields = swap ? append(rightFields, leftFields) : append(leftFields, rightFields);
             RexNode condition = Rels.remapFields(join.getCondition(), fields::get);
             double leftRows = estimator.rows(left);
             addInput(
@@ -196,7 +197,7 @@ public final class JoinOrder {
                             condition,
                             inputsOf(condition) | precedingInputs(condition, before),
                             leftRows > 0 ? estimator.rows(join) / leftRows : 1));
-            return join.getJoinType().projectsRight() ? fields : leftFields;
+            return truncate(fields, join);
         }
 
         /** Returns the inputs that must be joined before a condition: all those below it if it can fail, else none. */
@@ -224,11 +225,15 @@ public final class JoinOrder {
             return fields;
         }
 
-        private static List<Integer> concat(List<Integer> left, List<Integer> right) {
-            List<Integer> both = new ArrayList<>(left.size() + right.size());
-            both.addAll(left);
-            both.addAll(right);
-            return both;
+        private static List<Integer> append(List<Integer> left, List<Integer> right) {
+            left.addAll(right);
+            return left;
+        }
+
+        /** Removes the fields that a semi or anti join does not return. */
+        private static List<Integer> truncate(List<Integer> fields, RelNode join) {
+            fields.subList(Rels.width(join), fields.size()).clear();
+            return fields;
         }
 
         /** Returns the dependency of a set that consists of one dependent input, and otherwise null. */
@@ -376,7 +381,7 @@ public final class JoinOrder {
             }
             ReorderedJoin left = build(leftTree);
             ReorderedJoin right = build(rightTree);
-            List<Integer> fields = concat(left.fields, right.fields);
+            List<Integer> fields = append(left.fields, right.fields);
             Dependency dependency = dependency(rightTree.inputs);
             List<RexNode> conditions = conditions(
                     Lists.filter(edges, edge -> edge.appliesAt(leftTree, rightTree, dependency != null)), fields);
@@ -386,8 +391,7 @@ public final class JoinOrder {
             }
             RelNode join = newJoin(
                     left.rel, right.rel, Rels.remapFields(dependency.condition, fields::indexOf), dependency.type);
-            return new ReorderedJoin(
-                    Rels.filter(join, conditions), dependency.type.projectsRight() ? fields : left.fields);
+            return new ReorderedJoin(Rels.filter(join, conditions), truncate(fields, join));
         }
 
         private RelNode newJoin(RelNode left, RelNode right, RexNode condition, JoinRelType type) {

@@ -14,6 +14,7 @@ import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.plan.hep.HepPlanner;
 import org.apache.calcite.plan.hep.HepProgram;
+import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
@@ -223,16 +224,19 @@ public final class Rels {
 
     /** Returns a node with a function applied to each input. */
     public static RelNode mapInputs(RelNode rel, UnaryOperator<RelNode> operator) {
-        List<RelNode> inputs = rel.getInputs();
-        List<RelNode> changed = null;
-        for (int i = 0; i < inputs.size(); i++) {
-            RelNode input = operator.apply(inputs.get(i));
-            if (input != inputs.get(i)) {
-                changed = changed == null ? new ArrayList<>(inputs) : changed;
-                changed.set(i, input);
-            }
+        if (rel instanceof SingleRel single) {
+            RelNode input = operator.apply(single.getInput());
+            return input == single.getInput() ? rel : rel.copy(rel.getTraitSet(), List.of(input));
         }
-        return changed == null ? rel : rel.copy(rel.getTraitSet(), changed);
+        if (rel instanceof BiRel pair) {
+            RelNode left = operator.apply(pair.getLeft());
+            RelNode right = operator.apply(pair.getRight());
+            return left == pair.getLeft() && right == pair.getRight()
+                    ? rel
+                    : rel.copy(rel.getTraitSet(), List.of(left, right));
+        }
+        List<RelNode> inputs = Lists.map(rel.getInputs(), operator);
+        return inputs.isEmpty() || inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
     }
 
     /** Returns an expression with its input fields renumbered. */
