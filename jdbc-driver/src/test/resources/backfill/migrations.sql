@@ -143,6 +143,9 @@ INSERT INTO tags SELECT id, 'user', id FROM users ON CONFLICT (id) DO UPDATE SET
 INSERT INTO tags SELECT 100000 + id, 'none', id FROM users u WHERE NOT EXISTS (SELECT FROM orders o WHERE o.user_id = u.id)
 INSERT INTO tags SELECT user_id + 50, 'buyer', 1 FROM orders WHERE user_id IS NOT NULL ON CONFLICT DO NOTHING
 
+-- insert missing rows with NOT IN
+INSERT INTO tags SELECT 100000 + id, 'none', id FROM users WHERE id NOT IN (SELECT user_id FROM orders WHERE user_id IS NOT NULL)
+
 -- split a list into rows
 CREATE TABLE letters (user_id int, part text)
 INSERT INTO letters SELECT id, unnest(string_to_array(email, '@')) FROM users

@@ -282,6 +282,13 @@ class OnlineDdlTest {
         execute(statements);
     }
 
+    @Test
+    void requireAcceptsDdlOnTruncatedTable() throws SQLException {
+        run(migration, """
+                SET online_ddl = require; BEGIN; TRUNCATE t;
+                ALTER TABLE t ADD n int NOT NULL UNIQUE REFERENCES p, ALTER a TYPE text; COMMIT""");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"%s", "%s ONLINE", "EXPLAIN %s", "EXPLAIN %s ONLINE", "SET online_ddl = require; %s"})
     void rejectsIncompatibleForeignKeyTypeInEveryForm(String form) {

@@ -120,11 +120,13 @@ public final class BackfillPlanner {
             add(root, new Source(target, ordinal -> true, Source.UNLINKED, null, null, Extent.MATCHES));
             requireLinked(linkAll(true));
         }
-        boolean hasOtherValues = !target.triggers().isEmpty();
+        // A trigger may assign any column, but the stage rejects a change to the primary key.
+        boolean hasTrigger = target.triggers().stream()
+                .anyMatch(trigger -> trigger.timing() == TriggerDef.Timing.BEFORE && trigger.forEachRow());
         return new DataStatement(
                 DataStatement.Kind.valueOf(plan.operation().name()),
                 List.copyOf(sources),
-                ordinal -> hasOtherValues || assigns(ordinal),
+                ordinal -> assigns(ordinal) || (hasTrigger && !target.primaryKey().contains(ordinal)),
                 ordinal -> !(values.containsKey(ordinal) && values.get(ordinal).isVolatile()),
                 body);
     }

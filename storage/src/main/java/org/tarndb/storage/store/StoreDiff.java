@@ -92,7 +92,8 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
     private static final class OfLayers extends StoreDiff {
         private final Cursor<byte[]> candidates;
         private final AscendingLookup from;
-        private final AscendingLookup to;
+        /** Null if the candidates are the entries of the newer store, which then need not be read twice. */
+        private final @Nullable AscendingLookup to;
 
         OfLayers(Representation older, Representation newer, KeyRange range, Runnable cancellationCheck) {
             super(cancellationCheck);
@@ -102,7 +103,7 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
             unshared.addAll(without(newerLayers, olderLayers));
             this.candidates = merge(unshared, range);
             this.from = new AscendingLookup(merge(olderLayers, range));
-            this.to = new AscendingLookup(merge(newerLayers, range));
+            this.to = olderLayers.isEmpty() ? null : new AscendingLookup(merge(newerLayers, range));
         }
 
         private static Cursor<byte[]> merge(List<Layer> layers, KeyRange range) {
@@ -131,7 +132,7 @@ abstract class StoreDiff implements DiffCursor<byte[]> {
                 return false;
             }
             before = from.find(candidates);
-            after = to.find(candidates);
+            after = to != null ? to.find(candidates) : candidates.value() == Run.TOMBSTONE ? null : candidates.value();
             return true;
         }
 

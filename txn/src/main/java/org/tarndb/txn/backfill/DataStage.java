@@ -135,7 +135,15 @@ final class DataStage extends Stage {
                 round, tables, key -> true, () -> affected[0] = statement.body().getAsLong());
         requireSameKeys(rows, key -> base.rows().get(key) != null);
         result = round.apply(target, base, rows, true);
-        firstRows = inserts ? rows.changesOf(target.id()) : SortedStore.empty();
+        SortedStore changed = rows.changesOf(target.id());
+        if (statement.kind() == Kind.UPDATE
+                && changed.hasRuns()
+                && changed.size() == base.rows().size()
+                && rows.isAdoptable(target.id())) {
+            // Later scans need not read the old rows, which have all been replaced.
+            result = result.withRows(changed.asLayer(changed.size()).apply(SortedStore.empty()));
+        }
+        firstRows = inserts ? changed : SortedStore.empty();
         written = null;
         count = affected[0];
     }

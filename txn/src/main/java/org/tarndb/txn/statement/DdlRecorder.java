@@ -1,5 +1,6 @@
 package org.tarndb.txn.statement;
 
+import org.tarndb.txn.view.WriteSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -105,6 +106,12 @@ public final class DdlRecorder {
     public boolean defer(TableDef table, DdlPlan.Work.Kind kind, String name) {
         if (!isShared(table.id()) && !transaction.deferred().isStaged(table.id())) {
             return explains;
+        }
+        WriteSet written = transaction.changes().writeSet();
+        if (written.isTruncated(table.id())
+                && written.writesOf(table.id()).isEmpty()
+                && !transaction.deferred().covers(table.id())) {
+            return explains; // No rows are left to read.
         }
         work.add(new DdlPlan.Work(table.id(), kind, name));
         if (!transaction.deferred().covers(table.id())) {
