@@ -157,7 +157,7 @@ UPDATE orders SET base = total + (SELECT n FROM users WHERE id = 3)
 -- small writes around DDL
 INSERT INTO users VALUES (900000, 0, 'root', NULL, 1)
 UPDATE users SET n = n + 100 WHERE id = 2
-ALTER TABLE users ADD CHECK (n >= 0)
+DO $$BEGIN ALTER TABLE users ADD CHECK (n >= 0); END$$
 INSERT INTO orders VALUES (900000, 0, 900000, 1)
 INSERT INTO tags VALUES (4, 'x', 1) ON CONFLICT (id) DO UPDATE SET name = 'y' || tags.name
 DELETE FROM orders WHERE id = 5

@@ -283,10 +283,29 @@ class OnlineDdlTest {
     }
 
     @Test
+    void statementStartsMigrationOnlyIfItChangesManyRows() throws SQLException {
+        run(migration, """
+                CREATE TABLE big (id int PRIMARY KEY, n int);
+                INSERT INTO big SELECT i, i FROM generate_series(1, 3000) i""");
+        run(writer, "BEGIN; UPDATE big SET n = 0 WHERE id = 1");
+        // A cut-over would wait for the open writer.
+        run(migration, "SET online_ddl = require; SET lock_timeout = '1ms'; UPDATE big SET n = -1 WHERE n = 7");
+        run(writer, "ROLLBACK; SET lock_timeout = '1ms'");
+
+        // The optimizer underestimates this condition.
+        run(
+                migration,
+                "BEGIN; UPDATE big SET n = 5 WHERE id = 3; UPDATE big SET n = n + 1 WHERE id / 9999 = 0 AND n / 9999 = 0");
+        run(writer, "UPDATE big SET n = 10 WHERE id IN (2, 3)");
+        run(migration, "COMMIT");
+        assertEquals(List.of("2", "11", "6", "5"), column(monitor, "SELECT n::text FROM big WHERE id < 5 ORDER BY id"));
+    }
+
+    @Test
     void requireAcceptsDdlOnTruncatedTable() throws SQLException {
         run(migration, """
                 SET online_ddl = require; BEGIN; TRUNCATE t;
-                ALTER TABLE t ADD n int NOT NULL UNIQUE REFERENCES p, ALTER a TYPE text; COMMIT""");
+                ALTER TABLE t ADD n int NOT NULL UNIQUE REFERENCES p, ALTER a TYPE numeric; COMMIT""");
     }
 
     @ParameterizedTest

@@ -126,7 +126,8 @@ public final class BackfillPlanner {
         return new DataStatement(
                 DataStatement.Kind.valueOf(plan.operation().name()),
                 List.copyOf(sources),
-                ordinal -> assigns(ordinal) || (hasTrigger && !target.primaryKey().contains(ordinal)),
+                ordinal ->
+                        assigns(ordinal) || (hasTrigger && !target.primaryKey().contains(ordinal)),
                 ordinal -> !(values.containsKey(ordinal) && values.get(ordinal).isVolatile()),
                 body);
     }

@@ -35,6 +35,7 @@ final class MigrationRules {
 
     private final SessionTransaction session;
     private final Runnable writeListener = this::onWrite;
+    private @Nullable Runnable writeObserver;
     private boolean required;
     /** The migration's {@link MigrationGuard#lockedReads} at the start of the outermost statement. */
     private long lockedReads;
@@ -149,7 +150,15 @@ final class MigrationRules {
         }
     }
 
+    /** Sets an action that runs for each written row, or removes it. */
+    void setWriteObserver(@Nullable Runnable observer) {
+        writeObserver = observer;
+    }
+
     private void onWrite() {
+        if (writeObserver != null) {
+            writeObserver.run();
+        }
         if (countsRows()) {
             written = check(written + 1, "writes");
         }

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
@@ -30,6 +31,7 @@ import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.BackfillPlanner;
@@ -61,13 +63,18 @@ import org.tarndb.txn.view.ReadView;
  * thread-safe.
  */
 final class SessionBackfills {
-    private static final int MAX_RECENT_WRITES = 1_000;
+    private static final int MAX_RECENT_WRITES = 200;
+
+    /** The estimated number of changed rows up to which a statement first runs as usual, however many it reads. */
+    private static final int FEW_ROWS = 100;
 
     /** A word that may be followed by the name of a table, or that has effects of its own, or a call. */
     private static final Pattern USES =
             Pattern.compile("(?is)--[^\\n]*|/\\*.*?\\*/|'[^']*'|\\b(?<effect>execute|notify|pg_notify)\\b"
                     + "|\\b(?:from|join|update|into)\\s+(?:only\\s+)?(?:[\\w\"]+\\.)?\"?(?<table>\\w+)"
                     + "|\\b(?<call>\\w+)\"?\\s*\\(");
+
+    private static final Pattern DDL = Pattern.compile("(?i)\\b(alter|create|drop)\\s+(table|index|unique|type)\\b");
 
     /** An execution of a data statement. */
     private record Write(DefaultPreparedSql prepared, Parameters parameters, SessionSettings.Snapshot settings) {}
@@ -92,20 +99,66 @@ final class SessionBackfills {
 
     /** Runs INSERT, UPDATE, DELETE or MERGE, as a stage or with {@code ordinary}. */
     Result write(DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
-        if (transaction.isMigration() || isLarge(prepared.planned())) {
-            stageRecentWrites(context);
-            try (Pin pin = session.engine().database().stores().pin()) {
-                session.preparer().revalidate(prepared, transaction.view(), context);
+        Plan source = prepared.planned().plan().operators();
+        boolean isLarge = !transaction.isMigration() && isLarge(prepared.planned());
+        if (!transaction.isMigration() && !(isLarge && source != null && source.estimatedRows() > FEW_ROWS)) {
+            Result result = isLarge && isRepeatable()
+                    ? writeFewRows(prepared, context, ordinary)
+                    : writeAndRemember(prepared, context, ordinary);
+            if (result != null) {
+                return result;
             }
-            Result staged = needsStage(prepared.planned()) ? tryStage(prepared, context) : null;
-            if (staged != null) {
-                return staged;
-            }
-            executor.openTables(prepared, context);
-            return ordinary.get();
+        }
+        stageRecentWrites(context);
+        try (Pin pin = session.engine().database().stores().pin()) {
+            session.preparer().revalidate(prepared, transaction.view(), context);
+        }
+        Result staged = needsStage(prepared.planned()) ? tryStage(prepared, context) : null;
+        if (staged != null) {
+            return staged;
         }
         executor.openTables(prepared, context);
-        if (transaction.commitsEachStatement() || !prepared.columns().isEmpty() || !isRepeatable()) {
+        return ordinary.get();
+    }
+
+    /** Runs a statement as usual, or undoes it and returns null once it turns out to be a backfill. */
+    private @Nullable Result writeFewRows(
+            DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
+        Write write =
+                new Write(prepared, context.parameters(), session.settings().snapshot());
+        Transaction current = transaction.commitsEachStatement() ? null : transaction.current();
+        boolean followsWrites = hasRecentWrites(current);
+        Savepoint start = current == null ? null : current.savepoint();
+        Runnable forgetReads = current == null ? null : current.migration().markReads();
+        if (current != null && followsWrites) {
+            recentProgress = current.progress();
+        }
+        long[] rows = {0};
+        transaction.migrationRules().setWriteObserver(() -> {
+            if (++rows[0] == BackfillPlanner.SMALL_ROWS && canStage(write, context)) {
+                throw new BlockingRequiredException("The statement writes many rows.");
+            }
+        });
+        try {
+            return writeAndRemember(prepared, context, ordinary);
+        } catch (BlockingRequiredException e) {
+            if (current != null && start != null && forgetReads != null) {
+                current.rollbackTo(start);
+                forgetReads.run();
+                recentProgress = current.progress();
+            }
+            return null;
+        } finally {
+            transaction.migrationRules().setWriteObserver(null);
+        }
+    }
+
+    private Result writeAndRemember(DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
+        executor.openTables(prepared, context);
+        if (transaction.commitsEachStatement()
+                || context.parameters().isBatch()
+                || !prepared.columns().isEmpty()
+                || !isRepeatable()) {
             return ordinary.get();
         }
         Transaction current = transaction.current();
@@ -181,6 +234,13 @@ final class SessionBackfills {
                             .withDetail(e.primaryMessage() + ".")
                             .withHint("Retry the transaction.");
         }
+    }
+
+    /** Returns whether a command is DDL, or a DO block whose text suggests that it runs some. */
+    static boolean mayRunDdl(Statement statement, CommandPlan plan) {
+        return plan instanceof DdlCommand
+                || (statement instanceof DoBlock block
+                        && DDL.matcher(block.code()).find());
     }
 
     /** Returns whether nothing but the client can act on the outcome of the running statement. */

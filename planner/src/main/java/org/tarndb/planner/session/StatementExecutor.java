@@ -28,7 +28,6 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.command.CallPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
-import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.statement.CommandPlan;
@@ -598,7 +597,9 @@ final class StatementExecutor {
                 return staged;
             }
             openTables(prepared, context);
-        } else if (backfills != null && plan instanceof DdlCommand && settings.onlineDdl() != OnlineDdl.OFF) {
+        } else if (backfills != null
+                && SessionBackfills.mayRunDdl(statement, plan)
+                && settings.onlineDdl() != OnlineDdl.OFF) {
             backfills.stageRecentWrites(context);
         }
         return plan.execute(new CommandSession(session, prepared, context));

@@ -1,6 +1,5 @@
 package org.tarndb.txn.statement;
 
-import org.tarndb.txn.view.WriteSet;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -19,6 +18,7 @@ import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.view.WriteSet;
 
 /**
  * The mode in which a DDL statement changes only the catalog. It leaves the passes over rows to jobs, and the locks

@@ -308,7 +308,12 @@ public final class TableLinks {
     }
 
     private static boolean isNullable(Column column) {
-        return column.terms.stream().anyMatch(term -> term.expr.nullable() && term.reference.filters.stream().noneMatch(filter -> filter instanceof Call call && call.function() == Intrinsic.IS_NOT_NULL && call.arguments().equals(List.of(term.expr))));
+        return column.terms.stream()
+                .anyMatch(term -> term.expr.nullable()
+                        && term.reference.filters.stream()
+                                .noneMatch(filter -> filter instanceof Call call
+                                        && call.function() == Intrinsic.IS_NOT_NULL
+                                        && call.arguments().equals(List.of(term.expr))));
     }
 
     private static boolean isRestricted(Expr expr, int first) {
