@@ -16,6 +16,12 @@
     <module.name>org.tarndb.server</module.name>
   </properties>
   <dependencies>
+    <!-- DriverManager must find Tarn's driver before Calcite's, which would make SLF4J print a warning. -->
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-jdbc</artifactId>
+      <scope>runtime</scope>
+    </dependency>
     <dependency>
       <groupId>org.tarndb</groupId>
       <artifactId>tarn-planner</artifactId>
@@ -23,11 +29,6 @@
     <dependency>
       <groupId>com.ongres.scram</groupId>
       <artifactId>scram-common</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.tarndb</groupId>
-      <artifactId>tarn-jdbc</artifactId>
-      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.tarndb</groupId>

@@ -103,13 +103,6 @@
               </excludes>
             </filter>
             <filter>
-              <!-- Caffeine loads its cache implementations by name. -->
-              <artifact>com.github.ben-manes.caffeine:*</artifact>
-              <includes>
-                <include>**</include>
-              </includes>
-            </filter>
-            <filter>
               <!-- LZ4 loads its implementations by name. Tarn does not use the native libraries. -->
               <artifact>at.yawk.lz4:*</artifact>
               <includes>
@@ -171,10 +164,6 @@
             <relocation>
               <pattern>com.fasterxml.</pattern>
               <shadedPattern>org.tarndb.shaded.com.fasterxml.</shadedPattern>
-            </relocation>
-            <relocation>
-              <pattern>com.github.</pattern>
-              <shadedPattern>org.tarndb.shaded.com.github.</shadedPattern>
             </relocation>
             <relocation>
               <pattern>com.google.</pattern>

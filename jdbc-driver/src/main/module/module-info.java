@@ -11,7 +11,6 @@ module org.tarndb.jdbc {
     requires org.tarndb.parser;
     requires org.tarndb.txn;
     requires com.fasterxml.jackson.core;
-    requires com.github.benmanes.caffeine;
     requires com.google.common;
     requires com.ongres.scram.common;
     requires java.logging;

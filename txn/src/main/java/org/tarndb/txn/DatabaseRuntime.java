@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
@@ -122,10 +123,11 @@ final class DatabaseRuntime {
                 : stores.hasDirectory() ? new StoreMaintenance(stores, null) : null;
         stores.addRoots(history::stores);
         RunningJobs running = new RunningJobs(version);
+        Supplier<UUID> nodeId = files == null ? env.entropy().lazyUuid() : files::databaseId;
         this.archiver = stored == null ? null : new Archiver(env, stored, log != null, externalAccess, this::ownerId);
         this.publications = log != null
-                ? new LeaderPublications(id -> attachPublications(id, tipCsn()))
-                : attachPublications(files == null ? env.entropy().nextUuid() : files.databaseId(), version.csn());
+                ? new LeaderPublications(id -> attachPublications(() -> id, tipCsn()))
+                : attachPublications(nodeId, version.csn());
         this.pipeline = new CommitPipeline(initial, journal, env.clock(), epoch, quorumTimeoutNanos, confirmed -> {
             history.onConfirmed(confirmed);
             running.onConfirmed(confirmed);
@@ -162,8 +164,7 @@ final class DatabaseRuntime {
                         : SortFiles.in(env.files(), files.temporaryDirectory()),
                 memory,
                 stores);
-        this.backups = new Backups(
-                env, pipeline, sorts, files == null ? env.entropy().nextUuid() : files.databaseId(), archiver);
+        this.backups = new Backups(env, pipeline, sorts, nodeId, archiver);
         this.context = new TransactionContext(
                 env,
                 pipeline,
@@ -193,7 +194,7 @@ final class DatabaseRuntime {
     }
 
     /** A cluster node keeps no state file, which would miss what other leaders publish. */
-    private PublicationService attachPublications(UUID databaseId, long recoveredCsn) {
+    private PublicationService attachPublications(Supplier<UUID> databaseId, long recoveredCsn) {
         return Snapshots.attach(new PublicationService.Source(
                 name,
                 databaseId,

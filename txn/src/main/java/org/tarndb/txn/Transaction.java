@@ -876,7 +876,7 @@ public final class Transaction {
         if (hasDeferredTriggers()) {
             throw TarnException.internal("deferred triggers have not fired");
         }
-        Catalog catalog = state.viewCatalog(context.pipeline.tip().catalog());
+        Catalog catalog = state.withOwnChanges(context.pipeline.tip().catalog());
         WriteSet writeSet = state.changes().writeSet();
         ConstraintModes modes = state.constraintModes();
         for (int i = 0; i < writeSet.tableCount(); i++) {

@@ -1,12 +1,11 @@
 package org.tarndb.parser.grammar;
 
-import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.TokenStream;
 
 /** The base class of the generated parser, which limits rule nesting to prevent stack overflow. */
-public abstract class NestingLimitedParser extends Parser {
+public abstract class NestingLimitedParser extends LazyLoadingParser<CompactContext> {
 
     /** The maximum rule depth. A level of parentheses enters five rules, so this allows about 240 levels. */
     static final int MAX_DEPTH = 1_200;

@@ -1,7 +1,7 @@
 package org.tarndb.planner.analyzer;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.util.function.Supplier;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.planner.expr.Expr;
@@ -13,7 +13,7 @@ import org.tarndb.storage.catalog.TableDef;
 public final class IndexTerms {
     /** Entries are dropped when their table definition is collected, so values must not refer to it. */
     private static final Cache<TableDef, TableTerms> CACHE =
-            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+            CacheBuilder.newBuilder().weakKeys().build();
 
     private IndexTerms() {}
 

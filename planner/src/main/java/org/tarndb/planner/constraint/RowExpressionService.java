@@ -1,7 +1,7 @@
 package org.tarndb.planner.constraint;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -61,9 +61,9 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private record Key(String sql, List<ColumnDef> columns, List<TypeDef> definitions) {}
 
     private static final Cache<String, Parsed> PARSED =
-            Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
+            CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(CAPACITY).build();
     private static final Cache<Key, CompiledRowExpression> COMPILED =
-            Caffeine.newBuilder().maximumSize(CAPACITY).executor(Runnable::run).build();
+            CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(CAPACITY).build();
 
     /** Creates the compiler. Called by {@link java.util.ServiceLoader}. */
     public RowExpressionService() {}

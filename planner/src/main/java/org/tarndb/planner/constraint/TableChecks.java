@@ -1,6 +1,6 @@
 package org.tarndb.planner.constraint;
 
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.CacheBuilder;
 import java.lang.ref.WeakReference;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -159,8 +159,8 @@ public final class TableChecks {
 
     /** A cache of compiled constraints. An entry lives as long as its table definition. Thread-safe. */
     public static final class Cache {
-        private final com.github.benmanes.caffeine.cache.Cache<TableDef, TableChecks> compiled =
-                Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+        private final com.google.common.cache.Cache<TableDef, TableChecks> compiled =
+                CacheBuilder.newBuilder().weakKeys().build();
 
         /** Returns the row validator for a table definition, which is looked up by identity. */
         public RowCheck of(TableDef table, EvaluationContext context) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
@@ -22,8 +23,8 @@ import org.tarndb.storage.type.TypeKind;
 /**
  * All functions and operators, by name. Thread-safe.
  *
- * <p>Libraries are indexed on first use, and a lookup stops at the first exact match. Statements that only compare and
- * add values therefore do not pay for linking hundreds of implementations.
+ * <p>A built-in library is loaded when one of its names is looked up, and a lookup stops at the first exact match. A
+ * statement therefore does not pay for linking hundreds of implementations that it does not use.
  */
 public final class FunctionRegistry {
     /** The built-in functions whose parameters have names in PostgreSQL. The names of the others are only descriptive. */
@@ -34,6 +35,13 @@ public final class FunctionRegistry {
     /** The built-in functions whose parameters have defaults in PostgreSQL. The others have an overload for each count. */
     private static final String HAS_DEFAULTS =
             "jsonb_(path_\\w+|insert|set\\w*)|jsonb?_strip_nulls|make_interval|random_normal|(is_)?normalized?|pg_terminate_backend";
+
+    /** A library whose names are known without loading it. */
+    public interface IndexedLibrary extends FunctionLibrary {
+        String className();
+
+        Set<String> names();
+    }
 
     private final List<Index> builtIn;
     private final Index application;
@@ -265,7 +273,9 @@ public final class FunctionRegistry {
         }
 
         List<FunctionDefinition> find(String name) {
-            return byName().getOrDefault(name, List.of());
+            return library instanceof IndexedLibrary indexed && !indexed.names().contains(name)
+                    ? List.of()
+                    : byName().getOrDefault(name, List.of());
         }
 
         /** Loads without a lock, because an application's library may wait. The first result wins. */

@@ -1,8 +1,9 @@
 package org.tarndb.planner.prepare;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -20,13 +21,29 @@ public final class PlanCache {
             SearchPath path,
             String sql,
             List<@Nullable ColumnDef> parameterTypes,
-            @Nullable Variables variables) {}
+            @Nullable Variables variables) {
+        // Written out, because the generated methods are slow to link and to interpret.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Key that
+                    && sql.equals(that.sql)
+                    && path.equals(that.path)
+                    && parameterTypes.equals(that.parameterTypes)
+                    && Objects.equals(variables, that.variables);
+        }
+
+        @Override
+        public int hashCode() {
+            return Objects.hash(sql, path, parameterTypes, variables);
+        }
+    }
 
     private final Cache<Key, ParsedStatement> statements;
 
     public PlanCache(int capacity) {
-        // Evict on the calling thread, so that the cache needs no background thread.
-        statements = Caffeine.newBuilder()
+        // More segments would each have only a part of the capacity. Reads take no lock.
+        statements = CacheBuilder.newBuilder()
+                .concurrencyLevel(1)
                 .maximumWeight(capacity)
                 .weigher((Key key, ParsedStatement value) -> slots(
                         key.path,
@@ -35,7 +52,6 @@ public final class PlanCache {
                                 + (key.variables == null
                                         ? 0
                                         : key.variables.names().size())))
-                .executor(Runnable::run)
                 .build();
     }
 
@@ -58,9 +74,8 @@ public final class PlanCache {
         return existing == null ? statement : existing;
     }
 
-    /** Completes pending evictions and returns the number of entries. */
+    /** Returns the number of entries. */
     public long size() {
-        statements.cleanUp();
-        return statements.estimatedSize();
+        return statements.size();
     }
 }

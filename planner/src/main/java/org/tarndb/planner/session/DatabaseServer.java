@@ -1,11 +1,12 @@
 package org.tarndb.planner.session;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -41,7 +42,7 @@ final class DatabaseServer {
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Long, SqlEngine> others = new HashMap<>();
     private final Cache<Long, ReadWriteLock> loginLocks =
-            Caffeine.newBuilder().weakValues().executor(Runnable::run).build();
+            CacheBuilder.newBuilder().weakValues().build();
 
     DatabaseServer(SqlEngine main, Database database, Runnable shutdown) {
         this.main = main;
@@ -77,7 +78,8 @@ final class DatabaseServer {
 
     /** Returns the lock whose write mode excludes {@link #logIn}. The holder must keep a reference to it. */
     ReadWriteLock loginLock(DatabaseDef database) {
-        return loginLocks.get(database.oid(), oid -> new ReentrantReadWriteLock());
+        ReadWriteLock created = new ReentrantReadWriteLock();
+        return Objects.requireNonNullElse(loginLocks.asMap().putIfAbsent(database.oid(), created), created);
     }
 
     private SqlEngine engine(DatabaseDef definition) {

@@ -24,7 +24,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -73,6 +72,10 @@ final class SessionSettings {
     static final String DEFERRABLE = "transaction_deferrable";
 
     private static final String APPLICATION_NAME = "application_name";
+    /** A constant, because quoting names would load the parser before the first statement. */
+    private static final String DEFAULT_SEARCH_PATH = "\"$user\", public";
+
+    private static final String DEFAULT_TEXT_SEARCH_CONFIG = "pg_catalog.english";
 
     private enum ReplicationRole {
         ORIGIN,
@@ -80,9 +83,38 @@ final class SessionSettings {
         LOCAL
     }
 
-    /** A parameter. Passing the result of {@code saver} to the setter restores its state. */
-    private record Parameter(
-            String defaultValue, Supplier<String> getter, Supplier<String> saver, Consumer<String> setter) {}
+    /** The parameters that {@link #value} and {@link #apply} implement, with the text that restores each default. */
+    private static final Map<String, String> BUILT_IN = Map.ofEntries(
+            Map.entry("search_path", DEFAULT_SEARCH_PATH),
+            Map.entry("timezone", "LOCAL"),
+            Map.entry("statement_timeout", "0"),
+            Map.entry(SlowStatementLog.SETTING, "-1"),
+            Map.entry("work_mem", "0"),
+            Map.entry("online_ddl", "off"),
+            Map.entry("session_replication_role", "origin"),
+            Map.entry(Configuration.SETTING, DEFAULT_TEXT_SEARCH_CONFIG),
+            Map.entry("autocommit", "on"),
+            Map.entry("lock_timeout", "default"),
+            Map.entry("read_consistency", "linearizable"),
+            Map.entry("transaction_durability", "default"),
+            Map.entry(DEFERRABLE, "default"),
+            Map.entry("transaction_isolation", "read committed"),
+            Map.entry("default_transaction_isolation", "read committed"),
+            Map.entry("transaction_read_only", "default"),
+            Map.entry("default_transaction_read_only", "default"),
+            Map.entry("role", SessionIdentity.NONE),
+            Map.entry("session_authorization", SessionIdentity.NONE),
+            Map.entry(APPLICATION_NAME, ""),
+            Map.entry("client_encoding", "UTF8"),
+            Map.entry("datestyle", "ISO, MDY"),
+            Map.entry("intervalstyle", "postgres"),
+            Map.entry("bytea_output", "hex"),
+            Map.entry("quote_all_identifiers", "off"),
+            Map.entry("extra_float_digits", "1"),
+            Map.entry("plpgsql.variable_conflict", "error"));
+
+    /** The read-only parameters that {@link #value} computes. */
+    private static final List<String> COMPUTED = List.of("is_superuser", "in_hot_standby", "fsync", "archive_mode");
 
     /** The state of a parameter, and whether SET rather than a default has determined it. */
     record Saved(String value, boolean assigned) {}
@@ -103,7 +135,10 @@ final class SessionSettings {
 
     private final DefaultSession session;
     private final RetainedMemory.Account retained;
-    private final SortedMap<String, Parameter> parameters = new TreeMap<>();
+    /** The defined parameters, with the text that restores each default. */
+    private final SortedMap<String, String> parameters = new TreeMap<>(BUILT_IN);
+    /** The time limits that others enforce, in nanoseconds. */
+    private final Map<String, AtomicLong> durations = new HashMap<>();
     /** The values of the parameters that the engine stores but does not use. */
     private final Map<String, String> storedValues = new HashMap<>();
     /** The values to restore when the transaction rolls back. */
@@ -130,11 +165,11 @@ final class SessionSettings {
     /** The name of a time zone that was set as an offset. */
     private @Nullable String offsetName;
     /** The search path as it was written. */
-    private String searchPathText = "\"$user\", public";
+    private String searchPathText = DEFAULT_SEARCH_PATH;
 
     private long timeoutNanos;
     private long slowStatementNanos = -1;
-    private String textSearchConfig = "pg_catalog.english";
+    private String textSearchConfig = DEFAULT_TEXT_SEARCH_CONFIG;
     private OnlineDdl onlineDdl = OnlineDdl.OFF;
     private Variables.Conflict variableConflict = Variables.Conflict.ERROR;
     private ReplicationRole replicationRole = ReplicationRole.ORIGIN;
@@ -143,161 +178,143 @@ final class SessionSettings {
         this.retained = retained;
         this.session = session;
         this.info = info;
-        // The default is a constant because quoting names would load the parser before the first statement.
-        define("search_path", searchPathText, () -> searchPathText, this::setSearchPath);
-        define("timezone", "LOCAL", this::timeZone, this::setTimeZone);
         resets.put("timezone", new Reset(timeZone(), "default"));
-        define(
-                "statement_timeout",
-                "0",
-                () -> printDuration(timeoutNanos),
-                text -> timeoutNanos = parseDuration("statement_timeout", text));
-        define(
-                SlowStatementLog.SETTING,
-                "-1",
-                () -> slowStatementNanos < 0 ? "-1" : printDuration(slowStatementNanos),
-                this::setSlowStatementThreshold);
-        define(
-                "work_mem",
-                "0",
-                () -> StoredSettings.printInteger(session.memory().operatorLimitBytes(), "B"),
-                text -> session.memory().setOperatorLimitBytes(parseSize("work_mem", text)));
-        define(
-                "online_ddl",
-                "off",
-                () -> print(onlineDdl),
-                text -> onlineDdl = parse("online_ddl", text, OnlineDdl.values()));
-        define("session_replication_role", "origin", () -> print(replicationRole), this::setReplicationRole);
-        define(Configuration.SETTING, textSearchConfig, () -> textSearchConfig, this::setTextSearchConfig);
-        defineTransactionParameters(session.transaction());
-        defineIdentityParameters(session.identity());
-        defineCompatibilityParameters();
-    }
-
-    private void defineIdentityParameters(SessionIdentity identity) {
-        define("role", SessionIdentity.NONE, identity::role, identity::setRole);
-        define(
-                "session_authorization",
-                SessionIdentity.NONE,
-                () -> identity.sessionUser().name(),
-                identity::setSessionUser);
-        defineReadOnly("is_superuser", () -> onOff(identity.isAdministrator()));
+        for (String name : COMPUTED) {
+            defineReadOnly(name, "");
+        }
+        session.engine().serverParameters().forEach(this::defineReadOnly);
     }
 
     void setCurrentUser(String name) {
         info = info.withUser(name);
     }
 
-    private void defineTransactionParameters(SessionTransaction transaction) {
-        define(
-                "autocommit",
-                "on",
-                () -> onOff(session.autoCommit()),
-                text -> session.setAutoCommit(parseBoolean("autocommit", text)));
-        defineLockTimeout(transaction);
-        define(
-                "read_consistency",
-                "linearizable",
-                () -> print(transaction.consistency()),
-                text -> transaction.setConsistency(parse("read_consistency", text, ReadConsistency.values())));
-        define(
-                "transaction_durability",
-                "default",
-                () -> print(transaction.durability()),
-                text -> transaction.setSessionDurability(parse("transaction_durability", text, Durability.values())));
-        // This mode is only recorded: no read-only transaction can have a serialization failure.
-        Supplier<String> deferrable = () -> storedValues.getOrDefault(DEFERRABLE, "default");
-        parameters.put(
-                DEFERRABLE,
-                new Parameter(
-                        "default",
-                        () -> deferrable.get().equals("default")
-                                ? Objects.requireNonNull(get("default_" + DEFERRABLE))
-                                : deferrable.get(),
-                        deferrable,
-                        text -> storedValues.put(
-                                DEFERRABLE, text.equals("default") ? text : onOff(parseBoolean(DEFERRABLE, text)))));
-        for (String prefix : List.of("", "default_")) {
-            define(
-                    prefix + "transaction_isolation",
-                    "read committed",
-                    () -> print(prefix.isEmpty() ? session.isolation() : transaction.sessionIsolation()),
-                    text -> session.setIsolation(parseIsolation(text)));
-            define(
-                    prefix + "transaction_read_only",
-                    "default",
-                    () -> onOff(
-                            prefix.isEmpty()
-                                    ? session.readOnly()
-                                            || !session.engine().database().isLeader()
-                                    : transaction.sessionReadOnly()),
-                    text -> session.setAccessMode(
-                            text.equals("default") ? null : parseBoolean("transaction_read_only", text)));
+    /** Returns the value of a defined parameter as SHOW prints it. */
+    private String value(String name) {
+        SessionTransaction transaction = session.transaction();
+        Database database = session.engine().database();
+        return switch (name) {
+            case "search_path" -> searchPathText;
+            case "timezone" -> timeZone();
+            case "statement_timeout" -> printDuration(timeoutNanos);
+            case SlowStatementLog.SETTING -> slowStatementNanos < 0 ? "-1" : printDuration(slowStatementNanos);
+            case "work_mem" -> StoredSettings.printInteger(session.memory().operatorLimitBytes(), "B");
+            case "online_ddl" -> print(onlineDdl);
+            case "session_replication_role" -> print(replicationRole);
+            case Configuration.SETTING -> textSearchConfig;
+            case "autocommit" -> onOff(session.autoCommit());
+            case "lock_timeout" ->
+                printDuration(
+                        transaction.lockTimeoutNanos() == 0
+                                ? database.lockTimeoutNanos()
+                                : transaction.lockTimeoutNanos());
+            case "read_consistency" -> print(transaction.consistency());
+            case "transaction_durability" -> print(transaction.durability());
+            case DEFERRABLE ->
+                state(name).equals("default") ? Objects.requireNonNull(get("default_" + name)) : state(name);
+            case "transaction_isolation" -> print(session.isolation());
+            case "default_transaction_isolation" -> print(transaction.sessionIsolation());
+            case "transaction_read_only" -> onOff(session.readOnly() || !database.isLeader());
+            case "default_transaction_read_only" -> onOff(transaction.sessionReadOnly());
+            case "role" -> session.identity().role();
+            case "session_authorization" -> session.identity().sessionUser().name();
+            case APPLICATION_NAME -> applicationName;
+            case "client_encoding" -> clientEncoding;
+            case "datestyle" -> dateStyle();
+            case "intervalstyle" -> style().intervals().name().toLowerCase(Locale.ROOT);
+            case "bytea_output" -> print(style().bytea());
+            case "quote_all_identifiers" -> onOff(style().quotesAll());
+            case "extra_float_digits" -> String.valueOf(style().extraFloatDigits());
+            case "plpgsql.variable_conflict" -> variableConflict.name().toLowerCase(Locale.ROOT);
+            case "is_superuser" -> onOff(session.identity().isAdministrator());
+            case "in_hot_standby" -> onOff(!database.isLeader());
+            case "fsync" -> onOff(database.syncsJournal());
+            case "archive_mode" ->
+                onOff(database.confirmedVersion().catalog().property(DatabaseProperty.ARCHIVE) != null);
+            default -> {
+                AtomicLong nanos = durations.get(name);
+                yield nanos != null ? printDuration(nanos.get()) : storedValues.getOrDefault(name, defaultOf(name));
+            }
+        };
+    }
+
+    /** Returns the text with which {@link #apply} restores the current state of a defined parameter. */
+    private String state(String name) {
+        return switch (name) {
+            case "lock_timeout" -> session.transaction().lockTimeoutNanos() == 0 ? "default" : value(name);
+            case DEFERRABLE -> storedValues.getOrDefault(name, "default");
+            default -> value(name);
+        };
+    }
+
+    private String defaultOf(String name) {
+        return Objects.requireNonNull(parameters.get(name));
+    }
+
+    /** Validates and sets the value of a defined parameter. */
+    private void apply(String name, String text) {
+        if (readOnly.contains(name)) {
+            throw new TarnException(ErrorCode.READ_ONLY_PARAMETER, "parameter \"" + name + "\" cannot be changed");
+        }
+        SessionTransaction transaction = session.transaction();
+        switch (name) {
+            case "search_path" -> setSearchPath(text);
+            case "timezone" -> setTimeZone(text);
+            case "statement_timeout" -> timeoutNanos = parseDuration(name, text);
+            case SlowStatementLog.SETTING -> setSlowStatementThreshold(text);
+            case "work_mem" -> session.memory().setOperatorLimitBytes(parseSize(name, text));
+            case "online_ddl" -> onlineDdl = parse(name, text, OnlineDdl.values());
+            case "session_replication_role" -> setReplicationRole(text);
+            case Configuration.SETTING -> setTextSearchConfig(text);
+            case "autocommit" -> session.setAutoCommit(parseBoolean(name, text));
+            case "lock_timeout" -> transaction.setLockTimeoutNanos(parseLockTimeout(text));
+            case "read_consistency" -> transaction.setConsistency(parse(name, text, ReadConsistency.values()));
+            case "transaction_durability" -> transaction.setSessionDurability(parse(name, text, Durability.values()));
+            // This mode is only recorded: no read-only transaction can have a serialization failure.
+            case DEFERRABLE -> storedValues.put(name, text.equals("default") ? text : onOff(parseBoolean(name, text)));
+            case "transaction_isolation", "default_transaction_isolation" -> session.setIsolation(parseIsolation(text));
+            case "transaction_read_only", "default_transaction_read_only" ->
+                session.setAccessMode(text.equals("default") ? null : parseBoolean("transaction_read_only", text));
+            case "role" -> session.identity().setRole(text);
+            case "session_authorization" -> session.identity().setSessionUser(text);
+            case APPLICATION_NAME -> applicationName = text;
+            case "client_encoding" -> {
+                StoredSettings.requireSupported(name, text, "'?(utf[-_]?8|unicode|sql_ascii)'?");
+                clientEncoding = text.toLowerCase(Locale.ROOT).contains("ascii") ? "SQL_ASCII" : "UTF8";
+            }
+            case "datestyle" -> setDateStyle(text);
+            case "intervalstyle" ->
+                setStyle(style().withIntervals(parse("IntervalStyle", text, IntervalStyle.values())));
+            case "bytea_output" -> setStyle(style().withBytea(parse(name, text, TextStyle.ByteaOutput.values())));
+            case "quote_all_identifiers" -> setStyle(style().withQuotesAll(parseBoolean(name, text)));
+            case "extra_float_digits" -> {
+                BigDecimal digits =
+                        validate(name, text, value -> StoredSettings.parseNumber(value, true, "-15", "3", ""));
+                setStyle(style().withExtraFloatDigits(digits.intValue()));
+            }
+            case "plpgsql.variable_conflict" -> setVariableConflict(text);
+            default -> store(name, text);
         }
     }
 
-    /** Defines {@code lock_timeout}, whose default is the connection property. Zero disables the timeout. */
-    private void defineLockTimeout(SessionTransaction transaction) {
-        Supplier<String> getter = () -> {
-            long nanos = transaction.lockTimeoutNanos();
-            return printDuration(nanos == 0 ? session.engine().database().lockTimeoutNanos() : nanos);
-        };
-        Supplier<String> saver = () -> transaction.lockTimeoutNanos() == 0 ? "default" : getter.get();
-        parameters.put("lock_timeout", new Parameter("default", getter, saver, text -> {
-            if (text.equals("default")) {
-                transaction.setLockTimeoutNanos(0);
-            } else {
-                long nanos = parseDuration("lock_timeout", text);
-                transaction.setLockTimeoutNanos(nanos == 0 ? Waits.NO_DEADLINE : nanos);
-            }
-        }));
+    /** Sets a parameter that is not built in. An undeclared one accepts any value. */
+    private void store(String name, String text) {
+        AtomicLong nanos = durations.get(name);
+        if (nanos != null) {
+            nanos.set(parseDuration(name, text));
+        } else {
+            Extension.Setting setting = declared(name);
+            storedValues.put(name, setting == null ? text : validate(name, text, setting.parser()));
+        }
     }
 
-    /** Defines the parameters that pg_dump and client libraries set, with the values that match Tarn's behavior. */
-    private void defineCompatibilityParameters() {
-        define(APPLICATION_NAME, "", this::applicationName, text -> applicationName = text);
-        define("client_encoding", "UTF8", () -> clientEncoding, text -> {
-            StoredSettings.requireSupported("client_encoding", text, "'?(utf[-_]?8|unicode|sql_ascii)'?");
-            clientEncoding = text.toLowerCase(Locale.ROOT).contains("ascii") ? "SQL_ASCII" : "UTF8";
-        });
-        defineStyleParameters();
-        define(
-                "plpgsql.variable_conflict",
-                "error",
-                () -> variableConflict.name().toLowerCase(Locale.ROOT),
-                this::setVariableConflict);
-
-        Database database = session.engine().database();
-        defineReadOnly("in_hot_standby", () -> onOff(!database.isLeader()));
-        defineReadOnly("fsync", () -> onOff(database.syncsJournal()));
-        defineReadOnly(
-                "archive_mode",
-                () -> onOff(database.confirmedVersion().catalog().property(DatabaseProperty.ARCHIVE) != null));
-        session.engine().serverParameters().forEach(this::defineConstant);
-    }
-
-    private void defineStyleParameters() {
-        define("datestyle", "ISO, MDY", this::dateStyle, this::setDateStyle);
-        define(
-                "intervalstyle",
-                "postgres",
-                () -> style().intervals().name().toLowerCase(Locale.ROOT),
-                text -> setStyle(style().withIntervals(parse("IntervalStyle", text, IntervalStyle.values()))));
-        define(
-                "bytea_output",
-                "hex",
-                () -> print(style().bytea()),
-                text -> setStyle(style().withBytea(parse("bytea_output", text, TextStyle.ByteaOutput.values()))));
-        define(
-                "quote_all_identifiers",
-                "off",
-                () -> onOff(style().quotesAll()),
-                text -> setStyle(style().withQuotesAll(parseBoolean("quote_all_identifiers", text))));
-        define("extra_float_digits", "1", () -> String.valueOf(style().extraFloatDigits()), text -> {
-            BigDecimal digits = validate(
-                    "extra_float_digits", text, value -> StoredSettings.parseNumber(value, true, "-15", "3", ""));
-            setStyle(style().withExtraFloatDigits(digits.intValue()));
-        });
+    /** Returns 0 for the default, which is the connection property. A value of zero disables the timeout. */
+    private static long parseLockTimeout(String text) {
+        if (text.equals("default")) {
+            return 0;
+        }
+        long nanos = parseDuration("lock_timeout", text);
+        return nanos == 0 ? Waits.NO_DEADLINE : nanos;
     }
 
     private TextStyle style() {
@@ -340,26 +357,17 @@ final class SessionSettings {
                         orders.stream().findAny().orElse(implied)));
     }
 
-    private void defineConstant(String name, String value) {
-        defineReadOnly(name, () -> value);
-    }
-
-    private void defineReadOnly(String name, Supplier<String> getter) {
+    private void defineReadOnly(String name, String value) {
         readOnly.add(name);
-        define(name, "", getter, text -> {
-            throw new TarnException(ErrorCode.READ_ONLY_PARAMETER, "parameter \"" + name + "\" cannot be changed");
-        });
+        parameters.put(name, value);
     }
 
     /** Defines a time limit that the caller enforces, and returns a view of its value in nanoseconds. */
     LongSupplier defineDuration(String name) {
         AtomicLong nanos = new AtomicLong();
-        define(name, "0", () -> printDuration(nanos.get()), text -> nanos.set(parseDuration(name, text)));
+        durations.put(name, nanos);
+        parameters.put(name, "0");
         return nanos::get;
-    }
-
-    private void define(String name, String defaultValue, Supplier<String> getter, Consumer<String> setter) {
-        parameters.put(name, new Parameter(defaultValue, getter, getter, setter));
     }
 
     /** Returns the application name. Thread-safe. */
@@ -375,13 +383,12 @@ final class SessionSettings {
     /** Sets a parameter and the value that RESET restores. */
     void setDefault(String name, String value, String source) {
         set(name, value);
-        Parameter parameter = require(name);
         assigned.remove(name);
-        resets.put(name, new Reset(parameter.getter.get(), source));
+        resets.put(name, new Reset(value(name), source));
         // A partial DateStyle such as "ISO" would keep the current field order at RESET.
         String complete =
                 name.equals("datestyle") ? dateStyle() : name.equals(APPLICATION_NAME) ? applicationName : value;
-        parameters.put(name, new Parameter(complete, parameter.getter, parameter.saver, parameter.setter));
+        parameters.put(name, complete);
     }
 
     /** Applies the connection properties that are also parameters. */
@@ -476,28 +483,31 @@ final class SessionSettings {
 
     @Nullable
     String get(String name) {
-        Parameter parameter = parameters.get(name);
-        Extension.Setting added = parameter == null ? declared(name) : null;
-        return parameter != null ? parameter.getter.get() : added == null ? null : added.defaultValue();
+        if (parameters.containsKey(name)) {
+            return value(name);
+        }
+        Extension.Setting added = declared(name);
+        return added == null ? null : added.defaultValue();
     }
 
     /** Sets a parameter regardless of the transaction. A null value restores the default. */
     void set(String name, @Nullable String value) {
-        assign(name, require(name), value);
+        require(name);
+        assign(name, value);
         String changed = isTransactionMode(name) ? "default_" + name : name;
         afterRollback.remove(changed);
         afterCommit.remove(changed);
     }
 
-    private void assign(String name, Parameter parameter, @Nullable String value) {
+    private void assign(String name, @Nullable String value) {
         if (value == null) {
-            parameter.setter.accept(parameter.defaultValue);
+            apply(name, defaultOf(name));
             assigned.remove(name);
         } else {
             if (restricted.contains(name)) {
                 session.identity().authorizer().requireAdministrator("set parameter \"" + name + "\"");
             }
-            parameter.setter.accept(name.equals(APPLICATION_NAME) ? cleanName(value) : value);
+            apply(name, name.equals(APPLICATION_NAME) ? cleanName(value) : value);
             assigned.add(name);
         }
     }
@@ -515,7 +525,7 @@ final class SessionSettings {
     }
 
     private Saved save(String name) {
-        return new Saved(Objects.requireNonNull(parameters.get(name)).saver.get(), assigned.contains(name));
+        return new Saved(state(name), assigned.contains(name));
     }
 
     /** Executes SET, SET LOCAL or RESET. A rollback undoes the change, except for {@code autocommit} and durability. */
@@ -539,10 +549,10 @@ final class SessionSettings {
             session.identity().requireNoDefiner(name);
         }
         requireRoom(name, value == null || name.equals(APPLICATION_NAME) ? 0 : value.length());
-        Parameter parameter = require(name);
+        require(name);
         Saved before = save(name);
         Saved role = save("role");
-        assign(name, parameter, value);
+        assign(name, value);
         remember(name, before, local || name.equals(DEFERRABLE));
         if (name.equals("session_authorization")) {
             remember("role", role, local);
@@ -670,7 +680,7 @@ final class SessionSettings {
     /** Returns the values for the session of a background job. They exclude its users and its transaction control. */
     Map<String, Saved> inheritable() {
         Map<String, Saved> values = new HashMap<>();
-        parameters.forEach((name, parameter) -> {
+        parameters.keySet().forEach(name -> {
             if (!readOnly.contains(name)
                     && !name.matches("autocommit|transaction_(isolation|read_only)|role|session_authorization")) {
                 values.put(name, save(name));
@@ -723,7 +733,8 @@ final class SessionSettings {
                 values.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
             try {
                 Saved saved = Objects.requireNonNull(values.get(name));
-                require(name).setter.accept(saved.value);
+                require(name);
+                apply(name, saved.value);
                 if (saved.assigned) {
                     assigned.add(name);
                 } else {
@@ -735,7 +746,8 @@ final class SessionSettings {
         }
     }
 
-    private Parameter require(String name) {
+    /** Prepares a change of a parameter, and defines a stored one on its first assignment. */
+    private void require(String name) {
         if (name.equals("transaction_isolation") || name.equals("transaction_read_only")) {
             session.transaction().requireNotStarted(name);
         }
@@ -745,11 +757,9 @@ final class SessionSettings {
                 && (stored(name) != null || (name.contains(".") && parameters.size() < MAX_CUSTOM_PARAMETERS))) {
             defineStored(name);
         }
-        Parameter parameter = parameters.get(name);
-        if (parameter == null) {
+        if (!parameters.containsKey(name)) {
             throw StoredSettings.undefined(name);
         }
-        return parameter;
     }
 
     private static Extension.@Nullable Setting declared(String name) {
@@ -764,21 +774,13 @@ final class SessionSettings {
                 : new Extension.Setting(name, entry.defaultValue(), entry::parse);
     }
 
-    /** Defines a stored parameter on its first assignment. An undeclared parameter accepts any value. */
     private void defineStored(String name) {
-        Extension.Setting setting =
-                Objects.requireNonNullElse(declared(name), new Extension.Setting(name, "", text -> text));
+        Extension.Setting setting = declared(name);
+        parameters.put(name, setting == null ? "" : setting.defaultValue());
         Definition entry = StoredSettings.find(name);
         if (entry != null && entry.isReadOnly()) {
-            defineConstant(name, setting.defaultValue());
-            return;
-        }
-        define(
-                name,
-                setting.defaultValue(),
-                () -> storedValues.getOrDefault(name, setting.defaultValue()),
-                text -> storedValues.put(name, validate(name, text, setting.parser())));
-        if (entry != null && entry.context().equals("superuser")) {
+            readOnly.add(name);
+        } else if (entry != null && entry.context().equals("superuser")) {
             restricted.add(name);
         }
     }
@@ -793,7 +795,7 @@ final class SessionSettings {
 
     private void setSlowStatementThreshold(String text) {
         long nanos = text.equals("-1") ? -1 : parseDuration(SlowStatementLog.SETTING, text);
-        if (nanos != slowStatementNanos && !text.equals(require(SlowStatementLog.SETTING).defaultValue)) {
+        if (nanos != slowStatementNanos && !text.equals(defaultOf(SlowStatementLog.SETTING))) {
             session.identity().authorizer().requireAdministrator("change the logging of statements");
         }
         slowStatementNanos = nanos;

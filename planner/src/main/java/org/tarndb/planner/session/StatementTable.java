@@ -1,10 +1,10 @@
 package org.tarndb.planner.session;
 
-import java.util.HashMap;
 import java.util.Map;
-import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.AddEnumValue;
@@ -144,7 +144,7 @@ final class StatementTable {
         StatementPlan plan(StatementPlanner planner, T node);
     }
 
-    private record Entry<T>(Function<T, String> tag, Rule<? super T> rule, Planner<T> planner) {}
+    private record Entry<T>(Class<T> kind, Function<T, String> tag, Rule<? super T> rule, Planner<T> planner) {}
 
     /** The rule of a statement that affects only its session, or nothing. */
     private static final Rule<Statement> ANY_USER = (rules, node) -> {};
@@ -155,285 +155,404 @@ final class StatementTable {
     /** The rule of a statement that checks each object or nested statement when it reaches it. */
     private static final Rule<Statement> CHECKED_WHEN_RUN = ANY_USER;
 
-    private static final Map<Class<?>, Entry<?>> ENTRIES = new HashMap<>();
+    private static final String ADMINISTER = "administer the database";
 
-    /** The names that EXPLAIN shows for commands whose tag is vague or depends on the spelling. */
-    private static final Map<Class<?>, String> NAMES = Map.of(
-            StartTransaction.class, "START TRANSACTION",
-            ReleaseSavepoint.class, "RELEASE SAVEPOINT",
-            SetTransaction.class, "SET TRANSACTION",
-            SetSchema.class, "SET SCHEMA",
-            SetVariable.class, "SET",
-            CreateMaterializedView.class, "CREATE MATERIALIZED VIEW",
-            CreateTableAs.class, "CREATE TABLE");
-
-    static {
-        queries();
-        transactions();
-        sessions();
-        schemaObjects();
-        routines();
-        indexes();
-        triggers();
-        users();
-        databases();
-        administration();
-        tableSnapshots();
-    }
+    /** The entries that have been used. */
+    private static final Map<Class<?>, Entry<?>> ENTRIES = new ConcurrentHashMap<>();
 
     private StatementTable() {}
 
-    private static void queries() {
-        define(Query.class, "SELECT", CHECKED_BY_PLAN, StatementPlanner::query);
-        define(Insert.class, "INSERT 0", CHECKED_BY_PLAN, StatementPlanner::dml);
-        define(Update.class, "UPDATE", CHECKED_BY_PLAN, StatementPlanner::dml);
-        define(Delete.class, "DELETE", CHECKED_BY_PLAN, StatementPlanner::dml);
-        define(Merge.class, "MERGE", CHECKED_BY_PLAN, StatementPlanner::dml);
-        define(WithStatement.class, node -> tag(node.body()), CHECKED_BY_PLAN, StatementPlanner::dml);
-        define(Copy.class, "COPY", StatementRules::copy, StatementPlanner::copy);
-        Rule<Explain> explained = (rules, node) -> authorize(node.statement(), rules);
-        define(Explain.class, "EXPLAIN", explained, StatementPlanner::explain);
-        define(ShowCatalog.class, "SELECT", StatementRules::show, StatementPlanner::show);
-        define(DoBlock.class, "DO", CHECKED_WHEN_RUN, plan(PlPgSql::plan));
+    /** Creates an entry, or returns null. The switch on a name loads and links nothing for the other kinds. */
+    private static @Nullable Entry<?> create(Class<?> kind) {
+        return switch (kind.getSimpleName()) {
+            // Queries
+            case "Query" -> define(Query.class, "SELECT", CHECKED_BY_PLAN, StatementPlanner::query);
+            case "Insert" -> define(Insert.class, "INSERT 0", CHECKED_BY_PLAN, StatementPlanner::dml);
+            case "Update" -> define(Update.class, "UPDATE", CHECKED_BY_PLAN, StatementPlanner::dml);
+            case "Delete" -> define(Delete.class, "DELETE", CHECKED_BY_PLAN, StatementPlanner::dml);
+            case "Merge" -> define(Merge.class, "MERGE", CHECKED_BY_PLAN, StatementPlanner::dml);
+            case "WithStatement" ->
+                define(WithStatement.class, node -> tag(node.body()), CHECKED_BY_PLAN, StatementPlanner::dml);
+            case "Copy" -> define(Copy.class, "COPY", StatementRules::copy, StatementPlanner::copy);
+            case "Explain" ->
+                define(
+                        Explain.class,
+                        "EXPLAIN",
+                        (rules, node) -> authorize(node.statement(), rules),
+                        StatementPlanner::explain);
+            case "ShowCatalog" -> define(ShowCatalog.class, "SELECT", StatementRules::show, StatementPlanner::show);
+            case "DoBlock" -> define(DoBlock.class, "DO", CHECKED_WHEN_RUN, plan(PlPgSql::plan));
+
+            // Transactions
+            case "StartTransaction" ->
+                define(
+                        StartTransaction.class,
+                        node -> node.begin() ? "BEGIN" : "START TRANSACTION",
+                        ANY_USER,
+                        run(SessionCommands::begin));
+            case "Commit" -> define(Commit.class, "COMMIT", ANY_USER, run(SessionCommands::commit));
+            case "Rollback" -> define(Rollback.class, "ROLLBACK", ANY_USER, run(SessionCommands::rollback));
+            case "Savepoint" -> define(Savepoint.class, "SAVEPOINT", ANY_USER, run(SessionCommands::setSavepoint));
+            case "ReleaseSavepoint" ->
+                define(ReleaseSavepoint.class, "RELEASE", ANY_USER, run(SessionCommands::release));
+            case "SetTransaction" ->
+                define(SetTransaction.class, "SET", ANY_USER, run(SessionCommands::setTransaction));
+            case "SetConstraints" ->
+                define(SetConstraints.class, "SET CONSTRAINTS", ANY_USER, plan(CommandPlanner::setConstraints));
+            case "LockTables" -> define(LockTables.class, "LOCK TABLE", CHECKED_WHEN_RUN, plan(LockTablesPlan::new));
+
+            // Sessions
+            case "SetVariable" ->
+                define(
+                        SetVariable.class,
+                        node -> node.values().isEmpty() ? "RESET" : "SET",
+                        ANY_USER,
+                        run(SessionCommands::set));
+            case "SetSchema" -> define(SetSchema.class, "SET", ANY_USER, run(SessionCommands::setSchema));
+            case "ShowVariable" -> define(ShowVariable.class, "SHOW", ANY_USER, plan(CommandPlanner::show));
+            case "Prepare" -> define(Prepare.class, "PREPARE", ANY_USER, SessionCommands::planPrepare);
+            case "Execute" -> define(Execute.class, "EXECUTE", CHECKED_WHEN_RUN, SessionCommands::planExecute);
+            case "CreateTableAsExecute" ->
+                define(
+                        SessionStatement.CreateTableAsExecute.class,
+                        "SELECT",
+                        CHECKED_WHEN_RUN,
+                        SessionCommands::planCreateTableAsExecute);
+            case "Deallocate" ->
+                define(
+                        Deallocate.class,
+                        node -> node.name() == null ? "DEALLOCATE ALL" : "DEALLOCATE",
+                        ANY_USER,
+                        run(SessionCommands::deallocate));
+            case "Declare" -> define(Declare.class, "DECLARE CURSOR", CHECKED_WHEN_RUN, SessionCommands::planDeclare);
+            case "Fetch" ->
+                define(
+                        Fetch.class,
+                        node -> node.move() ? "MOVE" : "FETCH",
+                        CHECKED_WHEN_RUN,
+                        SessionCommands::planFetch);
+            case "Close" ->
+                define(
+                        Close.class,
+                        node -> node.name() == null ? "CLOSE CURSOR ALL" : "CLOSE CURSOR",
+                        ANY_USER,
+                        run(SessionCommands::close));
+            case "Discard" ->
+                define(Discard.class, node -> "DISCARD " + node.target(), ANY_USER, run(SessionCommands::discard));
+            case "Unlisten" -> define(Unlisten.class, "UNLISTEN", ANY_USER, run(SessionCommands::unlisten));
+            case "Listen" -> define(SessionStatement.Listen.class, "LISTEN", ANY_USER, run(SessionCommands::listen));
+            case "Notify" -> define(SessionStatement.Notify.class, "NOTIFY", ANY_USER, run(SessionCommands::send));
+
+            // Schema objects
+            case "CreateSchema" ->
+                define(
+                        CreateSchema.class,
+                        "CREATE SCHEMA",
+                        (rules, node) -> rules.user().require(ObjectAddress.DATABASE, Privilege.CREATE),
+                        ddl(ObjectCommands::createSchema));
+            case "CreateTable" ->
+                define(CreateTable.class, "CREATE TABLE", CHECKED_WHEN_RUN, ddl(TableCommands::create));
+            case "CreateTableAs" ->
+                define(CreateTableAs.class, "SELECT", CHECKED_WHEN_RUN, StatementPlanner::createTableAs);
+            case "AlterTable" ->
+                define(
+                        AlterTable.class,
+                        node -> "ALTER " + node.type(),
+                        StatementRules::alterTable,
+                        plan(AlterTablePlan::new));
+            case "Truncate" ->
+                define(Truncate.class, "TRUNCATE TABLE", StatementRules::truncate, plan(DdlPlanner::truncate));
+            case "CreateView" ->
+                define(CreateView.class, "CREATE VIEW", CHECKED_WHEN_RUN, (planner, node) -> {
+                    CreateViewPlan views = new CreateViewPlan(planner.queriesAtExecution());
+                    return DdlCommand.of(ddl -> views.create(ddl, node));
+                });
+            case "CreateMaterializedView" ->
+                define(
+                        CreateMaterializedView.class,
+                        node -> node.definition().withData() ? "SELECT" : "CREATE MATERIALIZED VIEW",
+                        CHECKED_WHEN_RUN,
+                        StatementPlanner::createMaterializedView);
+            case "Refresh" ->
+                define(Refresh.class, "REFRESH MATERIALIZED VIEW", StatementRules::refresh, StatementPlanner::refresh);
+            case "CreateSequence" ->
+                define(CreateSequence.class, "CREATE SEQUENCE", CHECKED_WHEN_RUN, ddl(SequenceCommands::create));
+            case "AlterSequence" ->
+                define(
+                        AlterSequence.class,
+                        "ALTER SEQUENCE",
+                        owner(ObjectType.SEQUENCE, AlterSequence::name),
+                        ddl(SequenceCommands::alter));
+            case "CreateDomain" ->
+                define(CreateDomain.class, "CREATE DOMAIN", CHECKED_WHEN_RUN, ddl(DomainHandler::create));
+            case "AlterDomain" ->
+                define(
+                        AlterDomain.class,
+                        "ALTER DOMAIN",
+                        owner(ObjectType.DOMAIN, AlterDomain::name),
+                        ddl(DomainHandler::alter));
+            case "CreateCompositeType" ->
+                define(CreateCompositeType.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(CompositeTypeHandler::create));
+            case "AlterCompositeType" ->
+                define(
+                        AlterCompositeType.class,
+                        "ALTER TYPE",
+                        owner(ObjectType.TYPE, AlterCompositeType::name),
+                        ddl(CompositeTypeHandler::alter));
+            case "CreateEnum" -> define(CreateEnum.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(TypeHandler::create));
+            case "AddEnumValue" ->
+                define(
+                        AddEnumValue.class,
+                        "ALTER TYPE",
+                        owner(ObjectType.TYPE, AddEnumValue::name),
+                        ddl(TypeHandler::addValue));
+            case "RenameEnumValue" ->
+                define(
+                        RenameEnumValue.class,
+                        "ALTER TYPE",
+                        owner(ObjectType.TYPE, RenameEnumValue::name),
+                        ddl(TypeHandler::renameValue));
+            case "CreateExtension" ->
+                define(CreateExtension.class, "CREATE EXTENSION", CHECKED_WHEN_RUN, ddl(ExtensionHandler::create));
+            case "UpdateExtension" ->
+                define(
+                        UpdateExtension.class,
+                        "ALTER EXTENSION",
+                        owner(ObjectType.EXTENSION, UpdateExtension::name),
+                        ddl(ExtensionHandler::update));
+            case "AlterIndex" ->
+                define(
+                        AlterIndex.class,
+                        "ALTER INDEX",
+                        owner(ObjectType.INDEX, AlterIndex::name),
+                        ddl(ObjectCommands::alterIndex));
+            case "Rename" ->
+                define(
+                        Rename.class,
+                        node -> "ALTER " + node.type(),
+                        StatementRules::rename,
+                        ddl(ObjectCommands::rename));
+            case "AlterOwner" ->
+                define(
+                        AlterOwner.class,
+                        node -> "ALTER " + node.type(),
+                        (rules, node) -> rules.requireOwner(node.type(), node.name()),
+                        ddl(OwnerCommands::alter));
+            case "Comment" ->
+                define(
+                        Comment.class,
+                        "COMMENT",
+                        (rules, node) -> rules.requireOwner(node.type(), node.name()),
+                        ddl(ObjectCommands::comment));
+            case "Drop" ->
+                define(Drop.class, node -> "DROP " + node.type(), StatementRules::drop, plan(DdlPlanner::drop));
+
+            // Routines
+            case "CreateRoutine" ->
+                define(
+                        CreateRoutine.class,
+                        node -> "CREATE " + node.type(),
+                        CHECKED_WHEN_RUN,
+                        StatementPlanner::createRoutine);
+            case "AlterRoutine" ->
+                define(
+                        AlterRoutine.class,
+                        node -> "ALTER " + node.type(),
+                        (rules, node) -> rules.requireOwner(node.type(), node.name()),
+                        ddl(RoutineHandler::alter));
+            case "CallProcedure" -> define(CallProcedure.class, "CALL", CHECKED_BY_PLAN, StatementPlanner::call);
+
+            // Indexes
+            case "CreateIndex" ->
+                define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::new));
+            case "AlterJob" ->
+                define(AlterJob.class, "ALTER JOB", StatementRules::alterJob, plan(DdlPlanner::alterJob));
+            case "Reindex" -> define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::new));
+            case "ReindexAll" ->
+                define(ReindexAll.class, "REINDEX", StatementRules::reindexAll, plan(ReindexPlan::ofAll));
+
+            // Triggers
+            case "CreateTrigger" ->
+                define(
+                        CreateTrigger.class,
+                        "CREATE TRIGGER",
+                        StatementRules::createTrigger,
+                        ddl(TriggerCommands::create));
+            case "RenameTrigger" ->
+                define(
+                        RenameTrigger.class,
+                        "ALTER TRIGGER",
+                        owner(ObjectType.TABLE, RenameTrigger::table),
+                        ddl(TriggerCommands::rename));
+            case "DropTrigger" ->
+                define(
+                        DropTrigger.class,
+                        "DROP TRIGGER",
+                        owner(ObjectType.TABLE, DropTrigger::table),
+                        ddl(TriggerCommands::drop));
+
+            // Users
+            case "CreateUser" ->
+                define(
+                        CreateUser.class,
+                        "CREATE ROLE",
+                        (rules, node) -> UserCommands.requireCreateRole(rules.user()),
+                        ddl(UserCommands::create));
+            case "AlterUser" -> define(AlterUser.class, "ALTER ROLE", CHECKED_WHEN_RUN, ddl(UserCommands::alter));
+            case "DropUser" ->
+                define(
+                        DropUser.class,
+                        "DROP ROLE",
+                        (rules, node) -> UserCommands.requireCreateRole(rules.user()),
+                        ddl(UserCommands::drop));
+            case "ReassignOwned" ->
+                define(ReassignOwned.class, "REASSIGN OWNED", CHECKED_WHEN_RUN, ddl(OwnerCommands::reassign));
+            case "DropOwned" -> define(DropOwned.class, "DROP OWNED", CHECKED_WHEN_RUN, ddl(OwnerCommands::drop));
+            case "ChangePrivileges" ->
+                define(
+                        ChangePrivileges.class,
+                        node -> node.revoke() ? "REVOKE" : "GRANT",
+                        CHECKED_WHEN_RUN,
+                        ddl((ddl, node) -> new GrantExecutor(ddl, node).run()));
+            case "AlterDefaultPrivileges" ->
+                define(
+                        AlterDefaultPrivileges.class,
+                        "ALTER DEFAULT PRIVILEGES",
+                        CHECKED_WHEN_RUN,
+                        ddl((ddl, node) -> new GrantExecutor(ddl, node.change()).runForFutureObjects(node.roles())));
+            case "ChangeMembership" ->
+                define(
+                        ChangeMembership.class,
+                        node -> node.revoke() ? "REVOKE ROLE" : "GRANT ROLE",
+                        CHECKED_WHEN_RUN,
+                        ddl((ddl, node) -> new MembershipExecutor(ddl, node).run()));
+
+            // Databases
+            case "AlterUserSetting" ->
+                define(
+                        DatabaseStatement.AlterUserSetting.class,
+                        "ALTER ROLE",
+                        CHECKED_WHEN_RUN,
+                        database(DatabaseCommands::alterUserSetting));
+            case "CommentOnShared" ->
+                define(
+                        DatabaseStatement.CommentOnShared.class,
+                        "COMMENT",
+                        CHECKED_WHEN_RUN,
+                        database(DatabaseCommands::comment));
+            case "CreateDatabase" ->
+                define(
+                        DatabaseStatement.CreateDatabase.class,
+                        "CREATE DATABASE",
+                        CHECKED_WHEN_RUN,
+                        database(DatabaseCommands::create));
+            case "AlterDatabase" ->
+                define(
+                        DatabaseStatement.AlterDatabase.class,
+                        "ALTER DATABASE",
+                        CHECKED_WHEN_RUN,
+                        database(DatabaseCommands::alter));
+            case "DropDatabase" ->
+                define(
+                        DatabaseStatement.DropDatabase.class,
+                        "DROP DATABASE",
+                        CHECKED_WHEN_RUN,
+                        database(DatabaseCommands::drop));
+
+            // Administration
+            case "SetDatabase" ->
+                define(SetDatabase.class, "SET DATABASE", administrator(ADMINISTER), plan(DdlPlanner::setDatabase));
+            case "Checkpoint" ->
+                define(
+                        Checkpoint.class,
+                        "CHECKPOINT",
+                        (rules, node) -> {
+                            if (!rules.user().inherits(PredefinedRole.CHECKPOINT.id())) {
+                                rules.user().requireAdministrator(ADMINISTER);
+                            }
+                        },
+                        plan(node -> Command.of(session -> session.database().checkpoint())));
+            case "Backup" ->
+                define(
+                        Backup.class,
+                        node -> node.kind().command(),
+                        administrator(ADMINISTER),
+                        plan(BackupPlanner::plan));
+            case "Shutdown" ->
+                define(Shutdown.class, "SHUTDOWN", administrator(ADMINISTER), run(SessionCommands::shutdown));
+            case "Analyze" ->
+                define(
+                        Analyze.class,
+                        node -> node.vacuum() ? "VACUUM" : "ANALYZE",
+                        ANY_USER,
+                        plan(DdlPlanner::analyze));
+            case "CheckTable" ->
+                define(
+                        CheckTable.class,
+                        "CHECK TABLE",
+                        owner(ObjectType.TABLE, CheckTable::table),
+                        plan(CommandPlanner::checkTable));
+
+            // Table snapshots
+            case "CreatePublication" ->
+                define(
+                        CreatePublication.class,
+                        "CREATE PUBLICATION",
+                        administrator("manage publications"),
+                        plan(SnapshotCommandPlanner::createPublication));
+            case "AlterPublication" ->
+                define(
+                        AlterPublication.class,
+                        "ALTER PUBLICATION",
+                        administrator("manage publications"),
+                        plan(AlterPublicationPlan::of));
+            case "DropPublication" ->
+                define(
+                        DropPublication.class,
+                        "DROP PUBLICATION",
+                        administrator("manage publications"),
+                        plan(SnapshotCommandPlanner::dropPublication));
+            case "PublishTables" ->
+                define(
+                        PublishTables.class,
+                        "PUBLISH TABLE",
+                        administrator("access table snapshots"),
+                        plan(SnapshotCommandPlanner::publish));
+            case "ShowSnapshots" ->
+                define(
+                        ShowSnapshots.class,
+                        "SHOW SNAPSHOTS",
+                        administrator("access table snapshots"),
+                        plan(SnapshotCommandPlanner::showSnapshots));
+            case "ExpireSnapshots" ->
+                define(
+                        ExpireSnapshots.class,
+                        "EXPIRE SNAPSHOTS",
+                        administrator("access table snapshots"),
+                        plan(SnapshotCommandPlanner::expireSnapshots));
+            case "CreateTag" ->
+                define(
+                        CreateTag.class,
+                        "CREATE TAG",
+                        administrator("access table snapshots"),
+                        plan(SnapshotCommandPlanner::createTag));
+            case "DropTag" ->
+                define(
+                        DropTag.class,
+                        "DROP TAG",
+                        administrator("access table snapshots"),
+                        plan(SnapshotCommandPlanner::dropTag));
+            default -> null;
+        };
     }
 
-    private static void transactions() {
-        Function<StartTransaction, String> begin = node -> node.begin() ? "BEGIN" : "START TRANSACTION";
-        define(StartTransaction.class, begin, ANY_USER, run(SessionCommands::begin));
-        define(Commit.class, "COMMIT", ANY_USER, run(SessionCommands::commit));
-        define(Rollback.class, "ROLLBACK", ANY_USER, run(SessionCommands::rollback));
-        define(Savepoint.class, "SAVEPOINT", ANY_USER, run(SessionCommands::setSavepoint));
-        define(ReleaseSavepoint.class, "RELEASE", ANY_USER, run(SessionCommands::release));
-        define(SetTransaction.class, "SET", ANY_USER, run(SessionCommands::setTransaction));
-        define(SetConstraints.class, "SET CONSTRAINTS", ANY_USER, plan(CommandPlanner::setConstraints));
-        define(LockTables.class, "LOCK TABLE", CHECKED_WHEN_RUN, plan(LockTablesPlan::new));
+    private static <T> Entry<T> define(Class<T> kind, String tag, Rule<? super T> rule, Planner<T> planner) {
+        return define(kind, node -> tag, rule, planner);
     }
 
-    private static void sessions() {
-        define(
-                SetVariable.class,
-                node -> node.values().isEmpty() ? "RESET" : "SET",
-                ANY_USER,
-                run(SessionCommands::set));
-        define(SetSchema.class, "SET", ANY_USER, run(SessionCommands::setSchema));
-        define(ShowVariable.class, "SHOW", ANY_USER, plan(CommandPlanner::show));
-        define(Prepare.class, "PREPARE", ANY_USER, SessionCommands::planPrepare);
-        define(Execute.class, "EXECUTE", CHECKED_WHEN_RUN, SessionCommands::planExecute);
-        define(
-                SessionStatement.CreateTableAsExecute.class,
-                "SELECT",
-                CHECKED_WHEN_RUN,
-                SessionCommands::planCreateTableAsExecute);
-        Function<Deallocate, String> deallocate = node -> node.name() == null ? "DEALLOCATE ALL" : "DEALLOCATE";
-        define(Deallocate.class, deallocate, ANY_USER, run(SessionCommands::deallocate));
-        define(Declare.class, "DECLARE CURSOR", CHECKED_WHEN_RUN, SessionCommands::planDeclare);
-        define(Fetch.class, node -> node.move() ? "MOVE" : "FETCH", CHECKED_WHEN_RUN, SessionCommands::planFetch);
-        Function<Close, String> close = node -> node.name() == null ? "CLOSE CURSOR ALL" : "CLOSE CURSOR";
-        define(Close.class, close, ANY_USER, run(SessionCommands::close));
-        define(Discard.class, node -> "DISCARD " + node.target(), ANY_USER, run(SessionCommands::discard));
-        define(Unlisten.class, "UNLISTEN", ANY_USER, run(SessionCommands::unlisten));
-        define(SessionStatement.Listen.class, "LISTEN", ANY_USER, run(SessionCommands::listen));
-        define(SessionStatement.Notify.class, "NOTIFY", ANY_USER, run(SessionCommands::send));
-    }
-
-    private static void schemaObjects() {
-        define(
-                CreateSchema.class,
-                "CREATE SCHEMA",
-                (rules, node) -> rules.user().require(ObjectAddress.DATABASE, Privilege.CREATE),
-                ddl(ObjectCommands::createSchema));
-        define(CreateTable.class, "CREATE TABLE", CHECKED_WHEN_RUN, ddl(TableCommands::create));
-        define(CreateTableAs.class, "SELECT", CHECKED_WHEN_RUN, StatementPlanner::createTableAs);
-        define(AlterTable.class, node -> "ALTER " + node.type(), StatementRules::alterTable, plan(AlterTablePlan::new));
-        define(Truncate.class, "TRUNCATE TABLE", StatementRules::truncate, plan(DdlPlanner::truncate));
-        define(CreateView.class, "CREATE VIEW", CHECKED_WHEN_RUN, (planner, node) -> {
-            CreateViewPlan views = new CreateViewPlan(planner.queriesAtExecution());
-            return DdlCommand.of(ddl -> views.create(ddl, node));
-        });
-        define(
-                CreateMaterializedView.class,
-                node -> node.definition().withData() ? "SELECT" : "CREATE MATERIALIZED VIEW",
-                CHECKED_WHEN_RUN,
-                StatementPlanner::createMaterializedView);
-        define(Refresh.class, "REFRESH MATERIALIZED VIEW", StatementRules::refresh, StatementPlanner::refresh);
-        define(CreateSequence.class, "CREATE SEQUENCE", CHECKED_WHEN_RUN, ddl(SequenceCommands::create));
-        define(
-                AlterSequence.class,
-                "ALTER SEQUENCE",
-                owner(ObjectType.SEQUENCE, AlterSequence::name),
-                ddl(SequenceCommands::alter));
-        define(CreateDomain.class, "CREATE DOMAIN", CHECKED_WHEN_RUN, ddl(DomainHandler::create));
-        define(
-                AlterDomain.class,
-                "ALTER DOMAIN",
-                owner(ObjectType.DOMAIN, AlterDomain::name),
-                ddl(DomainHandler::alter));
-        define(CreateCompositeType.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(CompositeTypeHandler::create));
-        define(
-                AlterCompositeType.class,
-                "ALTER TYPE",
-                owner(ObjectType.TYPE, AlterCompositeType::name),
-                ddl(CompositeTypeHandler::alter));
-        define(CreateEnum.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(TypeHandler::create));
-        define(
-                AddEnumValue.class,
-                "ALTER TYPE",
-                owner(ObjectType.TYPE, AddEnumValue::name),
-                ddl(TypeHandler::addValue));
-        define(
-                RenameEnumValue.class,
-                "ALTER TYPE",
-                owner(ObjectType.TYPE, RenameEnumValue::name),
-                ddl(TypeHandler::renameValue));
-        define(CreateExtension.class, "CREATE EXTENSION", CHECKED_WHEN_RUN, ddl(ExtensionHandler::create));
-        define(
-                UpdateExtension.class,
-                "ALTER EXTENSION",
-                owner(ObjectType.EXTENSION, UpdateExtension::name),
-                ddl(ExtensionHandler::update));
-        define(
-                AlterIndex.class,
-                "ALTER INDEX",
-                owner(ObjectType.INDEX, AlterIndex::name),
-                ddl(ObjectCommands::alterIndex));
-        define(Rename.class, node -> "ALTER " + node.type(), StatementRules::rename, ddl(ObjectCommands::rename));
-        define(
-                AlterOwner.class,
-                node -> "ALTER " + node.type(),
-                (rules, node) -> rules.requireOwner(node.type(), node.name()),
-                ddl(OwnerCommands::alter));
-        define(
-                Comment.class,
-                "COMMENT",
-                (rules, node) -> rules.requireOwner(node.type(), node.name()),
-                ddl(ObjectCommands::comment));
-        define(Drop.class, node -> "DROP " + node.type(), StatementRules::drop, plan(DdlPlanner::drop));
-    }
-
-    private static void routines() {
-        define(CreateRoutine.class, node -> "CREATE " + node.type(), CHECKED_WHEN_RUN, StatementPlanner::createRoutine);
-        define(
-                AlterRoutine.class,
-                node -> "ALTER " + node.type(),
-                (rules, node) -> rules.requireOwner(node.type(), node.name()),
-                ddl(RoutineHandler::alter));
-        define(CallProcedure.class, "CALL", CHECKED_BY_PLAN, StatementPlanner::call);
-    }
-
-    private static void indexes() {
-        define(CreateIndex.class, "CREATE INDEX", StatementRules::createIndex, plan(CreateIndexPlan::new));
-        define(AlterJob.class, "ALTER JOB", StatementRules::alterJob, plan(DdlPlanner::alterJob));
-        define(Reindex.class, "REINDEX", StatementRules::reindex, plan(ReindexPlan::new));
-        define(ReindexAll.class, "REINDEX", StatementRules::reindexAll, plan(ReindexPlan::ofAll));
-    }
-
-    private static void triggers() {
-        define(CreateTrigger.class, "CREATE TRIGGER", StatementRules::createTrigger, ddl(TriggerCommands::create));
-        define(
-                RenameTrigger.class,
-                "ALTER TRIGGER",
-                owner(ObjectType.TABLE, RenameTrigger::table),
-                ddl(TriggerCommands::rename));
-        define(
-                DropTrigger.class,
-                "DROP TRIGGER",
-                owner(ObjectType.TABLE, DropTrigger::table),
-                ddl(TriggerCommands::drop));
-    }
-
-    private static void users() {
-        Rule<Statement> manage = (rules, node) -> UserCommands.requireCreateRole(rules.user());
-        define(CreateUser.class, "CREATE ROLE", manage, ddl(UserCommands::create));
-        define(AlterUser.class, "ALTER ROLE", CHECKED_WHEN_RUN, ddl(UserCommands::alter));
-        define(DropUser.class, "DROP ROLE", manage, ddl(UserCommands::drop));
-        define(ReassignOwned.class, "REASSIGN OWNED", CHECKED_WHEN_RUN, ddl(OwnerCommands::reassign));
-        define(DropOwned.class, "DROP OWNED", CHECKED_WHEN_RUN, ddl(OwnerCommands::drop));
-        define(
-                ChangePrivileges.class,
-                node -> node.revoke() ? "REVOKE" : "GRANT",
-                CHECKED_WHEN_RUN,
-                ddl((ddl, node) -> new GrantExecutor(ddl, node).run()));
-        define(
-                AlterDefaultPrivileges.class,
-                "ALTER DEFAULT PRIVILEGES",
-                CHECKED_WHEN_RUN,
-                ddl((ddl, node) -> new GrantExecutor(ddl, node.change()).runForFutureObjects(node.roles())));
-        define(
-                ChangeMembership.class,
-                node -> node.revoke() ? "REVOKE ROLE" : "GRANT ROLE",
-                CHECKED_WHEN_RUN,
-                ddl((ddl, node) -> new MembershipExecutor(ddl, node).run()));
-    }
-
-    private static void databases() {
-        define(
-                DatabaseStatement.AlterUserSetting.class,
-                "ALTER ROLE",
-                CHECKED_WHEN_RUN,
-                database(DatabaseCommands::alterUserSetting));
-        define(
-                DatabaseStatement.CommentOnShared.class,
-                "COMMENT",
-                CHECKED_WHEN_RUN,
-                database(DatabaseCommands::comment));
-        define(
-                DatabaseStatement.CreateDatabase.class,
-                "CREATE DATABASE",
-                CHECKED_WHEN_RUN,
-                database(DatabaseCommands::create));
-        define(
-                DatabaseStatement.AlterDatabase.class,
-                "ALTER DATABASE",
-                CHECKED_WHEN_RUN,
-                database(DatabaseCommands::alter));
-        define(
-                DatabaseStatement.DropDatabase.class,
-                "DROP DATABASE",
-                CHECKED_WHEN_RUN,
-                database(DatabaseCommands::drop));
-    }
-
-    private static void administration() {
-        Rule<Statement> administer = administrator("administer the database");
-        define(SetDatabase.class, "SET DATABASE", administer, plan(DdlPlanner::setDatabase));
-        define(
-                Checkpoint.class,
-                "CHECKPOINT",
-                (rules, node) -> {
-                    if (!rules.user().inherits(PredefinedRole.CHECKPOINT.id())) {
-                        administer.check(rules, node);
-                    }
-                },
-                plan(node -> Command.of(session -> session.database().checkpoint())));
-        define(Backup.class, node -> node.kind().command(), administer, plan(BackupPlanner::plan));
-        define(Shutdown.class, "SHUTDOWN", administer, run(SessionCommands::shutdown));
-        define(Analyze.class, node -> node.vacuum() ? "VACUUM" : "ANALYZE", ANY_USER, plan(DdlPlanner::analyze));
-        define(
-                CheckTable.class,
-                "CHECK TABLE",
-                owner(ObjectType.TABLE, CheckTable::table),
-                plan(CommandPlanner::checkTable));
-    }
-
-    private static void tableSnapshots() {
-        Rule<Statement> manage = administrator("manage publications");
-        define(CreatePublication.class, "CREATE PUBLICATION", manage, plan(SnapshotCommandPlanner::createPublication));
-        define(AlterPublication.class, "ALTER PUBLICATION", manage, plan(AlterPublicationPlan::of));
-        define(DropPublication.class, "DROP PUBLICATION", manage, plan(SnapshotCommandPlanner::dropPublication));
-        Rule<Statement> access = administrator("access table snapshots");
-        define(PublishTables.class, "PUBLISH TABLE", access, plan(SnapshotCommandPlanner::publish));
-        define(ShowSnapshots.class, "SHOW SNAPSHOTS", access, plan(SnapshotCommandPlanner::showSnapshots));
-        define(ExpireSnapshots.class, "EXPIRE SNAPSHOTS", access, plan(SnapshotCommandPlanner::expireSnapshots));
-        define(CreateTag.class, "CREATE TAG", access, plan(SnapshotCommandPlanner::createTag));
-        define(DropTag.class, "DROP TAG", access, plan(SnapshotCommandPlanner::dropTag));
-    }
-
-    private static <T> void define(Class<T> kind, String tag, Rule<? super T> rule, Planner<T> planner) {
-        define(kind, node -> tag, rule, planner);
-    }
-
-    private static <T> void define(Class<T> kind, Function<T, String> tag, Rule<? super T> rule, Planner<T> planner) {
-        ENTRIES.put(kind, new Entry<>(tag, rule, planner));
+    private static <T> Entry<T> define(
+            Class<T> kind, Function<T, String> tag, Rule<? super T> rule, Planner<T> planner) {
+        return new Entry<>(kind, tag, rule, planner);
     }
 
     private static Rule<Statement> administrator(String action) {
@@ -465,15 +584,27 @@ final class StatementTable {
 
     @SuppressWarnings("unchecked") // An entry accepts the instances of the class under which it is stored.
     private static Entry<Statement> entry(Statement statement) {
-        Entry<?> entry = ENTRIES.get(statement instanceof Query ? Query.class : statement.getClass());
+        Entry<?> entry = find(statement instanceof Query ? Query.class : statement.getClass());
         if (entry == null) {
             throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied to run this statement");
         }
         return (Entry<Statement>) entry;
     }
 
-    static Set<Class<?>> kinds() {
-        return Set.copyOf(ENTRIES.keySet());
+    private static @Nullable Entry<?> find(Class<?> kind) {
+        Entry<?> entry = ENTRIES.get(kind);
+        if (entry == null) {
+            entry = create(kind);
+            if (entry == null || entry.kind != kind) {
+                return null;
+            }
+            ENTRIES.put(kind, entry);
+        }
+        return entry;
+    }
+
+    static boolean contains(Class<?> kind) {
+        return find(kind) != null;
     }
 
     /** Returns the command tag that the protocol reports, without its row count. */
@@ -481,11 +612,19 @@ final class StatementTable {
         return entry(statement).tag.apply(statement);
     }
 
-    /** Returns the name of a command in EXPLAIN output. */
+    /** Returns the name of a command in EXPLAIN output, where some tags would be vague or depend on the spelling. */
     static String name(Statement statement) {
-        return statement instanceof Rollback node && node.savepoint() != null
-                ? "ROLLBACK TO SAVEPOINT"
-                : NAMES.getOrDefault(statement.getClass(), tag(statement));
+        return switch (entry(statement).kind.getSimpleName()) {
+            case "StartTransaction" -> "START TRANSACTION";
+            case "Rollback" -> ((Rollback) statement).savepoint() == null ? "ROLLBACK" : "ROLLBACK TO SAVEPOINT";
+            case "ReleaseSavepoint" -> "RELEASE SAVEPOINT";
+            case "SetTransaction" -> "SET TRANSACTION";
+            case "SetSchema" -> "SET SCHEMA";
+            case "SetVariable" -> "SET";
+            case "CreateMaterializedView" -> "CREATE MATERIALIZED VIEW";
+            case "CreateTableAs" -> "CREATE TABLE";
+            default -> tag(statement);
+        };
     }
 
     /** Throws INSUFFICIENT_PRIVILEGE if the user of {@code rules} may not run a statement. */

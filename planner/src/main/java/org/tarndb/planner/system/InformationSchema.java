@@ -4,8 +4,8 @@ import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
 import static org.tarndb.storage.type.SqlType.BIGINT;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -81,9 +81,9 @@ public final class InformationSchema {
             @Nullable IndexColumn part) {}
 
     private final Map<String, VirtualTable> tables = new LinkedHashMap<>();
-    private final Cache<Catalog, PgObjects> descriptions = Caffeine.newBuilder()
+    private final Cache<Catalog, PgObjects> descriptions = CacheBuilder.newBuilder()
+            .concurrencyLevel(1)
             .maximumSize(CACHED_CATALOGS)
-            .executor(Runnable::run)
             .build();
 
     /**

@@ -13,9 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.tarndb.planner.function.Declarations.Declaration;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 
-/** Generates the function reference from the registry. Run it with {@code -Drecord=true} to update the page. */
+/** Generates the function reference and the index of the libraries. Run it with {@code -Drecord=true} to update them. */
 class FunctionReferenceTest {
     private static final Path PAGE = Path.of("../docs/reference/functions.md");
+    private static final Path INDEX = Path.of("src/main/resources/org/tarndb/planner/function/builtin/libraries.txt");
     private static final String MARKER = "<!-- The rest of this page is generated from the function registry. -->\n";
     private static final int WIDTH = 120;
     private static final Map<String, String> HEADINGS = Map.ofEntries(
@@ -52,8 +53,7 @@ class FunctionReferenceTest {
         StringBuilder expected = new StringBuilder(page.substring(0, page.indexOf(MARKER))).append(MARKER);
         for (FunctionLibrary library : BuiltinFunctions.LIBRARIES) {
             expected.append("\n## ")
-                    .append(Objects.requireNonNull(
-                            HEADINGS.get(library.getClass().getSimpleName()), "missing heading"))
+                    .append(Objects.requireNonNull(HEADINGS.get(className(library)), "missing heading"))
                     .append("\n\n");
             Declarations.of(library).stream()
                     .filter(declaration -> !Signature.isInternal(declaration.signature))
@@ -65,6 +65,30 @@ class FunctionReferenceTest {
         assertTrue(
                 Files.readString(PAGE).contentEquals(expected),
                 "functions.md is outdated; run this test with -Drecord=true");
+    }
+
+    @Test
+    void indexListsTheNamesOfEachLibrary() throws IOException {
+        StringBuilder expected = new StringBuilder();
+        for (FunctionLibrary library : BuiltinFunctions.LIBRARIES) {
+            expected.append(className(library)).append('\n');
+            Declarations.of(library).stream()
+                    .flatMap(declaration -> Signature.parseAll(declaration.signature, null).stream())
+                    .map(Signature::name)
+                    .distinct()
+                    .sorted()
+                    .forEach(name -> expected.append("  ").append(name).append('\n'));
+        }
+        if (Boolean.getBoolean("record")) {
+            Files.writeString(INDEX, expected);
+        }
+        assertTrue(
+                Files.readString(INDEX).contentEquals(expected),
+                "libraries.txt is outdated; run this test with -Drecord=true");
+    }
+
+    private static String className(FunctionLibrary library) {
+        return ((FunctionRegistry.IndexedLibrary) library).className();
     }
 
     private static String entry(Declaration declaration) {

@@ -2,6 +2,8 @@ package org.tarndb.planner.session;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -200,12 +202,20 @@ class DdlLocksTest {
         }
         assertEquals(
                 List.of(),
-                Stream.concat(StatementTable.kinds().stream(), implementations(AlterTableAction.class))
+                Stream.concat(statementKinds(), implementations(AlterTableAction.class))
                         .filter(kind -> !covered.contains(kind))
                         .map(Class::getSimpleName)
                         .filter(name -> !EXEMPT.contains(name))
                         .sorted()
                         .toList());
+    }
+
+    private static Stream<Class<?>> statementKinds() {
+        return new ClassFileImporter()
+                .importPackages("org.tarndb.parser").stream()
+                        .filter(type -> type.isAssignableTo(org.tarndb.parser.ast.statement.Statement.class))
+                        .<Class<?>>map(JavaClass::reflect)
+                        .filter(StatementTable::contains);
     }
 
     private static Stream<Class<?>> implementations(Class<?> type) {

@@ -218,7 +218,7 @@ class PrivilegeRulesTest {
                         .toList();
         assertTrue(kinds.size() > 60);
         for (Class<?> kind : kinds) {
-            assertTrue(StatementTable.kinds().contains(kind), kind + " is not registered in StatementTable");
+            assertTrue(StatementTable.contains(kind), kind + " is not registered in StatementTable");
             assertTrue(tested.contains(kind), kind + " has no example in this test");
         }
     }

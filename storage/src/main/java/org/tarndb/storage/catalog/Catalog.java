@@ -66,10 +66,8 @@ public final class Catalog implements NameSource {
         this.properties = Collections.unmodifiableSortedMap(properties);
         this.schemas = schemas;
         this.graph = graph;
-        this.hasTemporarySchemas = schemas.tailMap(SearchPath.TEMPORARY_ALIAS + "_").keySet().stream()
-                .findFirst()
-                .filter(SearchPath::isTemporary)
-                .isPresent();
+        String temporary = schemas.ceilingKey(SearchPath.TEMPORARY_ALIAS + "_");
+        this.hasTemporarySchemas = temporary != null && SearchPath.isTemporary(temporary);
         this.lastObjectId = lastObjectId;
         this.comments = comments;
         this.access = access;

@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import java.util.List;
+import java.util.Objects;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
@@ -70,6 +71,7 @@ public record CheckDef(
     }
 
     CheckDef resolve(NameSource names) {
-        return withCondition(condition.resolve(names));
+        StoredSql resolved = condition.resolve(names);
+        return Objects.equals(resolved, condition) ? this : withCondition(resolved);
     }
 }

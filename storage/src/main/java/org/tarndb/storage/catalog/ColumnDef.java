@@ -1,6 +1,7 @@
 package org.tarndb.storage.catalog;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
@@ -73,9 +74,12 @@ public record ColumnDef(
     /** Returns the columns with their types updated, or null if the function returns each of its arguments. */
     @SuppressWarnings("ReferenceEquality") // The versions of a user-defined type are equal.
     static @Nullable List<ColumnDef> withTypes(List<ColumnDef> columns, UnaryOperator<ColumnDef> replacement) {
-        return columns.stream().allMatch(column -> replacement.apply(column) == column)
-                ? null
-                : columns.stream().map(replacement).toList();
+        for (int i = 0; i < columns.size(); i++) {
+            if (replacement.apply(columns.get(i)) != columns.get(i)) {
+                return columns.stream().map(replacement).toList();
+            }
+        }
+        return null;
     }
 
     /**
@@ -194,7 +198,8 @@ public record ColumnDef(
     }
 
     ColumnDef resolve(NameSource names) {
-        return expression == null ? this : withDefault(expression.resolve(names));
+        StoredSql resolved = expression == null ? null : expression.resolve(names);
+        return Objects.equals(resolved, expression) ? this : withDefault(resolved);
     }
 
     public ColumnDef withGeneration(Generation newGeneration) {

@@ -126,16 +126,17 @@ final class ComputedKey {
         if (index.shape().isInverted()) {
             return InvertedKeys.CODEC;
         }
-        List<KeyPart> parts = new ArrayList<>();
+        List<KeyPart> parts = new ArrayList<>(index.columns().size());
+        List<Integer> ordinals = new ArrayList<>(index.columns().size());
         int expressions = 0;
         for (IndexColumn column : index.columns()) {
             SqlType type = column.isExpression()
                     ? expressionTypes.get(expressions++)
                     : table.columns().get(column.ordinal()).type();
             parts.add(new KeyPart(type, true, column.descending(), column.nullsFirst()));
+            ordinals.add(column.ordinal());
         }
-        return KeyCodec.of(
-                parts, index.columns().stream().map(IndexColumn::ordinal).toList());
+        return KeyCodec.of(parts, ordinals);
     }
 
     static RowExpressionCompiler compiler() {

@@ -1,5 +1,7 @@
 package org.tarndb.storage.catalog;
 
+import org.jspecify.annotations.Nullable;
+
 /** An edge of the catalog's dependency graph, which corresponds to a row of PostgreSQL's {@code pg_depend}. */
 public record Dependency(ObjectAddress dependent, ObjectAddress referenced, Type type) {
     /** The effect of dropping the referenced object. */
@@ -12,5 +14,19 @@ public record Dependency(ObjectAddress dependent, ObjectAddress referenced, Type
         INTERNAL,
         /** The membership of a type or function in an extension. Only {@code pg_depend} has such edges. */
         EXTENSION
+    }
+
+    // Written out, because the generated methods are slow to link and to interpret.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Dependency that
+                && type == that.type
+                && dependent.equals(that.dependent)
+                && referenced.equals(that.referenced);
+    }
+
+    @Override
+    public int hashCode() {
+        return (dependent.hashCode() * 31 + referenced.hashCode()) * 31 + type.ordinal();
     }
 }

@@ -49,9 +49,14 @@ final class IdIndex<K, V> {
     }
 
     private IdIndex<K, V> with(K key, long id, @Nullable V value) {
-        Map<K, IdMap<V>> bucket = new HashMap<>(bucket(key));
+        Map<K, IdMap<V>> bucket = bucket(key);
         IdMap<V> values = bucket.getOrDefault(key, IdMap.empty()).with(id, value);
-        bucket.compute(key, (unused, old) -> values.isEmpty() ? null : values);
-        return new IdIndex<>(buckets.with(hash(key), bucket.isEmpty() ? null : Map.copyOf(bucket)));
+        if (bucket.size() == (bucket.containsKey(key) ? 1 : 0)) {
+            return new IdIndex<>(buckets.with(hash(key), values.isEmpty() ? null : Map.of(key, values)));
+        }
+        Map<K, IdMap<V>> changed = new HashMap<>(bucket);
+        changed.put(key, values);
+        changed.values().removeIf(IdMap::isEmpty);
+        return new IdIndex<>(buckets.with(hash(key), Map.copyOf(changed)));
     }
 }

@@ -59,9 +59,8 @@ public sealed class IndexEntries permits TaskEntries {
         IndexFill fill = index.shape().fill();
         this.fillId = fill == null ? 0 : fill.id();
         this.fillLayout = fill == null ? null : ComputedKey.layoutOf(fill);
-        this.columnCodec = !isInverted && index.columns().stream().anyMatch(IndexColumn::isExpression)
-                ? null
-                : ComputedKey.codec(table, index, List.of());
+        this.columnCodec =
+                !isInverted && index.shape().hasKeyExpression() ? null : ComputedKey.codec(table, index, List.of());
         this.included = isInverted || index.shape().included().isEmpty()
                 ? null
                 : new RowLayout(index.shape().included().stream()

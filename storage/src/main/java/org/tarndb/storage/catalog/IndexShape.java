@@ -62,7 +62,7 @@ public record IndexShape(
     public IndexShape {
         columns = List.copyOf(columns);
         included = List.copyOf(included);
-        uses = uses.stream().distinct().toList();
+        uses = ObjectAddress.distinct(uses);
     }
 
     /** Creates a shape that is not deferrable. */
@@ -135,17 +135,28 @@ public record IndexShape(
 
     /** Returns the ordinals of the key parts that are columns, followed by those of the included columns. */
     public List<Integer> ordinals() {
-        return Stream.concat(
-                        columns.stream()
-                                .filter(column -> !column.isExpression())
-                                .map(IndexColumn::ordinal),
-                        included.stream())
-                .toList();
+        List<Integer> ordinals = new ArrayList<>(columns.size() + included.size());
+        for (IndexColumn column : columns) {
+            if (!column.isExpression()) {
+                ordinals.add(column.ordinal());
+            }
+        }
+        ordinals.addAll(included);
+        return ordinals;
     }
 
     /** Returns whether the index has a key expression or a predicate. */
     public boolean isComputed() {
-        return condition != null || columns.stream().anyMatch(IndexColumn::isExpression);
+        return condition != null || hasKeyExpression();
+    }
+
+    boolean hasKeyExpression() {
+        for (int i = 0; i < columns.size(); i++) {
+            if (columns.get(i).isExpression()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the SQL text of the key expressions and the predicate. */

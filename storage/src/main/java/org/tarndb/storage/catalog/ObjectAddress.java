@@ -1,6 +1,9 @@
 package org.tarndb.storage.catalog;
 
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
 /**
@@ -49,6 +52,11 @@ public record ObjectAddress(
         return of(ObjectKind.INDEX, index.tableId(), index.id());
     }
 
+    /** Returns an immutable list of the first occurrence of each address. */
+    static List<ObjectAddress> distinct(List<ObjectAddress> addresses) {
+        return List.copyOf(addresses.size() < 2 ? addresses : new LinkedHashSet<>(addresses));
+    }
+
     /** Returns the address of the default of a column, the constraint of an index, or the reverse. */
     public ObjectAddress as(ObjectKind other) {
         return of(other, id, part);
@@ -81,5 +89,20 @@ public record ObjectAddress(
             return DefaultPrivileges.of(this).describe(catalog.access());
         }
         return kind.label() + " " + Objects.requireNonNullElse(catalog.nameOf(this), name);
+    }
+
+    // Written out, because the generated methods are slow to link and to interpret.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ObjectAddress that
+                && kind == that.kind
+                && id == that.id
+                && part == that.part
+                && name.equals(that.name);
+    }
+
+    @Override
+    public int hashCode() {
+        return ((kind.ordinal() * 31 + Long.hashCode(id)) * 1021 + Long.hashCode(part)) * 31 + name.hashCode();
     }
 }

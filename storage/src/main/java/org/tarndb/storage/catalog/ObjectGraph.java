@@ -1,7 +1,6 @@
 package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -155,29 +154,26 @@ record ObjectGraph(
 
     private IdMap<List<ForeignKeyReference>> referencesWith(long id, @Nullable SchemaObject object) {
         IdMap<List<ForeignKeyReference>> changed = references;
-        List<ForeignKeyReference> added = foreignKeysOf(object);
-        for (long parent : Stream.concat(foreignKeysOf(object(id)).stream(), added.stream())
-                .map(reference -> reference.key().referencedTableId())
-                .distinct()
-                .toList()) {
-            List<ForeignKeyReference> keys = Stream.concat(
-                            referencesTo(parent).stream()
-                                    .filter(reference -> reference.table().id() != id),
-                            added.stream().filter(reference -> reference.key().referencedTableId() == parent))
-                    .sorted(Comparator.comparingLong(
-                            reference -> reference.table().id()))
-                    .toList();
-            changed = changed.with(parent, keys.isEmpty() ? null : keys);
+        if (object(id) instanceof TableDef old) {
+            for (ForeignKeyDef key : old.foreignKeys()) {
+                List<ForeignKeyReference> keys = new ArrayList<>(referencesTo(key.referencedTableId()));
+                keys.removeIf(reference -> reference.table().id() == id);
+                changed = changed.with(key.referencedTableId(), keys.isEmpty() ? null : List.copyOf(keys));
+            }
+        }
+        if (object instanceof TableDef table) {
+            for (ForeignKeyDef key : table.foreignKeys()) {
+                List<ForeignKeyReference> keys =
+                        new ArrayList<>(Objects.requireNonNullElse(changed.get(key.referencedTableId()), List.of()));
+                int position = keys.size(); // The list is ordered by the ID of the referencing table.
+                while (position > 0 && keys.get(position - 1).table().id() > id) {
+                    position--;
+                }
+                keys.add(position, new ForeignKeyReference(table, key));
+                changed = changed.with(key.referencedTableId(), List.copyOf(keys));
+            }
         }
         return changed;
-    }
-
-    private static List<ForeignKeyReference> foreignKeysOf(@Nullable SchemaObject object) {
-        return object instanceof TableDef table
-                ? table.foreignKeys().stream()
-                        .map(key -> new ForeignKeyReference(table, key))
-                        .toList()
-                : List.of();
     }
 
     List<ForeignKeyReference> referencesTo(long tableId) {

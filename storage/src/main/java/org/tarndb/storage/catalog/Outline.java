@@ -12,7 +12,18 @@ import org.jspecify.annotations.Nullable;
  * whenever the catalog receives a new definition.
  */
 final class Outline {
-    record Name(Namespace namespace, ObjectName name) {}
+    record Name(Namespace namespace, ObjectName name) {
+        // Written out, because the generated methods are slow to link and to interpret.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Name that && namespace == that.namespace && name.equals(that.name);
+        }
+
+        @Override
+        public int hashCode() {
+            return name.hashCode() * 31 + namespace.ordinal();
+        }
+    }
 
     final SchemaObject object;
     /** The names of the array types, in the order of {@link ArrayTypeNames#elementsOf}. */
@@ -57,14 +68,18 @@ final class Outline {
                 depend(value, Dependency.Type.NORMAL, definition.expression().uses());
             }
         }
-        object.triggers().forEach(this::addTrigger);
+        for (TriggerDef trigger : object.triggers()) {
+            addTrigger(trigger);
+        }
         findEmbedded();
     }
 
     /** Records the lookups that refreshing the definition makes. */
     private void findEmbedded() {
         object.withTypes(column -> {
-            column.typeAddresses().forEach(type -> embedded.put(type.id(), object.id()));
+            for (ObjectAddress type : column.typeAddresses()) {
+                embedded.put(type.id(), object.id());
+            }
             return column;
         });
         NameSource recorder = new NameSource() {
@@ -119,7 +134,8 @@ final class Outline {
     }
 
     void depend(ObjectAddress dependent, Dependency.Type type, List<ObjectAddress> addresses) {
-        for (ObjectAddress address : addresses) {
+        for (int i = 0; i < addresses.size(); i++) {
+            ObjectAddress address = addresses.get(i);
             ObjectAddress referenced = address.kind() == ObjectKind.COLUMN && address.id() == 0
                     ? ObjectAddress.of(ObjectKind.COLUMN, object.id(), address.part())
                     : address;
@@ -160,10 +176,14 @@ final class Outline {
 
     /** Returns either the columns of this object or all other addresses. */
     private List<ObjectAddress> select(List<ObjectAddress> addresses, boolean columns) {
-        return addresses.stream()
-                .filter(address ->
-                        (address.kind() == ObjectKind.COLUMN && (address.id() == 0 || address.id() == object.id()))
-                                == columns)
-                .toList();
+        List<ObjectAddress> selected = new ArrayList<>(0);
+        for (int i = 0; i < addresses.size(); i++) {
+            ObjectAddress address = addresses.get(i);
+            if ((address.kind() == ObjectKind.COLUMN && (address.id() == 0 || address.id() == object.id()))
+                    == columns) {
+                selected.add(address);
+            }
+        }
+        return selected;
     }
 }

@@ -1,8 +1,8 @@
 package org.tarndb.storage.catalog;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.SqlType;
@@ -111,8 +111,9 @@ public sealed interface SchemaObject
     /** Returns a column's 1-based number in addresses and system views. Dropping other columns does not change it. */
     default int columnNumber(int ordinal) {
         int number = ordinal + 1;
-        for (int dropped : droppedColumnNumbers()) {
-            number += dropped <= number ? 1 : 0;
+        List<Integer> dropped = droppedColumnNumbers();
+        for (int i = 0; i < dropped.size(); i++) {
+            number += dropped.get(i) <= number ? 1 : 0;
         }
         return number;
     }
@@ -142,15 +143,19 @@ public sealed interface SchemaObject
 
     /** Returns the zero-based position of the column with a {@linkplain #columnNumber number}, or -1. */
     default int ordinalOfNumber(long number) {
-        return IntStream.range(0, columns().size())
-                .filter(i -> columnNumber(i) == number)
-                .findFirst()
-                .orElse(-1);
+        for (int i = 0; i < columns().size(); i++) {
+            if (columnNumber(i) == number) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     default List<ObjectAddress> columnAddresses(List<Integer> ordinals) {
-        return ordinals.stream()
-                .map(ordinal -> ObjectAddress.column(this, ordinal))
-                .toList();
+        List<ObjectAddress> addresses = new ArrayList<>(ordinals.size());
+        for (int ordinal : ordinals) {
+            addresses.add(ObjectAddress.column(this, ordinal));
+        }
+        return addresses;
     }
 }

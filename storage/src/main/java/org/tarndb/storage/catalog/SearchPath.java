@@ -2,6 +2,7 @@ package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -106,5 +107,19 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
                 .filter(schema -> isUsable(schema, catalog))
                 .findFirst()
                 .orElse(null);
+    }
+
+    // Written out, because the generated methods are slow to link and to interpret.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof SearchPath that
+                && schemas.equals(that.schemas)
+                && Objects.equals(temporarySchema, that.temporarySchema)
+                && user.equals(that.user);
+    }
+
+    @Override
+    public int hashCode() {
+        return Objects.hash(schemas, temporarySchema, user);
     }
 }

@@ -47,7 +47,7 @@ public final class StoredSql {
 
     /** Creates SQL from a template that has one {@link #PLACEHOLDER} for each reference. */
     public StoredSql(String template, List<ObjectAddress> uses, List<SqlReference> references) {
-        this.template = new Template(template, uses.stream().distinct().toList(), List.copyOf(references));
+        this.template = new Template(template, ObjectAddress.distinct(uses), List.copyOf(references));
         this.text = references.isEmpty() ? template : null;
     }
 

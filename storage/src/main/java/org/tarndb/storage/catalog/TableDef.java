@@ -106,14 +106,16 @@ public final class TableDef implements SchemaObject {
         this.keyIncluded = primaryKey.isEmpty() ? List.of() : List.copyOf(builder.keyIncluded);
         this.lastIndexBeforeKey = builder.lastIndexBeforeKey;
         this.indexes = List.copyOf(builder.indexes);
-        this.options = Collections.unmodifiableSortedMap(new TreeMap<>(builder.options));
+        this.options = builder.options.isEmpty()
+                ? Collections.emptySortedMap()
+                : Collections.unmodifiableSortedMap(new TreeMap<>(builder.options));
         this.checks = List.copyOf(builder.checks);
         this.rowChecks = without(checks, CheckDef::isEnforcedByColumn);
         this.foreignKeys = List.copyOf(builder.foreignKeys);
         this.triggers = List.copyOf(builder.triggers);
         this.disabledKeyIds = List.copyOf(builder.disabledKeyIds);
         this.droppedColumnNumbers = List.copyOf(builder.droppedColumnNumbers);
-        this.declaredColumns = rowChecks.isEmpty() ? columns : List.copyOf(requireValues(rowChecks.stream()));
+        this.declaredColumns = rowChecks.isEmpty() ? columns : List.copyOf(requireValues(rowChecks));
         this.schemas = builder.schemas != null
                 ? builder.schemas
                 : RowSchemas.initial(columns.stream().map(ColumnDef::type).toList());
@@ -122,15 +124,19 @@ public final class TableDef implements SchemaObject {
         this.completedJobId = builder.completedJobId;
         this.materialization = builder.materialization;
         List<IndexEntries> mappings = new ArrayList<>();
-        indexes.forEach(index -> mappings.add(new IndexEntries(this, index)));
-        jobs.forEach(job -> job.tasks().forEach(task -> mappings.add(new TaskEntries(this, job, task))));
+        boolean computedUnique = false;
+        for (IndexDef index : indexes) {
+            mappings.add(new IndexEntries(this, index));
+            computedUnique |= index.unique() && index.shape().isComputed();
+        }
+        for (JobDef job : jobs) {
+            job.tasks().forEach(task -> mappings.add(new TaskEntries(this, job, task)));
+        }
         this.entries = List.copyOf(mappings);
-        this.deferrableKeys = mappings.stream()
-                .filter(index -> index.index().unique() && !index.index().isAlwaysUnique())
-                .toList();
-        this.filledIndexes = without(mappings, index -> index.fillId() == 0);
-        this.hasComputedUniqueIndex = indexes.stream()
-                .anyMatch(index -> index.unique() && index.shape().isComputed());
+        this.deferrableKeys = without(
+                entries, index -> !index.index().unique() || index.index().isAlwaysUnique());
+        this.filledIndexes = without(entries, index -> index.fillId() == 0);
+        this.hasComputedUniqueIndex = computedUnique;
     }
 
     public boolean hasComputedUniqueIndex() {
@@ -170,11 +176,11 @@ public final class TableDef implements SchemaObject {
     }
 
     private KeyCodec primaryKeyCodec() {
-        return KeyCodec.of(
-                primaryKey.stream()
-                        .map(ordinal -> new KeyPart(columns.get(ordinal).type(), false, false, false))
-                        .toList(),
-                primaryKey);
+        List<KeyPart> parts = new ArrayList<>(primaryKey.size());
+        for (int ordinal : primaryKey) {
+            parts.add(new KeyPart(columns.get(ordinal).type(), false, false, false));
+        }
+        return KeyCodec.of(parts, primaryKey);
     }
 
     @Override
@@ -450,12 +456,14 @@ public final class TableDef implements SchemaObject {
         return declaredColumns;
     }
 
-    private List<ColumnDef> requireValues(Stream<CheckDef> constraints) {
+    private List<ColumnDef> requireValues(List<CheckDef> constraints) {
         List<ColumnDef> changed = new ArrayList<>(columns);
-        constraints
-                .filter(CheckDef::notNull)
-                .map(check -> check.column(this))
-                .forEach(ordinal -> changed.set(ordinal, columns.get(ordinal).withNullable(false)));
+        for (CheckDef check : constraints) {
+            if (check.notNull()) {
+                int ordinal = check.column(this);
+                changed.set(ordinal, columns.get(ordinal).withNullable(false));
+            }
+        }
         return changed;
     }
 
@@ -645,11 +653,14 @@ public final class TableDef implements SchemaObject {
     public IndexDef primaryKeyIndex() {
         IndexDef index = primaryKeyIndex;
         if (index == null) {
-            List<IndexColumn> key = primaryKey.stream()
-                    .map(ordinal -> new IndexColumn(ordinal, false, false))
-                    .toList();
+            List<IndexColumn> key = new ArrayList<>(primaryKey.size());
+            for (int ordinal : primaryKey) {
+                key.add(new IndexColumn(ordinal, false, false));
+            }
             index = new IndexDef(ForeignKeyDef.PRIMARY_KEY, primaryKeyName, id, key, true, true, IndexState.ACTIVE);
-            index = index.withShape(index.shape().withIncluded(keyIncluded));
+            index = keyIncluded.isEmpty()
+                    ? index
+                    : index.withShape(index.shape().withIncluded(keyIncluded));
             primaryKeyIndex = index;
         }
         return index;
@@ -671,8 +682,14 @@ public final class TableDef implements SchemaObject {
         if (hasPrimaryKey()) {
             outline.addIndex(primaryKeyIndex());
         }
-        indexes.stream().filter(index -> !index.isReplacement()).forEach(outline::addIndex);
-        checks.forEach(outline::addCheck);
+        for (IndexDef index : indexes) {
+            if (!index.isReplacement()) {
+                outline.addIndex(index);
+            }
+        }
+        for (CheckDef check : checks) {
+            outline.addCheck(check);
+        }
         for (ForeignKeyDef key : foreignKeys) {
             ObjectAddress address = outline.add(ObjectKind.CONSTRAINT, key.id(), key.name(), Namespace.CONSTRAINT);
             outline.depend(address, Dependency.Type.AUTOMATIC, columnAddresses(key.columns()));
@@ -693,15 +710,26 @@ public final class TableDef implements SchemaObject {
 
     @Override
     public long highestId() {
-        return Stream.of(
-                        indexes.stream().map(IndexDef::id),
-                        filledIndexes.stream().map(IndexEntries::fillId),
-                        checks.stream().map(CheckDef::id),
-                        jobs.stream().map(JobDef::id),
-                        triggers.stream().map(TriggerDef::id),
-                        foreignKeys.stream().map(ForeignKeyDef::id))
-                .flatMap(ids -> ids)
-                .reduce(id, Math::max);
+        long highest = id;
+        for (IndexDef index : indexes) {
+            highest = Math.max(highest, index.id());
+        }
+        for (IndexEntries index : filledIndexes) {
+            highest = Math.max(highest, index.fillId());
+        }
+        for (CheckDef check : checks) {
+            highest = Math.max(highest, check.id());
+        }
+        for (JobDef job : jobs) {
+            highest = Math.max(highest, job.id());
+        }
+        for (TriggerDef trigger : triggers) {
+            highest = Math.max(highest, trigger.id());
+        }
+        for (ForeignKeyDef key : foreignKeys) {
+            highest = Math.max(highest, key.id());
+        }
+        return highest;
     }
 
     @Override
@@ -727,34 +755,64 @@ public final class TableDef implements SchemaObject {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // An unchanged list is not copied.
     public TableDef resolve(NameSource names) {
-        Builder changed = toBuilder()
-                .columns(columns.stream().map(column -> column.resolve(names)).toList())
-                .checks(checks.stream().map(check -> check.resolve(names)).toList())
-                .triggers(
-                        triggers.stream().map(trigger -> trigger.resolve(names)).toList(), disabledKeyIds)
-                .indexes(indexes.stream()
-                        .map(index -> index.shape().isComputed()
-                                ? index.withShape(index.shape().resolve(names))
-                                : index)
-                        .toList());
-        return changed.columns.equals(columns)
-                        && changed.checks.equals(checks)
-                        && changed.triggers.equals(triggers)
-                        && changed.indexes.equals(indexes)
+        List<ColumnDef> newColumns = columns;
+        for (int i = 0; i < columns.size(); i++) {
+            newColumns = replace(newColumns, i, columns.get(i).resolve(names));
+        }
+        List<CheckDef> newChecks = checks;
+        for (int i = 0; i < checks.size(); i++) {
+            newChecks = replace(newChecks, i, checks.get(i).resolve(names));
+        }
+        List<TriggerDef> newTriggers = triggers;
+        for (int i = 0; i < triggers.size(); i++) {
+            newTriggers = replace(newTriggers, i, triggers.get(i).resolve(names));
+        }
+        List<IndexDef> newIndexes = indexes;
+        for (int i = 0; i < indexes.size(); i++) {
+            IndexDef index = indexes.get(i);
+            if (index.shape().isComputed()) {
+                newIndexes =
+                        replace(newIndexes, i, index.withShape(index.shape().resolve(names)));
+            }
+        }
+        return newColumns == columns && newChecks == checks && newTriggers == triggers && newIndexes == indexes
                 ? this
-                : changed.build();
+                : toBuilder()
+                        .columns(newColumns)
+                        .checks(newChecks)
+                        .triggers(newTriggers, disabledKeyIds)
+                        .indexes(newIndexes)
+                        .build();
+    }
+
+    /** Returns a copy of a list with an element replaced, or the same list if the element is equal. */
+    private static <T> List<T> replace(List<T> list, int index, T element) {
+        if (Objects.equals(list.get(index), element)) {
+            return list;
+        }
+        List<T> changed = new ArrayList<>(list);
+        changed.set(index, element);
+        return changed;
     }
 
     /** Returns whether a constraint of any kind has the name. */
     public boolean hasConstraint(String constraint) {
-        return (hasPrimaryKey() && primaryKeyName.equals(constraint))
-                || indexes.stream()
-                        .anyMatch(index ->
-                                index.isUniqueConstraint() && index.name().equals(constraint))
-                || checks.stream().anyMatch(check -> check.name().equals(constraint))
-                || foreignKeys.stream().anyMatch(key -> key.name().equals(constraint))
-                || triggers.stream().anyMatch(trigger -> constraint.equals(trigger.constraintName()));
+        boolean found = hasPrimaryKey() && primaryKeyName.equals(constraint);
+        for (IndexDef index : indexes) {
+            found |= index.isUniqueConstraint() && index.name().equals(constraint);
+        }
+        for (CheckDef check : checks) {
+            found |= check.name().equals(constraint);
+        }
+        for (ForeignKeyDef key : foreignKeys) {
+            found |= key.name().equals(constraint);
+        }
+        for (TriggerDef trigger : triggers) {
+            found |= constraint.equals(trigger.constraintName());
+        }
+        return found;
     }
 
     /** Returns one of the {@link #storedIndexes}, or null. */
@@ -831,7 +889,7 @@ public final class TableDef implements SchemaObject {
         changed.sort(Comparator.comparingLong(CheckDef::id));
         return toBuilder()
                 .checks(changed)
-                .columns(requireValues(Stream.of(check).filter(CheckDef::validated)))
+                .columns(requireValues(check.validated() ? List.of(check) : List.of()))
                 .build();
     }
 
@@ -873,7 +931,8 @@ public final class TableDef implements SchemaObject {
     }
 
     private static <T> List<T> without(List<T> list, Predicate<T> removed) {
-        return list.stream().filter(removed.negate()).toList();
+        List<T> kept = new ArrayList<>(list);
+        return List.copyOf(kept.removeIf(removed) ? kept : list);
     }
 
     @Override

@@ -46,7 +46,11 @@ public final class KeyCodec {
      * @param columns the table column ordinal for each part
      */
     public static KeyCodec of(List<KeyPart> parts, List<Integer> columns) {
-        return new KeyCodec(parts, columns.stream().mapToInt(Integer::intValue).toArray());
+        int[] ordinals = new int[columns.size()];
+        for (int i = 0; i < ordinals.length; i++) {
+            ordinals[i] = columns.get(i);
+        }
+        return new KeyCodec(parts, ordinals);
     }
 
     /** Returns whether two types have the same key encoding. They must satisfy {@link Casts#isIdentity}. */

@@ -1,7 +1,11 @@
 package org.tarndb.storage.env;
 
 import java.security.SecureRandom;
+import java.util.Objects;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** A source of random identifiers and salts. Tests substitute a seeded generator. Thread-safe. */
 @FunctionalInterface
@@ -13,6 +17,17 @@ public interface Entropy {
         long high = (nextLong() & ~0xF000L) | 0x4000L;
         long low = (nextLong() & ~(3L << 62)) | (2L << 62);
         return new UUID(high, low);
+    }
+
+    /** Returns a supplier of one random UUID, which it draws on first use. */
+    default Supplier<UUID> lazyUuid() {
+        AtomicReference<@Nullable UUID> drawn = new AtomicReference<>();
+        return () -> {
+            if (drawn.get() == null) {
+                drawn.compareAndSet(null, nextUuid());
+            }
+            return Objects.requireNonNull(drawn.get());
+        };
     }
 
     /** Returns a source backed by {@link SecureRandom}. The security providers are loaded on first use. */

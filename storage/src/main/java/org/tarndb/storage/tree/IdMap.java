@@ -38,8 +38,12 @@ public final class IdMap<V> {
         return (V) found;
     }
 
-    /** Returns a copy with an entry set, or removed if the value is null. */
+    /** Returns a map with an entry set, or removed if the value is null. */
+    @SuppressWarnings("ReferenceEquality") // Callers compare the values by identity.
     public IdMap<V> with(long id, @Nullable V value) {
+        if (value == get(id)) {
+            return this;
+        }
         return covers(id)
                 ? new IdMap<>(update(root, shift, id, value), shift)
                 : new IdMap<V>(isEmpty() ? root : new Object[] {root}, shift + BITS).with(id, value);

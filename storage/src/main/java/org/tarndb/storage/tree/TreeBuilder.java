@@ -18,7 +18,7 @@ public final class TreeBuilder<V> {
     private final List<byte[]> lowest = new ArrayList<>();
 
     /** The concatenated keys of the current leaf, delimited by {@code offsets}. */
-    private final byte[] buffer = new byte[PackedKeys.MAX_LOADED_BYTES];
+    private byte[] buffer = new byte[0];
 
     private final char[] offsets;
     /** The keys of the current leaf if they do not fit in the buffer, otherwise null. */
@@ -72,13 +72,16 @@ public final class TreeBuilder<V> {
     private void addKey(byte[] bytes, int start, int end) {
         int offset = offsets[leafSize];
         int length = end - start;
-        if (unpackedKeys == null && length > buffer.length - offset) {
+        if (unpackedKeys == null && length > PackedKeys.MAX_LOADED_BYTES - offset) {
             unpackedKeys = new PackedKeys(buffer, offsets, -1).unpack(leafSize, fanout.leaf());
         }
         if (unpackedKeys != null) {
             unpackedKeys[leafSize] = Arrays.copyOfRange(bytes, start, end);
             setLast(unpackedKeys[leafSize], 0, length);
         } else {
+            if (length > buffer.length - offset) {
+                buffer = Arrays.copyOf(buffer, Math.min(PackedKeys.MAX_LOADED_BYTES, 4 * (offset + length)));
+            }
             System.arraycopy(bytes, start, buffer, offset, length);
             offsets[leafSize + 1] = (char) (offset + length);
             setLast(buffer, offset, offset + length);

@@ -50,9 +50,10 @@ public final class PinnedWaits {
             "java/io/Print(Stream|Writer)\\.(print|flush).*",
             "java/sql/(DriverManager\\.getConnection|Driver\\.connect|Connection\\.|\\w*Statement\\.execute).*",
             "java/net/(Server)?Socket\\.(accept|connect).*",
-            "com/github/benmanes/caffeine/cache/\\w*Cache\\.(get|put|invalidate|cleanUp).*"));
+            "com/(github/benmanes/caffeine|google/common)/cache/\\w*Cache\\.(get|put|invalidate|cleanUp).*"));
     private static final Pattern MAP_CALLBACK = Pattern.compile("java/util/.*Map\\.(compute|merge).*");
-    private static final Pattern CACHE_CALLBACK = Pattern.compile("com/github/benmanes/caffeine/.*\\.(get|build)\\(.*");
+    private static final Pattern CACHE_CALLBACK =
+            Pattern.compile("com/(github/benmanes/caffeine|google/common/cache)/.*\\.(get|build)\\(.*");
     private static final Pattern STORES_LAMBDA = Pattern.compile(".*\\.(<init>|execute|submit|add|put|set|of)\\(.*");
 
     /** A lambda's body, the interface method that it implements, and the method that it is passed to. */

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseProperty;
@@ -45,13 +46,14 @@ public final class Backups {
     private final Env env;
     private final CommitPipeline pipeline;
     private final SortSpace sorts;
-    private final UUID nodeId;
+    private final Supplier<UUID> nodeId;
     private final @Nullable Archiver archiver;
     private final Set<BackupJob> jobs = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean backingUp = new AtomicBoolean();
 
     /** @param archiver the archiver, or null for an in-memory database */
-    public Backups(Env env, CommitPipeline pipeline, SortSpace sorts, UUID nodeId, @Nullable Archiver archiver) {
+    public Backups(
+            Env env, CommitPipeline pipeline, SortSpace sorts, Supplier<UUID> nodeId, @Nullable Archiver archiver) {
         this.env = env;
         this.pipeline = pipeline;
         this.sorts = sorts;
@@ -62,7 +64,7 @@ public final class Backups {
     /** Returns the ID under which the database owns repositories. All nodes of a cluster have the same. */
     public UUID ownerId() {
         LogPosition position = pipeline.position();
-        return position == null ? nodeId : position.databaseId();
+        return position == null ? nodeId.get() : position.databaseId();
     }
 
     /** Returns the archiver, or null for an in-memory database. */
@@ -122,7 +124,7 @@ public final class Backups {
         }
         try (BackupJob job = start(location, access, cancellation)) {
             job.repository.claim(ownerId(), archiver == null ? null : archiver.database);
-            job.repository.lock(nodeId);
+            job.repository.lock(nodeId.get());
             BackupInfo backup;
             try (Pin pin = sorts.stores().pin()) {
                 long nowMicros = DateTimes.toMicros(env.clock().now());

@@ -30,7 +30,7 @@ public interface PublicationService extends AutoCloseable {
      */
     record Source(
             String name,
-            UUID id,
+            Supplier<UUID> id,
             Env env,
             ExternalAccess access,
             @Nullable Path stateFile,

@@ -54,9 +54,10 @@ final class ChangedCatalog {
                 hiddenIndexIds.add(change.builtIndexId());
             }
             TableDef table = before.table(change.tableId());
-            visible = hiddenIndexIds.isEmpty()
+            visible = hiddenIndexIds.isEmpty() || visible == before
                     ? changed
-                    : hideIndexes(change.applyTo(table == null ? visible : visible.withTable(table)), change.tableId());
+                    : change.applyTo(table == null ? visible : visible.withTable(table));
+            visible = hideIndexes(visible, change.tableId());
         }
         base = newBase;
         applied = changes;

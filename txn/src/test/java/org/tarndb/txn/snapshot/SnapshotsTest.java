@@ -29,7 +29,7 @@ class SnapshotsTest {
     private PublicationService attach(DatabaseVersion version) {
         return Snapshots.attach(new PublicationService.Source(
                 "test",
-                new UUID(0, 0),
+                () -> new UUID(0, 0),
                 Env.system(),
                 ExternalAccess.NONE,
                 directory.resolve("state"),

@@ -90,7 +90,7 @@ final class PublicationWorker {
             Publisher publisher,
             PublicationDef definition,
             List<TableDef> tables) {
-        this.databaseId = source.id().toString();
+        this.databaseId = source.id().get().toString();
         this.env = source.env();
         this.access = source.access();
         this.confirmed = source.confirmed();

@@ -86,7 +86,7 @@ final class Publisher {
                     List<TableDef> current = tables.apply(version.catalog());
                     PublishRequest request = new PublishRequest(
                             call,
-                            source.id().toString(),
+                            source.id().get().toString(),
                             source.temporaryDirectory(),
                             version,
                             current,

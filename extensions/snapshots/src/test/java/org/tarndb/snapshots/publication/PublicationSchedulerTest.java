@@ -67,7 +67,7 @@ class PublicationSchedulerTest {
     private final PublicationScheduler publications = new PublicationScheduler(
             new Source(
                     "test",
-                    new UUID(0, 0),
+                    () -> new UUID(0, 0),
                     env,
                     ExternalAccess.NONE,
                     null,

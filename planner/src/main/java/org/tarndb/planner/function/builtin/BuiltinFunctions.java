@@ -1,9 +1,18 @@
 package org.tarndb.planner.function.builtin;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
+import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.FunctionRegistry;
 import org.tarndb.planner.function.ResolvedCall;
@@ -14,38 +23,50 @@ import org.tarndb.storage.type.SqlType;
 /** The built-in functions and operators. */
 public final class BuiltinFunctions {
     /** The libraries, in the order in which they are searched. */
-    public static final List<FunctionLibrary> LIBRARIES = List.of(
-            new CoreOperators(),
-            new AggregateFunctions(),
-            new SystemFunctions(),
-            new ClusterFunctions(),
-            new ConnectionFunctions(),
-            new CatalogFunctions(),
-            new TextFunctions(),
-            new PatternFunctions(),
-            new MathFunctions(),
-            new DateTimeFunctions(),
-            new FormattingFunctions(),
-            new BinaryFunctions(),
-            new BitStringFunctions(),
-            new NetworkFunctions(),
-            new ArrayFunctions(),
-            new JsonFunctions(),
-            new JsonPathFunctions(),
-            new EnumFunctions(),
-            new TextSearchOperators(),
-            new TextSearchFunctions(),
-            new RangeFunctions(),
-            new SeriesFunctions(),
-            new ObjectFunctions(),
-            new InformationFunctions(),
-            new PrivilegeFunctions(),
-            new AdvisoryLockFunctions());
+    public static final List<FunctionLibrary> LIBRARIES = readIndex();
 
     /** Resolves calls to the built-in functions and to those of the application. */
     public static final FunctionRegistry REGISTRY = new FunctionRegistry(LIBRARIES);
 
     private BuiltinFunctions() {}
+
+    /** Reads the list of the libraries and their names, which FunctionReferenceTest generates. */
+    private static List<FunctionLibrary> readIndex() {
+        List<FunctionLibrary> libraries = new ArrayList<>();
+        try (InputStream in = BuiltinFunctions.class.getResourceAsStream("libraries.txt")) {
+            Set<String> names = new HashSet<>();
+            for (String line : new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList()) {
+                if (line.startsWith(" ")) {
+                    names.add(line.strip());
+                } else {
+                    names = new HashSet<>();
+                    libraries.add(new Library(line, names));
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return List.copyOf(libraries);
+    }
+
+    /** A library of this package, whose class is loaded when one of its names is used. */
+    private record Library(String className, Set<String> names) implements FunctionRegistry.IndexedLibrary {
+        @Override
+        public void declare(Declarations declarations) {
+            FunctionLibrary library;
+            try {
+                library = Class.forName(Library.class.getPackageName() + "." + className)
+                        .asSubclass(FunctionLibrary.class)
+                        .getDeclaredConstructor()
+                        .newInstance();
+            } catch (ReflectiveOperationException e) {
+                throw new LinkageError("could not load " + className, e);
+            }
+            library.declare(declarations);
+        }
+    }
 
     /**
      * Calls a built-in scalar or set-returning function on behalf of another function.

@@ -100,8 +100,9 @@ final class TextSearchFunctions implements FunctionLibrary {
 
     /** Declares a stable function that uses the default configuration, and an immutable one with a parameter for it. */
     private static void configured(Declarations d, String signature, String description, ConfiguredFunction function) {
+        String explicit = signature.replace("(", "(config regconfig, ");
         ScalarFunction call = a -> function.apply(analyzer(a), a, isConfigured(a) ? 1 : 0);
-        d.scalar(signature.replace("(", "(config regconfig, "), description, call);
+        d.scalar(explicit, description, call);
         d.scalar(signature, description, call).stable();
     }
 

@@ -90,7 +90,7 @@ public final class Rels {
 
     /** Creates the environment for the nodes of one statement. */
     public static RelOptCluster newCluster() {
-        RelOptCluster cluster = RelOptCluster.create(PLANNER, Rexes.BUILDER);
+        RelOptCluster cluster = Clusters.create(PLANNER, Rexes.BUILDER);
         cluster.setMetadataQuerySupplier(
                 () -> new RelMetadataQuery(new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE)));
         return cluster;

@@ -1,7 +1,7 @@
 package org.tarndb.planner.optimizer.statistics;
 
-import com.github.benmanes.caffeine.cache.Cache;
-import com.github.benmanes.caffeine.cache.Caffeine;
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ public final class TableStatistics {
 
     /** The samples of all statements. Entries are dropped with their table definition. */
     private static final Cache<TableDef, Map<PrefixKey, Sample>> SAMPLES_BY_TABLE =
-            Caffeine.newBuilder().weakKeys().executor(Runnable::run).build();
+            CacheBuilder.newBuilder().weakKeys().build();
 
     private final ReadView current;
     private final PlanGuards guards;
@@ -455,7 +455,11 @@ public final class TableStatistics {
 
     /** Returns the sample of an earlier statement unless the data has changed noticeably since. */
     private Sample currentSample(TableDef table, @Nullable IndexDef index, PrefixKey key) {
-        Map<PrefixKey, Sample> samples = SAMPLES_BY_TABLE.get(table, unused -> new ConcurrentHashMap<>());
+        Map<PrefixKey, Sample> samples = SAMPLES_BY_TABLE.getIfPresent(table);
+        if (samples == null) {
+            samples = new ConcurrentHashMap<>();
+            SAMPLES_BY_TABLE.put(table, samples);
+        }
         Sample sample = samples.get(key);
         if (sample == null
                 || Math.abs(rows(table) - sample.tableRows) > MAX_DRIFT * sample.tableRows

@@ -1,0 +1,77 @@
+package org.tarndb.planner.optimizer.rewrite;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.Field;
+import java.util.HashMap;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.RelOptPlanner;
+import org.apache.calcite.rex.RexBuilder;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A factory for Calcite clusters without a metadata provider.
+ *
+ * <p>The constructor of {@link RelOptCluster} cannot be overridden, and installs the default provider. That loads about
+ * 700 classes, including Calcite's whole runtime library and a signed jar, none of which Tarn uses. This class instead
+ * creates the object as deserialization would. It falls back to the constructor if the JVM does not allow that, or if
+ * another version of Calcite has other fields.
+ */
+final class Clusters {
+    private static final List<String> FIELDS =
+            List.of("planner", "rexBuilder", "typeFactory", "emptyTraitSet", "nextCorrel", "mapCorrelToRel");
+    /** The number of instance fields in the tested version of Calcite. The others may be null. */
+    private static final int FIELD_COUNT = 12;
+    /** Later versions print a warning when reflection sets a final field (JEP 500). */
+    private static final int LAST_JDK = 25;
+
+    private static final Field[] SETTERS = new Field[FIELDS.size()];
+    private static final @Nullable Constructor<?> ALLOCATOR = findAllocator();
+
+    private Clusters() {}
+
+    private static @Nullable Constructor<?> findAllocator() {
+        int count = 0;
+        for (Field field : RelOptCluster.class.getDeclaredFields()) {
+            count += field.isSynthetic() ? 0 : 1;
+        }
+        if (count != FIELD_COUNT || Runtime.version().feature() > LAST_JDK) {
+            return null;
+        }
+        try {
+            for (int i = 0; i < SETTERS.length; i++) {
+                SETTERS[i] = RelOptCluster.class.getDeclaredField(FIELDS.get(i));
+                SETTERS[i].setAccessible(true);
+            }
+            // The module jdk.unsupported exports this class to serialization libraries (JEP 260).
+            Class<?> factory = Class.forName("sun.reflect.ReflectionFactory");
+            return (Constructor<?>) factory.getMethod("newConstructorForSerialization", Class.class, Constructor.class)
+                    .invoke(
+                            factory.getMethod("getReflectionFactory").invoke(null),
+                            RelOptCluster.class,
+                            Object.class.getConstructor());
+        } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+            return null;
+        }
+    }
+
+    /** Creates a cluster. The caller must set its supplier of metadata queries. */
+    static RelOptCluster create(RelOptPlanner planner, RexBuilder builder) {
+        if (ALLOCATOR == null) {
+            return RelOptCluster.create(planner, builder);
+        }
+        Object[] values = {
+            planner, builder, builder.getTypeFactory(), planner.emptyTraitSet(), new AtomicInteger(), new HashMap<>()
+        };
+        try {
+            RelOptCluster cluster = (RelOptCluster) ALLOCATOR.newInstance();
+            for (int i = 0; i < SETTERS.length; i++) {
+                SETTERS[i].set(cluster, values[i]);
+            }
+            return cluster;
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("could not create a cluster", e);
+        }
+    }
+}
