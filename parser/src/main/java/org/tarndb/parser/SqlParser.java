@@ -37,8 +37,10 @@ public final class SqlParser {
     private static final int MAX_TOKENS =
             (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 1024);
 
-    /**
-     * Parses one statement, optionally followed by semicolons.
+    private static final int EXPECTED_TOKENS = 100;
+
+/**
+ * Parses one statement, optionally followed by semicolons.
      *
      * @throws ParseException if the text is not exactly one valid statement
      */
@@ -141,7 +143,7 @@ public final class SqlParser {
 
     /** Returns all tokens. Any keyword after a dot is an identifier. */
     private static List<Token> visibleTokens(SqlTokens sql, SourceText source) {
-        List<Token> tokens = new ArrayList<>();
+        List<Token> tokens = new ArrayList<>(Math.min(sql.text().length() / 2, EXPECTED_TOKENS));
         int previous = Token.INVALID_TYPE;
         while (previous != Token.EOF) {
             Token token = sql.consume();

@@ -209,7 +209,7 @@ public final class RowScope implements Scope {
 
     /** Appends an item whose column indexes start at the current width, and returns this scope. */
     public RowScope add(Relation relation, boolean qualifiedOnly) {
-        if (Lists.anyMatch(relations, relation::conflictsWith)) {
+        if (!relations.isEmpty() && Lists.anyMatch(relations, relation::conflictsWith)) {
             String message = "table name \"" + relation.name + "\" specified more than once";
             throw relation.source == null
                     ? new TarnException(ErrorCode.DUPLICATE_ALIAS, message)
@@ -390,9 +390,9 @@ public final class RowScope implements Scope {
 
     @Nullable
     OutputColumn systemColumn(QualifiedName name) {
-        QualifiedName qualifier = name.qualifier();
         OutputColumn systemColumn = find(systemColumns, name.last());
-        return systemColumn != null
+QualifiedName qualifier = systemColumn == null ? null : name.qualifier();
+return systemColumn != null
                         && (qualifier == null || relations.get(0).matches(qualifier))
                         && find(relations.get(0).columns, name.last()) == null
                 ? systemColumn

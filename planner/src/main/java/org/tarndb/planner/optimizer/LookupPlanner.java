@@ -171,7 +171,7 @@ final class LookupPlanner {
         List<RexNode> conjuncts = new ArrayList<>(1);
         RelNode source = ProjectFilterPlanner.collectFilters(
                 rel instanceof Project project ? project.getInput() : rel, conjuncts);
-        if (rel instanceof Project && !(source instanceof TableScan)) {
+        if (conjuncts.isEmpty() || (rel instanceof Project && !(source instanceof TableScan))) {
             return plain;
         }
         List<Integer> columns = new ArrayList<>();

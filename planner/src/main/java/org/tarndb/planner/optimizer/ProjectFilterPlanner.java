@@ -136,9 +136,9 @@ final class ProjectFilterPlanner {
         if (source instanceof TableScan scan) {
             return planProjectedScan(project, scan, conjuncts, required);
         }
-        Candidate input =
-                planner.plan(project.getInput(), below(required, orderBelow(project.getProjects(), required.order())));
-        boolean ordered = satisfiesOrder(project, input, required);
+        List<SortKey> order = orderBelow(project.getProjects(), required.order());
+Candidate input = planner.plan(project.getInput(), below(required, order));
+        boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         List<Integer> plainColumns = projectedColumns(input.plan());
         if (plainColumns == null) {
             return addProjection(project, input, IntUnaryOperator.identity(), ordered, required);
@@ -167,23 +167,17 @@ final class ProjectFilterPlanner {
         return columns;
     }
 
-    private static boolean satisfiesOrder(Project project, Candidate input, RequiredProperties required) {
-        return !required.hasOrder()
-                || (input.ordered()
-                        && !orderBelow(project.getProjects(), required.order()).isEmpty());
-    }
+    
 
     private Candidate planProjectedScan(
             Project project, TableScan scan, List<RexNode> conjuncts, RequiredProperties required) {
         ImmutableBitSet used = Rexes.inputFields(project.getProjects());
-        ImmutableBitSet all = used.union(Rexes.inputFields(conjuncts));
+        ImmutableBitSet tested = Rexes.inputFields(conjuncts);
         // The scan can output the columns directly if they are distinct and include those that the conjuncts use.
-        boolean direct = all.equals(used)
-                && used.cardinality() == project.getProjects().size()
+        boolean direct = used.contains(tested) && used.cardinality() == project.getProjects().size()
                 && Lists.allMatch(project.getProjects(), output -> output instanceof RexInputRef);
         List<Integer> scanFields =
-                direct ? Lists.map(project.getProjects(), output -> ((RexInputRef) output).getIndex()) : all.toList();
-        List<SortKey> order = orderOfScan(project, scan, required.order());
+                direct ? Lists.map(project.getProjects(), output -> ((RexInputRef) output).getIndex()) : used.union(tested).toList(); List<SortKey> order = orderOfScan(project, scan, required.order());
         Candidate input = scan(scan, conjuncts, scanFields, used, below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         if (direct) {

@@ -17,7 +17,7 @@ record RequiredProperties(List<SortKey> order, double rows) {
     }
 
     RequiredProperties withOrder(List<SortKey> newOrder) {
-        return new RequiredProperties(newOrder, rows);
+        return newOrder.isEmpty() && order.isEmpty() ? this : new RequiredProperties(newOrder, rows);
     }
 
     boolean hasOrder() {

@@ -293,10 +293,11 @@ public final class QueryCompilation implements QueryPlanner {
         RelNode decided = Rels.hasNode(rel, Union.class) ? constants.apply(rel) : rel;
         RelNode simplified = JoinDisjunctions.apply(OuterJoins.reduce(Decorrelator.unnestExists(decided)));
         rel = simplified == rel ? rel : rules.apply(simplified);
-        rel = new JoinOrder(new RowEstimator(statistics), cancellation).apply(rel);
+        RowEstimator estimator = new RowEstimator(statistics);
+rel = new JoinOrder(estimator, cancellation).apply(rel);
         rel = rules.apply(ColumnPruner.prune(rel));
         subqueries.planAll(rel);
-        return new PhysicalPlanner(statistics, sources.access(), cancellation).plan(rel);
+        return new PhysicalPlanner(statistics, estimator, sources.access(), cancellation).plan(rel);
     }
 
     /** Returns whether a test holds for a query, or for that of a common table expression that it reads. */

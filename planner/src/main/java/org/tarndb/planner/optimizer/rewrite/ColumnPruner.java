@@ -65,9 +65,7 @@ public final class ColumnPruner {
                         || rel instanceof Correlate)) {
             return ALL_ROWS.prune(rel, used);
         }
-        if (rel instanceof Project project) {
-            return project(project, used);
-        }
+        if (rel instanceof Project project) { return project(project, used); }
         if (rel instanceof Filter filter) {
             return filter(filter, used.union(Rexes.inputFields(List.of(filter.getCondition()))));
         }
@@ -155,8 +153,8 @@ public final class ColumnPruner {
 
     private Pruned join(BiRel rel, ImmutableBitSet needed) {
         int leftWidth = Rels.width(rel.getLeft());
-        ImmutableBitSet leftFields = ImmutableBitSet.range(leftWidth);
-        Pruned left = prune(rel.getLeft(), needed.intersect(leftFields));
+        ImmutableBitSet leftFields = needed.get(0, leftWidth);
+Pruned left = prune(rel.getLeft(), leftFields);
         boolean testsExistence =
                 rel instanceof Join join && !join.getJoinType().projectsRight() && !Rels.isVolatile(join);
         Pruned right = (testsExistence ? DISTINCT_ROWS : this)
@@ -166,7 +164,7 @@ public final class ColumnPruner {
                 ? Rels.join(
                         left.rel, right.rel, Rels.remapFields(join.getCondition(), both::indexOf), join.getJoinType())
                 : rel.copy(rel.getTraitSet(), List.of(left.rel, right.rel));
-        return new Pruned(pruned, both.intersect(ImmutableBitSet.range(Rels.width(rel))));
+        return new Pruned(pruned, Rels.width(rel) > leftWidth ? both : left.kept);
     }
 
     /** Removes unused aggregate calls, and the whole node if each row is a group and no call remains. */

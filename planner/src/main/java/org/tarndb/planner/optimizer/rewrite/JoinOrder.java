@@ -208,7 +208,7 @@ public final class JoinOrder {
         private List<Integer> addInput(RelNode rel, @Nullable Dependency dependency) {
             List<Integer> fields = fields(inputOfField.size(), rel);
             Input input = new Input(optimizeInput.apply(rel), inputOfField.size(), dependency);
-            inputOfField.addAll(Collections.nCopies(fields.size(), inputs.size()));
+            for (int i = 0; i < fields.size(); i++) { inputOfField.add(inputs.size()); }
             inputs.add(input);
             return fields;
         }
