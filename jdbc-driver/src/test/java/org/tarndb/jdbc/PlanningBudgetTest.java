@@ -18,8 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * Limits on the bytes that preparing and running a new query allocates. They hold in the interpreter and with Calcite's
- * assertions enabled, so an application allocates less.
+ * Limits on the bytes that preparing and running a new query allocates. They leave a margin of 8 to 10 percent without
+ * escape analysis and with Calcite's assertions enabled, so an application allocates less.
  */
 class PlanningBudgetTest {
     private static final ThreadMXBean THREADS = (ThreadMXBean) ManagementFactory.getThreadMXBean();
@@ -41,7 +41,7 @@ class PlanningBudgetTest {
     void joinOfThreeTables() throws SQLException {
         createTables(3);
         assertBudget(
-                1,
+                127_000,
                 1,
                 a -> "SELECT " + a + ".name, b.name, c.amount FROM t0 " + a + " JOIN t1 b ON " + a + ".parent = b.id"
                         + " LEFT JOIN t2 c ON c.parent = " + a + ".id WHERE " + a + ".id = ? ORDER BY c.id");
@@ -50,8 +50,8 @@ class PlanningBudgetTest {
     @Test
     void joinsAlongKeys() throws SQLException {
         createTables(25);
-        assertBudget(2, 1, alias -> chain(9, "JOIN", 2, alias));
-        assertBudget(3, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
+        assertBudget(355_000, 1, alias -> chain(9, "JOIN", 2, alias));
+        assertBudget(1_670_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
     }
 
     @Test
@@ -60,14 +60,15 @@ class PlanningBudgetTest {
         for (int i = 0; i < 1000; i++) {
             rows.add("(" + i + ", 'name " + i + "', " + i + ".5)");
         }
-        assertBudget(4, 999, alias -> "SELECT * FROM (VALUES " + rows + ") " + alias + " WHERE column1 <> ?");
+        assertBudget(4_800_000, 999, alias -> "SELECT * FROM (VALUES " + rows + ") " + alias + " WHERE column1 <> ?");
     }
 
     private void createTables(int count) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             for (int t = 0; t < count; t++) {
-                statement.execute("CREATE TABLE t" + t + " (id bigint PRIMARY KEY, parent bigint, name text, state text,"
-                        + " amount numeric, version int, note text, created date)");
+                statement.execute(
+                        "CREATE TABLE t" + t + " (id bigint PRIMARY KEY, parent bigint, name text, state text,"
+                                + " amount numeric, version int, note text, created date)");
                 statement.execute("CREATE INDEX ON t" + t + " (parent)");
                 statement.execute("INSERT INTO t" + t + " (id, parent) SELECT n, n FROM generate_series(1, 300) n");
             }
@@ -96,7 +97,6 @@ class PlanningBudgetTest {
             assertEquals(expectedRows, countRows(sql));
             least = Math.min(least, THREADS.getCurrentThreadAllocatedBytes() - before);
         }
-        System.err.println("BUDGET " + maxBytes + " " + least); maxBytes = 1 << 30;
         assertTrue(least <= maxBytes, least + " bytes each, more than " + maxBytes);
     }
 

@@ -39,8 +39,8 @@ public final class SqlParser {
 
     private static final int EXPECTED_TOKENS = 100;
 
-/**
- * Parses one statement, optionally followed by semicolons.
+    /**
+     * Parses one statement, optionally followed by semicolons.
      *
      * @throws ParseException if the text is not exactly one valid statement
      */

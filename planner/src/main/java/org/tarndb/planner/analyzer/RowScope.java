@@ -391,8 +391,8 @@ public final class RowScope implements Scope {
     @Nullable
     OutputColumn systemColumn(QualifiedName name) {
         OutputColumn systemColumn = find(systemColumns, name.last());
-QualifiedName qualifier = systemColumn == null ? null : name.qualifier();
-return systemColumn != null
+        QualifiedName qualifier = systemColumn == null ? null : name.qualifier();
+        return systemColumn != null
                         && (qualifier == null || relations.get(0).matches(qualifier))
                         && find(relations.get(0).columns, name.last()) == null
                 ? systemColumn

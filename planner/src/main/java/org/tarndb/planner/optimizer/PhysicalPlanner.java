@@ -56,7 +56,9 @@ public final class PhysicalPlanner {
 
     private record Request(RelNode rel, RequiredProperties required) {}
 
-    public PhysicalPlanner(TableStatistics statistics, RowEstimator estimator, AccessPaths allowedPaths, Cancellation cancellation) { this.estimator = estimator;
+    public PhysicalPlanner(
+            TableStatistics statistics, RowEstimator estimator, AccessPaths allowedPaths, Cancellation cancellation) {
+        this.estimator = estimator;
         this.scans = new ScanPlanner(statistics, estimator, allowedPaths);
         this.snapshots = new SnapshotPlanner(estimator);
         this.projections = new ProjectFilterPlanner(this);

@@ -137,7 +137,7 @@ final class ProjectFilterPlanner {
             return planProjectedScan(project, scan, conjuncts, required);
         }
         List<SortKey> order = orderBelow(project.getProjects(), required.order());
-Candidate input = planner.plan(project.getInput(), below(required, order));
+        Candidate input = planner.plan(project.getInput(), below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         List<Integer> plainColumns = projectedColumns(input.plan());
         if (plainColumns == null) {
@@ -167,17 +167,18 @@ Candidate input = planner.plan(project.getInput(), below(required, order));
         return columns;
     }
 
-    
-
     private Candidate planProjectedScan(
             Project project, TableScan scan, List<RexNode> conjuncts, RequiredProperties required) {
         ImmutableBitSet used = Rexes.inputFields(project.getProjects());
         ImmutableBitSet tested = Rexes.inputFields(conjuncts);
         // The scan can output the columns directly if they are distinct and include those that the conjuncts use.
-        boolean direct = used.contains(tested) && used.cardinality() == project.getProjects().size()
+        boolean direct = used.contains(tested)
+                && used.cardinality() == project.getProjects().size()
                 && Lists.allMatch(project.getProjects(), output -> output instanceof RexInputRef);
-        List<Integer> scanFields =
-                direct ? Lists.map(project.getProjects(), output -> ((RexInputRef) output).getIndex()) : used.union(tested).toList(); List<SortKey> order = orderOfScan(project, scan, required.order());
+        List<Integer> scanFields = direct
+                ? Lists.map(project.getProjects(), output -> ((RexInputRef) output).getIndex())
+                : used.union(tested).toList();
+        List<SortKey> order = orderOfScan(project, scan, required.order());
         Candidate input = scan(scan, conjuncts, scanFields, used, below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         if (direct) {

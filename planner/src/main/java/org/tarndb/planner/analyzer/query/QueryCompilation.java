@@ -294,7 +294,7 @@ public final class QueryCompilation implements QueryPlanner {
         RelNode simplified = JoinDisjunctions.apply(OuterJoins.reduce(Decorrelator.unnestExists(decided)));
         rel = simplified == rel ? rel : rules.apply(simplified);
         RowEstimator estimator = new RowEstimator(statistics);
-rel = new JoinOrder(estimator, cancellation).apply(rel);
+        rel = new JoinOrder(estimator, cancellation).apply(rel);
         rel = rules.apply(ColumnPruner.prune(rel));
         subqueries.planAll(rel);
         return new PhysicalPlanner(statistics, estimator, sources.access(), cancellation).plan(rel);

@@ -311,7 +311,8 @@ public final class ScanConditions {
 
     /** Combines lower and upper bounds from separate conditions into one interval. */
     private @Nullable Bound interval(int term) {
-        Sargable merged = null; List<Condition> sources = new ArrayList<>();
+        Sargable merged = null;
+        List<Condition> sources = new ArrayList<>();
         for (Condition condition : conditions) {
             Sargable sargable = condition.sargable;
             if (sargable == null

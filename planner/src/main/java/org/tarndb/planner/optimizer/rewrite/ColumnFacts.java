@@ -241,7 +241,9 @@ public final class ColumnFacts {
 
     private static void collectFromConjuncts(List<RexNode> conjuncts, int column, Consumer<Expr> found) {
         for (RexNode conjunct : conjuncts) {
-            if (Rexes.usesFields(conjunct, column, column + 1) && !Rexes.usesFields(conjunct, 0, column) && !Rexes.usesFields(conjunct, column + 1, Integer.MAX_VALUE)) {
+            if (Rexes.usesFields(conjunct, column, column + 1)
+                    && !Rexes.usesFields(conjunct, 0, column)
+                    && !Rexes.usesFields(conjunct, column + 1, Integer.MAX_VALUE)) {
                 Expr test = Rexes.toExpr(conjunct);
                 if (isComparison(test) && !Exprs.canFail(test)) {
                     found.accept(test);

@@ -65,7 +65,9 @@ public final class ColumnPruner {
                         || rel instanceof Correlate)) {
             return ALL_ROWS.prune(rel, used);
         }
-        if (rel instanceof Project project) { return project(project, used); }
+        if (rel instanceof Project project) {
+            return project(project, used);
+        }
         if (rel instanceof Filter filter) {
             return filter(filter, used.union(Rexes.inputFields(List.of(filter.getCondition()))));
         }
@@ -154,7 +156,7 @@ public final class ColumnPruner {
     private Pruned join(BiRel rel, ImmutableBitSet needed) {
         int leftWidth = Rels.width(rel.getLeft());
         ImmutableBitSet leftFields = needed.get(0, leftWidth);
-Pruned left = prune(rel.getLeft(), leftFields);
+        Pruned left = prune(rel.getLeft(), leftFields);
         boolean testsExistence =
                 rel instanceof Join join && !join.getJoinType().projectsRight() && !Rels.isVolatile(join);
         Pruned right = (testsExistence ? DISTINCT_ROWS : this)

@@ -1,7 +1,6 @@
 package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -208,7 +207,9 @@ public final class JoinOrder {
         private List<Integer> addInput(RelNode rel, @Nullable Dependency dependency) {
             List<Integer> fields = fields(inputOfField.size(), rel);
             Input input = new Input(optimizeInput.apply(rel), inputOfField.size(), dependency);
-            for (int i = 0; i < fields.size(); i++) { inputOfField.add(inputs.size()); }
+            for (int i = 0; i < fields.size(); i++) {
+                inputOfField.add(inputs.size());
+            }
             inputs.add(input);
             return fields;
         }
