@@ -21,15 +21,12 @@ public final class AstBuilder {
     final ExpressionBuilder expressions;
     final PrimaryBuilder primaries;
     final CallBuilder calls;
-    final JsonBuilder json;
     final QueryBuilder queries;
     final TableReferenceBuilder tables;
     final DmlBuilder dml;
     final ConstraintBuilder constraints;
     final StatementBuilder statements;
     final DdlBuilder ddl;
-    final RoutineBuilder routines;
-    final AlterTableBuilder alterTable;
 
     private AstBuilder(SourceText source) {
         this.source = source;
@@ -40,15 +37,26 @@ public final class AstBuilder {
         this.expressions = new ExpressionBuilder(this);
         this.primaries = new PrimaryBuilder(this);
         this.calls = new CallBuilder(this);
-        this.json = new JsonBuilder(this);
         this.queries = new QueryBuilder(this);
         this.tables = new TableReferenceBuilder(this);
         this.dml = new DmlBuilder(this);
         this.constraints = new ConstraintBuilder(this);
         this.statements = new StatementBuilder(this);
         this.ddl = new DdlBuilder(this);
-        this.routines = new RoutineBuilder(this);
-        this.alterTable = new AlterTableBuilder(this);
+    }
+
+    // These builders have no state. Most statements need none of them, and so do not load their classes.
+
+    JsonBuilder json() {
+        return new JsonBuilder(this);
+    }
+
+    RoutineBuilder routines() {
+        return new RoutineBuilder(this);
+    }
+
+    AlterTableBuilder alterTable() {
+        return new AlterTableBuilder(this);
     }
 
     /**

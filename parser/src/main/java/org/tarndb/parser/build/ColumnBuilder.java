@@ -40,7 +40,7 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
                 builders.names.identifier(context.identifier()),
                 context.typeName(),
                 context.columnStorage().stream()
-                        .map(builders.alterTable::storage)
+                        .map(builders.alterTable()::storage)
                         .toList(),
                 context.columnOption(),
                 context);

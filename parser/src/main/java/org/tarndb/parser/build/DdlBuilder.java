@@ -299,7 +299,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitAlterCompositeType(TarnParser.AlterCompositeTypeContext context) {
-        return builders.alterTable.alterType(context);
+        return builders.alterTable().alterType(context);
     }
 
     @Override
@@ -595,7 +595,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     @Override
     public Statement visitAlterIndex(TarnParser.AlterIndexContext context) {
         ColumnTuning tuning =
-                context.columnTuning() == null ? null : builders.alterTable.tuning(context.columnTuning());
+                context.columnTuning() == null ? null : builders.alterTable().tuning(context.columnTuning());
         if (tuning != null && tuning.kind() != ColumnTuning.Kind.STATISTICS) {
             throw source.error(context.columnTuning(), "only SET STATISTICS applies to a column of an index", null);
         }

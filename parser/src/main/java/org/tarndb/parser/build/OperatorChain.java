@@ -291,7 +291,7 @@ final class OperatorChain {
                     position);
         }
         if (test instanceof JsonTestContext json) {
-            return builders.json.test(left, json);
+            return builders.json().test(left, json);
         }
         if (test instanceof NormalizedTestContext normalized) {
             Expression form =

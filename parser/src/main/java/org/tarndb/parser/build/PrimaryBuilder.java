@@ -211,12 +211,12 @@ final class PrimaryBuilder extends TarnParserBaseVisitor<Expression> {
 
     @Override
     public Expression visitJsonQuery(TarnParser.JsonQueryContext context) {
-        return builders.json.query(context);
+        return builders.json().query(context);
     }
 
     @Override
     public Expression visitJsonConstructor(TarnParser.JsonConstructorContext context) {
-        return builders.json.constructor(context);
+        return builders.json().constructor(context);
     }
 
     @Override

@@ -74,7 +74,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     }
 
     Statement build(StatementContext context) {
-        return context.getChild(0).accept(context.routineStatement() == null ? this : builders.routines);
+        return context.getChild(0).accept(context.routineStatement() == null ? this : builders.routines());
     }
 
     /** Delegates statements that have no visitor method in this class to {@link DdlBuilder}. */
@@ -123,7 +123,7 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
 
     @Override
     public Statement visitAlterTable(TarnParser.AlterTableContext context) {
-        return builders.alterTable.alterTable(context);
+        return builders.alterTable().alterTable(context);
     }
 
     @Override

@@ -76,7 +76,7 @@ final class TableReferenceBuilder {
             return call(context);
         }
         if (context.jsonTable() != null) {
-            return builders.json.table(context.jsonTable(), alias);
+            return builders.json().table(context.jsonTable(), alias);
         }
         if (context.subquery() != null) {
             Query query = builders.queries.subquery(context.subquery());

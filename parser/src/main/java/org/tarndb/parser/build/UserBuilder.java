@@ -46,7 +46,7 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
     UserBuilder(AstBuilder builders) {
         this.builders = builders;
         this.names = builders.names;
-        this.routines = builders.routines;
+        this.routines = builders.routines();
         this.source = builders.source;
     }
 
