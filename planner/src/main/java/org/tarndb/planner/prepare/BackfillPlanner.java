@@ -226,7 +226,7 @@ public final class BackfillPlanner {
     /** Returns the columns that identify a unit. Rows that can conflict with each other must be in the same unit. */
     private List<Integer> unitOf(List<Reference> origins) {
         List<Integer> ordinals = new ArrayList<>(values.keySet());
-        ordinals.removeIf(ordinal -> values.get(ordinal).isOuter()
+        ordinals.removeIf(ordinal -> Objects.requireNonNull(values.get(ordinal)).isOuter()
                 || !TableLinks.originsOf(values.get(ordinal)).equals(origins)
                 || !isIndexable(target.columns().get(ordinal).type()));
         conflictKeys().forEach(ordinals::retainAll);

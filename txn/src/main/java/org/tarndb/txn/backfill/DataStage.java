@@ -357,7 +357,9 @@ final class DataStage extends Stage {
             units.addAll(batch);
             Map<Long, TableVersion> slices = slices(units);
             TableVersion slice = data(slices, sources.get(0));
-            WriteSet changed = run(round, slices, key -> inserts || units.contains(key), statement.body()::getAsLong);
+            WriteSet changed = run(round, slices, key -> inserts || units.contains(key), () -> {
+                long unused = statement.body().getAsLong();
+            });
             requireSameKeys(changed, units::contains);
             round.forEach(changed.changesOf(target.id()), (key, row) -> {
                 if (!inserts) {

@@ -107,7 +107,7 @@ final class LinkIndex {
     void find(Round round, TableVersion data, byte[] value, Predicate<byte[]> visitor) {
         if (link.isRowKey()) {
             if (valueOf(data, data.rows().get(value)) != null) {
-                visitor.test(value);
+                boolean unused = visitor.test(value);
             }
             return;
         }
