@@ -1,6 +1,7 @@
 -- The migrations of BackfillTest. A blank line separates them, and each line is one statement.
 -- "-- compare:" replaces the comparison of all tables with that of a query, because some values are volatile.
 -- "-- before:" runs a statement before the migration. "-- error:" gives the SQLSTATE of a migration that fails.
+-- "-- blocks:" says why writers may wait. Such a migration runs under online_ddl = prefer.
 
 -- add a column, fill it and make it NOT NULL
 ALTER TABLE users ADD slug text
@@ -222,3 +223,171 @@ UPDATE users SET email = lower(email)
 -- error: 22012
 ALTER TABLE users ADD x int
 UPDATE users SET x = 1 / (id - id)
+
+-- copy through a volatile function
+-- before: CREATE FUNCTION to_handle(x text) RETURNS text LANGUAGE plpgsql AS $$BEGIN RETURN lower(x) || left(random()::text, 0); END$$
+CREATE TABLE slugs (id int PRIMARY KEY, slug text)
+INSERT INTO slugs SELECT id, to_handle(email) FROM users
+INSERT INTO slugs SELECT -id, to_handle((SELECT email FROM users WHERE id = user_id)) FROM orders
+INSERT INTO slugs SELECT 100000 + owner, to_handle(max(name)) FROM tags WHERE owner > 0 GROUP BY owner
+
+-- skip conflicts in the results of a volatile function
+-- blocks: the conflicts of a row cannot be found
+-- before: CREATE FUNCTION to_handle(x text) RETURNS text LANGUAGE plpgsql AS $$BEGIN RETURN lower(x) || left(random()::text, 0); END$$
+-- compare: SELECT slug FROM slugs
+CREATE TABLE slugs (id int, slug text UNIQUE)
+INSERT INTO slugs SELECT id, to_handle(email) FROM users ON CONFLICT DO NOTHING
+
+-- groups whose keys are equal but not identical
+-- blocks: the text of a key does not identify its group
+-- before: ALTER TABLE orders ALTER total TYPE numeric
+-- before: UPDATE orders SET total = total * 1.0
+-- compare: SELECT total::numeric::int, n FROM totals
+CREATE TABLE totals (total text, n int)
+INSERT INTO totals SELECT total, count(*) FROM orders GROUP BY total
+INSERT INTO totals SELECT DISTINCT total, -1 FROM orders
+INSERT INTO totals SELECT total, -2 FROM orders UNION SELECT total, -2 FROM orders
+INSERT INTO totals SELECT total, 1000 + count(*) OVER (PARTITION BY total) FROM orders
+
+-- condition on an outer column that a subquery selects
+-- blocks: the subquery has no link
+ALTER TABLE users ADD x int
+UPDATE users u SET x = (SELECT count(*) FROM orders WHERE user_id = u.id) + (SELECT count(*) FROM (SELECT u.n AS y) s WHERE y = 1)
+
+-- copy with a self-join into a NOT NULL column
+CREATE TABLE pairs (id int PRIMARY KEY, other int NOT NULL)
+INSERT INTO pairs SELECT id, (SELECT b.id FROM tags b WHERE b.id = 30 + (a.id + 1) % 10) FROM tags a
+
+-- current value of a sequence
+-- blocks: currval needs the final rows
+-- compare: SELECT u.id, r.name FROM users u LEFT JOIN roles r ON r.id = u.role_id
+CREATE TABLE roles (id serial PRIMARY KEY, name text)
+ALTER TABLE users ADD role_id int
+INSERT INTO roles (name) VALUES ('first')
+UPDATE users SET role_id = currval('roles_id_seq')
+INSERT INTO roles (name) VALUES ('second')
+
+-- current value after rows that are inserted again
+-- blocks: currval needs the final rows
+-- before: CREATE SEQUENCE tag_ids START 500000
+-- compare: SELECT k.n, t.name FROM kept k LEFT JOIN tags t USING (id)
+CREATE TABLE kept (n int, id int)
+INSERT INTO tags VALUES (nextval('tag_ids'), 'first', 1) ON CONFLICT DO NOTHING
+INSERT INTO tags VALUES (nextval('tag_ids'), 'second', 1)
+INSERT INTO kept SELECT 1, currval('tag_ids')
+
+-- current value after a row that is inserted again
+-- blocks: lastval needs the final rows
+-- before: CREATE SEQUENCE tag_ids START 500000
+-- compare: SELECT k.n, t.name FROM kept k LEFT JOIN tags t USING (id)
+CREATE TABLE kept (n int, id int)
+INSERT INTO tags VALUES (nextval('tag_ids'), 'first', 1) ON CONFLICT DO NOTHING
+DO $$DECLARE x int; BEGIN UPDATE users SET n = n + 1; x := lastval(); INSERT INTO kept VALUES (1, x); END$$
+
+-- cascade beside rows that violate the key
+-- before: ALTER TABLE orders DROP CONSTRAINT orders_user_id_fkey, ADD FOREIGN KEY (user_id) REFERENCES users ON DELETE CASCADE
+-- before: SET session_replication_role = replica; UPDATE orders SET user_id = -id WHERE id < 25; RESET session_replication_role
+-- compare: SELECT * FROM orders
+DELETE FROM users WHERE n = 1
+UPDATE orders SET user_id = NULL WHERE user_id < 0
+
+-- grouping sets, DISTINCT ON and windows without partitions
+-- blocks: they depend on all rows
+CREATE TABLE sums (kind int, user_id int, total bigint)
+INSERT INTO sums SELECT 1, user_id, sum(total) FROM orders GROUP BY ROLLUP (user_id)
+INSERT INTO sums SELECT DISTINCT ON (user_id) 2, user_id, id FROM orders ORDER BY user_id, total, id
+INSERT INTO sums SELECT 3, id, count(*) OVER () FROM orders
+INSERT INTO sums SELECT 4, id, rank() OVER (ORDER BY total) FROM orders
+
+-- quantified comparisons and set operations
+-- blocks: some depend on all rows
+CREATE TABLE picked (kind int, id int)
+INSERT INTO picked SELECT 1, id FROM users EXCEPT SELECT 1, owner FROM tags
+INSERT INTO picked SELECT 2, user_id FROM orders INTERSECT ALL SELECT 2, owner FROM tags
+INSERT INTO picked SELECT 3, u.id FROM users u WHERE u.id = ALL (SELECT o.id FROM orders o WHERE o.user_id = u.n)
+INSERT INTO picked SELECT 4, id FROM users WHERE (id IN (SELECT user_id FROM orders)) IS NULL
+INSERT INTO picked SELECT 5, coalesce(u.id, t.id) FROM users u FULL JOIN tags t ON t.owner = u.id WHERE u.id IS NULL OR t.id IS NULL
+INSERT INTO picked SELECT 6, u.id FROM tags t RIGHT JOIN users u ON t.owner = u.id AND u.n = 1 WHERE t.id IS NULL
+
+-- outer joins, lateral joins and a view
+-- before: CREATE VIEW adults AS SELECT id, n, age FROM users WHERE age >= 18
+CREATE TABLE picked (kind int, id int, value int)
+INSERT INTO picked SELECT 1, u.id, o.total FROM users u LEFT JOIN orders o ON o.user_id = u.id AND u.n = 1 AND o.total > 10
+INSERT INTO picked SELECT 2, u.id, l.total FROM users u LEFT JOIN LATERAL (SELECT total FROM orders WHERE user_id = u.id ORDER BY id LIMIT 2) l ON l.total > 30
+INSERT INTO picked SELECT 3, t.id, a.age FROM tags t LEFT JOIN adults a ON a.id = t.owner WHERE a.n IS DISTINCT FROM 2
+UPDATE adults SET n = (SELECT count(*) FROM picked p WHERE p.id = adults.id)
+
+-- links between different types
+-- blocks: not every comparison is a link
+-- before: ALTER TABLE tags ALTER owner TYPE numeric(12, 2), ADD day date GENERATED ALWAYS AS (date '2020-01-01' + owner::int) STORED
+-- before: ALTER TABLE users ADD at timestamp GENERATED ALWAYS AS (timestamp '2020-01-01' + id * interval '1 day') STORED
+SET LOCAL timezone = 'Asia/Tokyo'
+UPDATE users u SET n = (SELECT count(*) FROM tags t WHERE t.owner = u.id)
+UPDATE users u SET age = (SELECT count(*) FROM tags t WHERE t.day = u.at) + (SELECT count(*) FROM tags t WHERE t.day::timestamptz = u.at)
+UPDATE orders o SET n = (SELECT count(*) FROM tags t WHERE t.name::char(5) = 't' || o.total % 9)
+
+-- table without a primary key, with partial and expression indexes
+-- before: ALTER TABLE tags DROP CONSTRAINT tags_pkey, ADD label text GENERATED ALWAYS AS (upper(name)) STORED
+-- before: CREATE INDEX ON tags (label) WHERE owner > 5; CREATE INDEX ON tags ((owner + id))
+UPDATE tags SET name = email FROM users WHERE users.id = owner
+DELETE FROM tags a USING tags b WHERE a.label = b.label AND a.id < b.id
+INSERT INTO tags SELECT id, email, n FROM users WHERE age > 40
+
+-- statements after a cut-over
+-- blocks: the query needs the final rows
+UPDATE users SET bio = bio || 'x', n = n + 1
+CREATE TABLE copy AS SELECT id, bio FROM users
+SELECT count(*) FROM copy
+UPDATE users SET n = -n, bio = 'y' || bio WHERE id % 3 = 0
+CREATE UNIQUE INDEX ON users (n, id)
+DELETE FROM copy WHERE id % 4 = 0
+INSERT INTO copy SELECT -id, name FROM tags
+ALTER TABLE copy ADD PRIMARY KEY (id)
+ALTER TABLE users ALTER age TYPE text
+
+-- rollback across a cut-over
+-- blocks: the query needs the final rows
+UPDATE users SET n = n + 1
+CREATE INDEX ON users (n)
+SAVEPOINT a
+UPDATE users SET bio = bio || n
+SELECT count(*) FROM users
+DELETE FROM orders
+ROLLBACK TO a
+SELECT count(*) FROM users
+ROLLBACK TO a
+UPDATE orders SET total = users.n FROM users WHERE users.id = user_id
+
+-- TRUNCATE and blocking statements on changed tables
+-- blocks: online_ddl is off
+UPDATE tags SET owner = -owner
+UPDATE orders SET total = -total
+CREATE TABLE copy AS SELECT * FROM tags
+TRUNCATE tags
+INSERT INTO tags SELECT * FROM copy WHERE id % 2 = 0
+UPDATE users SET n = -1 - n
+SET LOCAL online_ddl = off
+ALTER TABLE users ADD CHECK (n < 0)
+REINDEX TABLE orders
+UPDATE orders SET total = total - 1
+
+-- trigger that writes a changed table
+-- blocks: the trigger needs the final rows
+-- before: CREATE TABLE log (id int); CREATE FUNCTION log() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN UPDATE users SET n = n * 2 WHERE id = NEW.id; RETURN NEW; END$$
+-- before: CREATE TRIGGER log BEFORE INSERT ON log FOR EACH ROW EXECUTE FUNCTION log()
+UPDATE users SET n = n + 1
+INSERT INTO log SELECT generate_series(1, 20)
+
+-- user of each statement
+-- before: DO $$BEGIN CREATE ROLE backfiller; EXCEPTION WHEN duplicate_object THEN NULL; END$$; GRANT ALL ON users TO backfiller
+-- before: DO $$BEGIN EXECUTE 'GRANT USAGE ON SCHEMA ' || current_schema || ' TO backfiller'; END$$
+ALTER TABLE users ADD who text
+SET LOCAL ROLE backfiller
+UPDATE users SET who = current_user || n
+RESET ROLE
+REVOKE ALL ON users FROM backfiller
+
+-- settings of a procedure
+-- before: CREATE PROCEDURE fill() LANGUAGE plpgsql SET timezone = 'Asia/Tokyo' AS $$BEGIN UPDATE users SET bio = to_timestamp(n * 3600)::text; END$$
+CALL fill()
+ALTER TABLE users ADD x int

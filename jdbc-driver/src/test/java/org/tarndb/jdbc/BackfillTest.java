@@ -22,6 +22,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.testkit.PostgresServer;
 
 /**
@@ -70,7 +71,9 @@ class BackfillTest {
     @MethodSource("migrations")
     void smallTablesMatchBlockingForm(Migration migration) throws SQLException {
         try (Connection reference = DriverManager.getConnection("jdbc:tarn:mem:reference" + UUID.randomUUID())) {
-            check(migration, "jdbc:tarn:mem:backfill" + UUID.randomUUID(), SMALL, reference);
+            // With a tiny memtable, even a small result needs a shadow table.
+            String options = (migration.toString().length() + SEED) % 2 == 0 ? ";memtable_size=256B" : "";
+            check(migration, "jdbc:tarn:mem:backfill" + UUID.randomUUID() + options, SMALL, reference);
         }
     }
 
@@ -91,6 +94,75 @@ class BackfillTest {
         }
     }
 
+    /** A job of another session has checked or indexed only the committed rows. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "ALTER TABLE orders ADD FOREIGN KEY (n) REFERENCES tags ONLINE",
+                "ALTER TABLE tags ADD FOREIGN KEY (id) REFERENCES orders ONLINE",
+                "CREATE UNIQUE INDEX CONCURRENTLY ON orders (n)",
+                "CREATE UNIQUE INDEX CONCURRENTLY ON orders (opaque(n))"
+            })
+    void constraintOfAnotherSessionStaysValid(String ddl) throws SQLException {
+        for (String next : List.of("SELECT 1", "SELECT count(*) FROM orders")) {
+            String url = "jdbc:tarn:mem:backfill" + UUID.randomUUID() + ";memtable_size=256B";
+            try (Connection migrator = DriverManager.getConnection(url);
+                    Connection other = DriverManager.getConnection(url)) {
+                createTables(other, SMALL);
+                run(other, """
+                        CREATE FUNCTION opaque(x int) RETURNS int IMMUTABLE LANGUAGE plpgsql
+                            AS $$BEGIN FOR i IN 1..2 LOOP x := x + 1; END LOOP; RETURN x; END$$;
+                        UPDATE orders SET n = id;
+                        SET lock_timeout = '1ms'""");
+                run(migrator, """
+                        SET online_ddl = prefer; BEGIN; DROP TABLE IF EXISTS missing;
+                        UPDATE orders SET n = -1; DELETE FROM orders WHERE id < 9;""" + next);
+                String rejected = tryRun(other, ddl);
+                String error = tryRun(migrator, "COMMIT");
+                assertTrue((rejected == null) != (error == null), rejected + ", " + error);
+                assertConsistent(other);
+            }
+        }
+    }
+
+    /** The small writes before the first DDL run again, which the client must not be able to notice. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "INSERT INTO t (who) VALUES (current_user); SELECT set_config('t.id', lastval()::text, false)",
+                "DO $$DECLARE x int; BEGIN INSERT INTO t (who) VALUES (current_user); x := currval('t_id_seq');"
+                        + " PERFORM set_config('t.id', x::text, false); END$$",
+                "SET ROLE definer; INSERT INTO t VALUES (1, current_user); RESET ROLE",
+                "RESET ROLE; CALL add()"
+            })
+    void repeatedWriteKeepsItsKeyAndUser(String writes) throws SQLException {
+        try (Connection migrator = DriverManager.getConnection("jdbc:tarn:mem:backfill" + UUID.randomUUID())) {
+            run(migrator, """
+                    CREATE ROLE definer;
+                    GRANT ALL ON SCHEMA public TO definer;
+                    SET ROLE definer;
+                    CREATE TABLE t (id serial, who text);
+                    CREATE PROCEDURE add() SECURITY DEFINER LANGUAGE plpgsql
+                        AS $$BEGIN INSERT INTO t VALUES (1, current_user); END$$;
+                    SET t.id = 1; SET online_ddl = prefer""");
+            run(migrator, "BEGIN;" + writes + "; ALTER TABLE t ADD x int; COMMIT");
+            assertEquals(List.of("0|definer"), query(migrator, "SELECT id - current_setting('t.id')::int, who FROM t"));
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CREATE TEMP TABLE scratch (id int)", "CREATE TEMP TABLE scratch AS SELECT 1"})
+    void temporaryTableStartsNoMigration(String ddl) throws SQLException {
+        String url = "jdbc:tarn:mem:backfill" + UUID.randomUUID();
+        try (Connection client = DriverManager.getConnection(url);
+                Connection other = DriverManager.getConnection(url)) {
+            run(other, "CREATE TABLE t (id serial); SET lock_timeout = '1ms'");
+            run(client, "SET online_ddl = prefer; BEGIN; INSERT INTO t DEFAULT VALUES;" + ddl);
+            assertEquals(List.of("1"), query(client, "TABLE t"));
+            run(other, "INSERT INTO t DEFAULT VALUES");
+        }
+    }
+
     private static void check(Migration migration, String url, int rows, Connection reference) throws SQLException {
         List<String> expected;
         try (Connection migrator = DriverManager.getConnection(url);
@@ -102,7 +174,8 @@ class BackfillTest {
                 }
             }
             run(writer, "SET lock_timeout = '1ms'");
-            run(migrator, "SET online_ddl = require; BEGIN");
+            boolean blocks = !migration.option("blocks").isEmpty();
+            run(migrator, "SET online_ddl = " + (blocks ? "prefer" : "require") + "; BEGIN");
             List<String> statements = new ArrayList<>(migration.statements());
             if (rows == SMALL) {
                 statements.add(0, "DROP TABLE IF EXISTS missing"); // A small statement starts no migration.
@@ -113,7 +186,7 @@ class BackfillTest {
             for (int i = 0; error == null && i < statements.size(); i++) {
                 // Small writes hold their row locks until the first DDL.
                 if (i > 0 && !(rows == LARGE && i < 3 && migration.toString().startsWith("small writes"))) {
-                    write(writer, reference, random, rows);
+                    write(writer, reference, random, rows, blocks);
                 }
                 error = tryRun(migrator, statements.get(i));
             }
@@ -156,8 +229,8 @@ class BackfillTest {
                     FROM generate_series(1, ROWS) i""".replace("ROWS", Integer.toString(rows)));
     }
 
-    /** Runs random writes, which must not wait and must have the same outcome in both databases. */
-    private static void write(Connection writer, Connection reference, Random random, int rows) {
+    /** Runs random writes, which must have the same outcome in both databases unless they may have to wait. */
+    private static void write(Connection writer, Connection reference, Random random, int rows, boolean mayWait) {
         for (int i = 0; i < WRITES_PER_STATEMENT; i++) {
             // Most writes meet in a few keys, at both ends of the tables.
             int id = random.nextBoolean() ? 1 + random.nextInt(24) : rows - 8 + random.nextInt(24);
@@ -182,6 +255,9 @@ class BackfillTest {
                 default -> "DELETE FROM tags WHERE id = " + id;
             };
             String error = tryRun(writer, sql);
+            if (mayWait && error != null && error.startsWith("55P03")) {
+                continue;
+            }
             String expected = tryRun(reference, sql);
             assertEquals(expected == null, error == null, sql + ": " + error + ", expected " + expected);
         }

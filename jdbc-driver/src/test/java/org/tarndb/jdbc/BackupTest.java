@@ -18,10 +18,14 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.tarndb.storage.env.Env;
+import org.tarndb.txn.backup.Salvage;
 import org.tarndb.txn.check.DirectoryCheck;
 
 /** Tests BACKUP TO through JDBC on the real file system. */
@@ -57,6 +61,57 @@ class BackupTest {
         try (Connection copy = connect("copy")) {
             Sql.assertState("23514", () -> Sql.run(copy, "INSERT INTO t VALUES (0)"));
             Sql.assertState("23502", () -> Sql.run(copy, "INSERT INTO t VALUES (NULL)"));
+        }
+    }
+
+    /** The query causes the cut-over, so that the shadow table exists while the migration is idle. */
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({"lsm, 0, id > 0", "lsm, 100, id < 90", "memory, 100, id > 0"})
+    void copiesDatabaseWithShadowTable(String engine, int otherTables, String changed) throws SQLException {
+        String url = "jdbc:tarn:" + temporary.resolve("db") + ";allowed_locations=" + temporary
+                + ";memtable_size=4KB;sync=interval;default_engine=" + engine;
+        String backup = "BACKUP TO '" + temporary.resolve("backups") + "'";
+        String query = "SELECT md5(string_agg(concat(id, n, body), '' ORDER BY n, id)) FROM t";
+        List<?> before;
+        List<?> after;
+        Object csn;
+        try (Connection admin = DriverManager.getConnection(url);
+                Connection migrator = DriverManager.getConnection(url)) {
+            Sql.run(admin, "SET DATABASE archive '" + temporary.resolve("backups") + "'");
+            Sql.run(admin, """
+                    SET DATABASE RETENTION INTERVAL '1' HOUR;
+                    CREATE TABLE t (id int PRIMARY KEY, n int UNIQUE, body text);
+                    INSERT INTO t SELECT i, i, repeat(i::text, CASE i % 40 WHEN 0 THEN 9000 ELSE 1 END)
+                        FROM generate_series(1, 300) i""");
+            Sql.run(
+                    admin,
+                    "DO $$BEGIN FOR i IN 1.." + otherTables
+                            + " LOOP EXECUTE format('CREATE TABLE idle%s AS SELECT 1', i); END LOOP; END$$");
+            Sql.run(admin, "CHECKPOINT");
+            Sql.run(migrator, "SET online_ddl = prefer; BEGIN; ALTER TABLE t ADD x int");
+            Sql.run(migrator, "UPDATE t SET n = -n, body = body || 'm' WHERE " + changed);
+            Sql.run(admin, "UPDATE t SET body = body || 'w' WHERE id % 20 = 0; CHECKPOINT");
+            before = Sql.column(admin, query);
+            after = Sql.column(migrator, query);
+            Sql.column(admin, backup);
+            csn = Sql.column(admin, "SELECT confirmed_csn FROM information_schema.tarn_database")
+                    .get(0);
+            Sql.run(migrator, "COMMIT");
+            assertEquals(before, Sql.column(admin, query + " AS OF CSN " + csn));
+            Sql.run(admin, "CHECKPOINT; CHECKPOINT");
+            assertEquals(after, Sql.column(admin, query));
+        }
+        try (Connection connection = connect("other")) {
+            restore(connection, "backups", "before", " WITH (csn = " + csn + ")");
+            restore(connection, "backups", "after", "");
+        }
+        Salvage.run(Env.system(), temporary.resolve("before"), temporary.resolve("salvaged"));
+        for (String name : List.of("db", "after", "before", "salvaged")) {
+            assertTrue(DirectoryCheck.run(Env.system(), temporary.resolve(name)).isSound(), name);
+            try (Connection copy = connect(name)) {
+                assertEquals(name.matches("db|after") ? after : before, Sql.column(copy, query), name);
+            }
         }
     }
 

@@ -488,6 +488,9 @@ public final class Transaction {
                 online.backfills().close();
             }
         }
+        if (writing && !active) {
+            context.abandonedShadows.drop();
+        }
     }
 
     /** Runs the body until it needs no restart. A restart keeps the locks that prevent its cause from recurring. */

@@ -31,6 +31,13 @@ public enum TestStorage {
         return DatabaseOptions.defaults().withStorage(storage.withLargeValueBytes(2));
     }
 
+    /** Returns options with large values, under which a backfill of a few rows needs a shadow table. */
+    public DatabaseOptions optionsWithShadowTables() {
+        return DatabaseOptions.defaults()
+                .withStorage(storage.withLargeValueBytes(2)
+                        .withMemtableBytes(this == MEMORY ? 128 : storage.memtableBytes()));
+    }
+
     public DatabaseOptions applyTo(DatabaseOptions options) {
         return options.withStorage(storage);
     }

@@ -2,6 +2,7 @@ package org.tarndb.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.replication.TestCluster.assertFails;
 
@@ -335,6 +336,60 @@ class ClusterTest {
         once(cluster.url("copy"), "DELETE FROM t");
     }
 
+    /** Repeats a write and a checkpoint until a stopped node can catch up only by a state transfer. */
+    private void discardLog(String leader, String write) throws Exception {
+        String id = cluster.local(leader, "cluster_id");
+        File segments =
+                directory.resolve(Path.of(leader, "raft", id, id, "current")).toFile();
+        cluster.await(() -> {
+            cluster.run(leader, write);
+            cluster.run(leader, "CHECKPOINT");
+            return Stream.of(segments.list())
+                            .filter(name -> name.startsWith("log_"))
+                            .count()
+                    == 1;
+        });
+    }
+
+    @Test
+    @Tag("slow")
+    void shadowTableSurvivesStateTransferButNotItsLeader() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        String follower = cluster.followers().get(0);
+        cluster.run(leader, """
+                CREATE TABLE t (id int PRIMARY KEY, n int UNIQUE, body text);
+                INSERT INTO t SELECT i, i, repeat('x', CASE i % 500 WHEN 0 THEN 9000 ELSE 1 END)
+                    FROM generate_series(1, 3000) i""");
+        // The query causes the cut-over, so that the shadow table exists while the migration is idle.
+        String migration = "BEGIN; UPDATE t SET n = -n, body = body || 'y'; SELECT count(*) FROM t";
+        try (Connection migrator = DriverManager.getConnection(cluster.url(leader))) {
+            cluster.stop(follower);
+            TestCluster.run(migrator, "SET online_ddl = prefer");
+            TestCluster.run(migrator, migration);
+            cluster.run(leader, "CREATE TABLE filler (v text)");
+            for (int i = 0; i < 2; i++) {
+                cluster.run(leader, "INSERT INTO filler SELECT repeat('x', 10000) FROM generate_series(1, 300)");
+                cluster.run(leader, "CHECKPOINT");
+            }
+            discardLog(leader, "TRUNCATE filler");
+            cluster.start(follower, "abc", PATIENT);
+            cluster.assertReads("1", follower, "SELECT n FROM t WHERE id = 1");
+            TestCluster.run(migrator, "DELETE FROM t WHERE id = 2; COMMIT");
+
+            TestCluster.run(migrator, migration);
+            cluster.run(leader, "SELECT tarn_cluster_transfer('" + follower + "')");
+            assertThrows(SQLException.class, () -> TestCluster.run(migrator, "COMMIT"));
+        }
+        cluster.write("INSERT INTO t VALUES (0, -1, '') ON CONFLICT (n) DO NOTHING");
+        for (String node : List.of("a", "b", "c")) {
+            cluster.assertReads("2999", node, "SELECT count(*) FROM t WHERE n = -id AND body ~ '^x+y$'");
+            cluster.assertReads("2999", node, "SELECT count(*) FROM t WHERE n < 0");
+            cluster.await(() -> cluster.run(node, "SELECT 1 FROM information_schema.tarn_jobs WHERE ended IS NULL")
+                    .isEmpty());
+            cluster.assertReads("OK,OK", node, "CHECK TABLE t");
+        }
+    }
+
     @Test
     @Tag("slow")
     void laggingWipedAndNewNodesCatchUp() throws Exception {
@@ -347,17 +402,7 @@ class ClusterTest {
             cluster.run(leader, "INSERT INTO t (v) SELECT repeat('x', 10000) FROM generate_series(1, 300)");
             cluster.run(leader, "CHECKPOINT");
         }
-        String id = cluster.local(leader, "cluster_id");
-        File segments =
-                directory.resolve(Path.of(leader, "raft", id, id, "current")).toFile();
-        cluster.await(() -> {
-            cluster.run(leader, "UPDATE t SET v = '' WHERE id = 1");
-            cluster.run(leader, "CHECKPOINT");
-            return Stream.of(segments.list())
-                            .filter(name -> name.startsWith("log_"))
-                            .count()
-                    == 1;
-        });
+        discardLog(leader, "UPDATE t SET v = '' WHERE id = 1");
         cluster.start(follower, "abc", options);
         assertEquals("600", cluster.run(follower, "SELECT count(v) FROM t WHERE u > 0"));
 

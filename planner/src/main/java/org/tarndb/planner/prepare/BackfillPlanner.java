@@ -48,6 +48,7 @@ import org.tarndb.storage.codec.KeyPart;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Upsert;
 import org.tarndb.txn.backfill.DataStatement;
@@ -128,8 +129,12 @@ public final class BackfillPlanner {
                 List.copyOf(sources),
                 ordinal ->
                         assigns(ordinal) || (hasTrigger && !target.primaryKey().contains(ordinal)),
-                ordinal -> !(values.containsKey(ordinal) && values.get(ordinal).isVolatile()),
+                ordinal -> !isGenerated(ordinal),
                 body);
+    }
+
+    private boolean isGenerated(int ordinal) {
+        return values.containsKey(ordinal) && values.get(ordinal).isGenerated();
     }
 
     private boolean assigns(int ordinal) {
@@ -246,10 +251,7 @@ public final class BackfillPlanner {
                 keys.add(index.columns().stream().map(IndexColumn::ordinal).toList());
             }
         }
-        keys.removeIf(key -> conflict == null
-                || key.stream()
-                        .anyMatch(ordinal -> values.containsKey(ordinal)
-                                && values.get(ordinal).isVolatile()));
+        keys.removeIf(key -> conflict == null || key.stream().anyMatch(this::isGenerated));
         return keys;
     }
 
@@ -365,7 +367,7 @@ public final class BackfillPlanner {
                     .filter(link ->
                             link.from().reference() == parent && link.to().reference() == child)
                     .filter(link -> isIndexable(link.from().expr().type())
-                            && KeyCodec.haveSameEncoding(
+                            && haveSameKeys(
                                     link.from().expr().type(), link.to().expr().type()))
                     .toList();
             if (parent != null
@@ -432,9 +434,15 @@ public final class BackfillPlanner {
     private static Expr withoutCast(Expr expr) {
         return expr instanceof CastExpr cast
                         && RowConversion.preservesValues(cast.operand().type(), cast.type())
-                        && KeyCodec.haveSameEncoding(cast.operand().type(), cast.type())
+                        && haveSameKeys(cast.operand().type(), cast.type())
                 ? cast.operand()
                 : expr;
+    }
+
+    /** Returns whether equal values of two types have the same internal form and the same encoding. */
+    private static boolean haveSameKeys(SqlType first, SqlType second) {
+        return (Casts.isIdentity(first, second) || Casts.isIdentity(second, first))
+                && KeyCodec.haveSameEncoding(first, second);
     }
 
     private static boolean isIndexable(SqlType type) {

@@ -45,6 +45,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.view.ReadView;
 
@@ -72,14 +73,26 @@ final class DefaultSessionCatalog implements SessionCatalog {
         return session.transaction().latestCatalog();
     }
 
-    /** Returns an action that restores the results of {@code currval} and {@code lastval}. */
-    Runnable saveCurrentValues() {
-        Map<Long, Long> values = Map.copyOf(currentValues);
+    /** Returns the results of {@code currval}, by sequence ID. */
+    Map<Long, Long> currentValues() {
+        return Map.copyOf(currentValues);
+    }
+
+    /**
+     * Repeats an earlier statement, and returns the results of {@code currval} after it. Only the values that it
+     * replaces change for the session, because later statements have drawn the others.
+     */
+    Map<Long, Long> repeat(Map<Long, Long> replaced, Runnable statement) {
+        Map<Long, Long> kept = new HashMap<>(currentValues);
+        replaced.forEach(kept::remove);
         long sequenceId = lastSequenceId;
-        return () -> {
-            currentValues.putAll(values);
+        try {
+            statement.run();
+            return currentValues();
+        } finally {
+            currentValues.putAll(kept);
             lastSequenceId = sequenceId;
-        };
+        }
     }
 
     /** Forgets the results of {@code currval} and {@code lastval}. */
@@ -237,6 +250,11 @@ final class DefaultSessionCatalog implements SessionCatalog {
         SchemaObject sequence = name == null ? catalog().object(lastSequenceId) : sequence(name);
         if (sequence != null) {
             authorize(sequence, Privilege.USAGE, Privilege.SELECT);
+        }
+        if (sequence instanceof SequenceDef used && session.settings().onlineDdl() != OnlineDdl.OFF) {
+            // The statement that has drawn the value must not run again once the value has been seen.
+            session.transaction()
+                    .open(used, false, session.executor().currentContext().cancellation());
         }
         Long value = sequence == null ? null : currentValues.get(sequence.id());
         if (value == null) {

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Executor;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -77,7 +79,7 @@ final class SessionBackfills {
     private static final Pattern DDL = Pattern.compile("(?i)\\b(alter|create|drop)\\s+(table|index|unique|type)\\b");
 
     /** An execution of a data statement. */
-    private record Write(DefaultPreparedSql prepared, Parameters parameters, SessionSettings.Snapshot settings) {}
+    private record Write(DefaultPreparedSql prepared, Parameters parameters, Executor settings) {}
 
     private final DefaultSession session;
     private final SessionTransaction transaction;
@@ -109,7 +111,7 @@ final class SessionBackfills {
                 return result;
             }
         }
-        stageRecentWrites(context);
+        stageRecentWrites(context, () -> true);
         try (Pin pin = session.engine().database().stores().pin()) {
             session.preparer().revalidate(prepared, transaction.view(), context);
         }
@@ -124,8 +126,7 @@ final class SessionBackfills {
     /** Runs a statement as usual, or undoes it and returns null once it turns out to be a backfill. */
     private @Nullable Result writeFewRows(
             DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
-        Write write =
-                new Write(prepared, context.parameters(), session.settings().snapshot());
+        Write write = new Write(prepared, context.parameters(), userAndSettings());
         Transaction current = transaction.commitsEachStatement() ? null : transaction.current();
         boolean followsWrites = hasRecentWrites(current);
         Savepoint start = current == null ? null : current.savepoint();
@@ -176,8 +177,7 @@ final class SessionBackfills {
         recentProgress = -1;
         Result result = ordinary.get();
         if (current.lastingEffects() == effects) {
-            recent.add(new Write(
-                    prepared, context.parameters().copy(), session.settings().snapshot()));
+            recent.add(new Write(prepared, context.parameters().copy(), userAndSettings()));
             recentProgress = current.progress();
         }
         return result;
@@ -198,7 +198,7 @@ final class SessionBackfills {
      * Undoes the writes that immediately precede the start of a migration, and runs them again as stages. Their reads
      * and their locks would otherwise exclude writers until the commit.
      */
-    void stageRecentWrites(StatementContext context) {
+    void stageRecentWrites(StatementContext context, BooleanSupplier startsMigration) {
         Transaction current = recentOwner;
         if (current == null || !current.isActive() || !hasRecentWrites(current) || transaction.isMigration()) {
             return;
@@ -206,22 +206,20 @@ final class SessionBackfills {
         List<Write> writes = List.copyOf(recent);
         Runnable undo = Objects.requireNonNull(undoRecent);
         endTransaction();
-        if (!writes.stream().allMatch(write -> canStage(write, context))) {
+        if (!startsMigration.getAsBoolean() || !writes.stream().allMatch(write -> canStage(write, context))) {
             return;
         }
         undo.run();
         try {
             current.startMigration(context.cancellation());
-            writes.forEach(write -> withSettings(
-                    write.settings,
-                    () -> executor.execute(
-                            write.prepared,
-                            write.parameters,
-                            StatementExecutor.NO_TIMEOUT,
-                            context.cancellation(),
-                            StatementExecutor.Mode.NORMAL,
-                            context,
-                            0)));
+            writes.forEach(write -> write.settings.execute(() -> executor.execute(
+                    write.prepared,
+                    write.parameters,
+                    StatementExecutor.NO_TIMEOUT,
+                    context.cancellation(),
+                    StatementExecutor.Mode.NORMAL,
+                    context,
+                    0)));
         } catch (TarnException e) {
             // The client believes that these statements have succeeded, so the transaction cannot continue.
             current.rollback();
@@ -336,7 +334,7 @@ final class SessionBackfills {
     @Nullable
     Result createTableAs(DefaultPreparedSql prepared, StatementContext context, CreateTableAsPlan plan) {
         boolean isAlone = transaction.commitsEachStatement();
-        stageRecentWrites(context);
+        stageRecentWrites(context, () -> !plan.isTemporary());
         if (isAlone || !plan.hasData() || !isRepeatable() || (plan.isTemporary() && !transaction.isMigration())) {
             return null;
         }
@@ -470,7 +468,8 @@ final class SessionBackfills {
         private final String sql;
         private final Parameters parameters;
         private boolean hasUnits;
-        private boolean hasRun;
+        /** The results of {@code currval} after the latest run, or null. */
+        private @Nullable Map<Long, Long> drawn;
 
         Body(TableModify plan, String sql, Parameters parameters) {
             this.plan = plan;
@@ -480,19 +479,20 @@ final class SessionBackfills {
 
         @Override
         public long getAsLong() {
-            // A repair of some rows does not change what currval has returned since.
-            Runnable restore = hasRun && hasUnits ? session.services().catalog().saveCurrentValues() : () -> {};
-            hasRun = true;
             long[] count = {0};
-            try {
-                executor.runInternal(
-                        sql,
-                        executor.currentContext().cancellation(),
-                        parameters,
-                        scope -> count[0] =
-                                plan.run(scope, executor.currentContext()).updateCount());
-            } finally {
-                restore.run();
+            Runnable run = () -> executor.runInternal(
+                    sql,
+                    executor.currentContext().cancellation(),
+                    parameters,
+                    scope -> count[0] =
+                            plan.run(scope, executor.currentContext()).updateCount());
+            DefaultSessionCatalog sequences = session.services().catalog();
+            if (drawn == null) {
+                run.run();
+                drawn = sequences.currentValues();
+            } else {
+                // A repair of only some rows does not change currval.
+                drawn = sequences.repeat(hasUnits ? Map.of() : drawn, run);
             }
             return count[0];
         }
@@ -563,24 +563,16 @@ final class SessionBackfills {
     /** Returns the current user and settings, with which a stage repeats its work. */
     RowEvaluator.Settings captureSettings() {
         transaction.beginNested(executor.currentContext()); // The statements of a stage need an open transaction.
-        SessionSettings.Snapshot settings = session.settings().snapshot();
-        long userId = session.triggers().currentUserId();
-        return (cancellation, action) -> withSettings(
-                settings,
-                () -> session.triggers()
-                        .runAs(
-                                userId,
-                                () -> executor.runInternal(
-                                        "a backfill", cancellation, new Parameters(0), scope -> action.run())));
+        Executor settings = userAndSettings();
+        return (cancellation, action) -> settings.execute(
+                () -> executor.runInternal("a backfill", cancellation, new Parameters(0), scope -> action.run()));
     }
 
-    private void withSettings(SessionSettings.Snapshot earlier, Runnable action) {
-        SessionSettings.Snapshot current = session.settings().snapshot();
-        session.settings().rollbackTo(earlier);
-        try {
-            action.run();
-        } finally {
-            session.settings().rollbackTo(current);
-        }
+    /** Returns an executor that runs an action with the current user and settings, later in this transaction. */
+    private Executor userAndSettings() {
+        SessionSettings.Snapshot settings = session.settings().snapshot();
+        long userId = session.triggers().currentUserId();
+        return action ->
+                session.settings().runWith(settings, () -> session.triggers().runAs(userId, action));
     }
 }

@@ -718,6 +718,20 @@ final class SessionSettings {
         }
     }
 
+    /** Runs an action with the settings of an earlier snapshot of the current transaction. */
+    void runWith(Snapshot earlier, Runnable action) {
+        // The SET clause of a routine that has returned has left no trace.
+        earlier.values.keySet().forEach(name -> afterRollback.computeIfAbsent(name, this::save));
+        snapshot = null;
+        Snapshot current = snapshot();
+        rollbackTo(earlier);
+        try {
+            action.run();
+        } finally {
+            rollbackTo(current);
+        }
+    }
+
     void endTransaction(boolean committed) {
         if (!afterRollback.isEmpty()) {
             restore(committed ? afterCommit : afterRollback);

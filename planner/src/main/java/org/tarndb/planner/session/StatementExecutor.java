@@ -28,6 +28,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.command.CallPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
+import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.statement.CommandPlan;
@@ -600,7 +601,10 @@ final class StatementExecutor {
         } else if (backfills != null
                 && SessionBackfills.mayRunDdl(statement, plan)
                 && settings.onlineDdl() != OnlineDdl.OFF) {
-            backfills.stageRecentWrites(context);
+            backfills.stageRecentWrites(
+                    context,
+                    () -> !(plan instanceof DdlCommand ddl)
+                            || ddl.startsMigration(new CommandSession(session, prepared, context)));
         }
         return plan.execute(new CommandSession(session, prepared, context));
     }

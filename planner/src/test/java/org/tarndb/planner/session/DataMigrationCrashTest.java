@@ -14,6 +14,8 @@ import org.tarndb.planner.session.MigrationWorkload.Attempt;
 import org.tarndb.planner.session.MigrationWorkload.Program;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
+import org.tarndb.storage.env.SimulatedFileSystem.Fault;
+import org.tarndb.storage.env.SimulatedFileSystem.Operation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
@@ -33,16 +35,37 @@ class DataMigrationCrashTest {
 
     @Test
     void recoversEveryAcknowledgedCommit() {
+        sweep(Sweep.count(1, 10), Kind.MIXED);
+    }
+
+    @Test
+    void recoversBackfills() {
+        sweep(Sweep.count(1, 6), Kind.BACKFILLS);
+    }
+
+    @Test
+    void backfillsSurviveFullDisk() {
+        sweep(Sweep.count(1, 4), Kind.FULL_DISK);
+    }
+
+    private enum Kind {
+        MIXED,
+        BACKFILLS,
+        /** Backfills on a disk that is full for a few writes, and loses power only at the end. */
+        FULL_DISK
+    }
+
+    private static void sweep(int schedules, Kind kind) {
         Random random = new Random(Sweep.seed());
-        for (int i = 0; i < Sweep.count(1, 10); i++) {
+        for (int i = 0; i < Integer.getInteger("schedules", schedules); i++) {
             long seed = random.nextLong();
-            Run complete = new Run(seed, Integer.MAX_VALUE);
+            Run complete = new Run(seed, Integer.MAX_VALUE, kind);
             complete.verify();
-            random.longs(CUTS_PER_SCHEDULE, 0, complete.changes).forEach(cut -> new Run(seed, cut).verify());
+            random.longs(CUTS_PER_SCHEDULE, 0, complete.changes).forEach(cut -> new Run(seed, cut, kind).verify());
         }
     }
 
-    /** One schedule, which loses power at a file change after its setup. */
+    /** One schedule, which has a fault at a file change after its setup. */
     private static final class Run {
         private final SimulatedFileSystem files = new SimulatedFileSystem();
         private final List<Attempt> acknowledged = new ArrayList<>();
@@ -52,17 +75,19 @@ class DataMigrationCrashTest {
         private final SimulatedFileSystem image;
         private final long changes;
 
-        Run(long seed, long cut) {
+        Run(long seed, long cut, Kind kind) {
             log.add("seed " + seed + ", cut " + cut);
             Random random = new Random(seed);
-            workload = new DataMigrationWorkload(random, true, random.nextBoolean());
+            workload = kind == Kind.MIXED
+                    ? new DataMigrationWorkload(random, true, random.nextBoolean())
+                    : DataMigrationWorkload.ofBackfills(random);
             try (DeterministicScheduler scheduler = new DeterministicScheduler(seed)) {
                 List<Client> clients = new ArrayList<>();
                 Call<?> setup = scheduler.actor("setup").submit(() -> {
                     Env env = InMemoryDatabase.env(scheduler).withFiles(files);
                     SqlEngine engine = new SqlEngine(
                             Database.open(
-                                    DIRECTORY, env, TestStorage.forSeed(seed).optionsWithLargeValues()),
+                                    DIRECTORY, env, TestStorage.forSeed(seed).optionsWithShadowTables()),
                             () -> {});
                     workload.programs().forEach(program -> clients.add(new Client(engine)));
                     workload.setup().forEach(clients.get(0)::run);
@@ -71,8 +96,14 @@ class DataMigrationCrashTest {
                 scheduler.runUntilIdle();
                 setup.result();
                 long before = files.changes();
-                files.cutPowerAt(before + cut);
-                interleave(scheduler, random, clients, before + cut);
+                if (kind == Kind.FULL_DISK) {
+                    // About a third of the changes are writes.
+                    files.fail(Operation.WRITE, "**", cut / 3, 1 + cut % 4, Fault.DISK_FULL);
+                    interleave(scheduler, random, clients, Long.MAX_VALUE);
+                } else {
+                    files.cutPowerAt(before + cut);
+                    interleave(scheduler, random, clients, before + cut);
+                }
                 changes = files.changes() - before;
                 image = files.crash(seed + cut);
             }
@@ -134,8 +165,16 @@ class DataMigrationCrashTest {
                 client.run("INSERT INTO orders (id) SELECT -n FROM generate_series(1, 20) n");
                 for (String table : List.of("users", "orders", "notes", "drafts")) {
                     assertEquals("0", client.outcome("ALTER TABLE " + table + " ADD later int"), this::toString);
-                    client.rows("CHECK TABLE " + table).forEach(row -> assertEquals("OK", row.get(0), this::toString));
                 }
+                MigrationSchedule.assertConsistent(client);
+                assertEquals(
+                        List.of(),
+                        client.session()
+                                .engine()
+                                .database()
+                                .confirmedVersion()
+                                .catalog()
+                                .shadows());
             });
         }
 

@@ -31,6 +31,31 @@ class DataMigrationOracleTest {
     }
 
     @Test
+    @Tag("both-tiers")
+    void backfillsEqualSerialReplay() {
+        long first = Long.getLong("seed", 0);
+        int adoptions = 0;
+        for (long seed = first; seed < first + Integer.getInteger("schedules", Sweep.count(12, 120)); seed++) {
+            Random random = new Random(new Random(seed).nextLong());
+            MigrationSchedule schedule = new MigrationSchedule(
+                    seed,
+                    random,
+                    TestStorage.forSeed(seed),
+                    seed % 4 != 0,
+                    "prefer",
+                    DataMigrationWorkload.ofBackfills(random));
+            try {
+                schedule.run();
+                schedule.replaySerially();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + "\n" + String.join("\n", schedule.log), e);
+            }
+            adoptions += schedule.adoptions;
+        }
+        assertTrue(adoptions > 0);
+    }
+
+    @Test
     @Tag("interop")
     void equalsSerialReplayOnPostgres(TestReporter reporter) throws SQLException {
         try (PostgresConnections postgres = new PostgresConnections()) {

@@ -101,6 +101,25 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
             "DO 'DECLARE r record; BEGIN FOR r IN SELECT id FROM drafts LOOP"
                     + " INSERT INTO facts (id, value) VALUES ($v, r.id); END LOOP; END'");
 
+    /** The steps that run as stages. */
+    private static final List<String> BACKFILLS = List.of(
+            "ALTER TABLE orders ADD c$v text | UPDATE orders SET c$v = name FROM users WHERE users.id = user_id",
+            "UPDATE orders o SET amount = (SELECT sum(amount) FROM orders p WHERE p.user_id = o.user_id)",
+            "UPDATE notes SET body = body || '$v'",
+            "UPDATE notes SET body = upper(body) | CREATE INDEX ON notes (body, id)",
+            "UPDATE notes SET body = id | ALTER TABLE notes ALTER body TYPE text USING body || 'x'",
+            "DELETE FROM users WHERE score > 10 OR id = 11",
+            "DELETE FROM users a USING users b WHERE a.name = b.name AND a.id > b.id",
+            "DELETE FROM notes WHERE id NOT IN (SELECT min(id) FROM notes GROUP BY length(body))",
+            "INSERT INTO facts (id, value) SELECT user_id, sum(amount) FROM orders GROUP BY user_id",
+            "INSERT INTO drafts (id, body) SELECT id + 10000 * $v, body FROM notes | DELETE FROM notes WHERE id > 11",
+            "INSERT INTO notes (id, body) SELECT -id, name FROM users ON CONFLICT (id) DO UPDATE SET body = 'again'",
+            "CREATE TABLE names$v (id int PRIMARY KEY, name text) | INSERT INTO names$v SELECT id, name FROM users",
+            "CREATE TABLE sales$v AS SELECT o.id, name, amount FROM orders o LEFT JOIN users u ON u.id = user_id",
+            "SAVEPOINT s | UPDATE notes SET body = 'undone' | DELETE FROM orders | ROLLBACK TO s",
+            "UPDATE notes SET body = body || 'y' | SAVEPOINT s | SELECT count(*) FROM notes | ROLLBACK TO s",
+            "UPDATE orders SET amount = amount + 1 | $read((SELECT sum(amount) FROM large))");
+
     /** A step that directs the trigger to a copy of its table. */
     private static final String REDIRECT = "CREATE TABLE audit$v AS SELECT * FROM audit"
             + " | CREATE OR REPLACE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS"
@@ -121,12 +140,23 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
     private int lastValue = 2;
     private boolean replacesSequence;
     private boolean redirects;
+    private final boolean backfills;
+
+    /** Returns a workload whose migrations consist mostly of stages. */
+    static DataMigrationWorkload ofBackfills(Random random) {
+        return new DataMigrationWorkload(random, true, false, true);
+    }
 
     /**
      * @param online whether the migrations may rely on {@code online_ddl}
      * @param redirects whether the first migration ends by replacing the trigger function
      */
     DataMigrationWorkload(Random random, boolean online, boolean redirects) {
+        this(random, online, redirects, false);
+    }
+
+    private DataMigrationWorkload(Random random, boolean online, boolean redirects, boolean backfills) {
+        this.backfills = backfills;
         this.redirects = redirects;
         this.random = random;
         // Without online_ddl, a read snapshot misses rows in PostgreSQL too.
@@ -195,7 +225,14 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
 
     private Unit migration(boolean online) {
         List<String> statements = new ArrayList<>();
-        repeat(4).forEach(i -> statements.addAll(step(online && random.nextInt(3) == 0 ? UNLOCKED : LOCKED)));
+        if (backfills) {
+            statements.add("DROP TABLE IF EXISTS missing"); // A small statement starts no migration.
+        }
+        repeat(4)
+                .forEach(i -> statements.addAll(step(
+                        backfills && random.nextInt(5) > 0
+                                ? BACKFILLS
+                                : online && random.nextInt(3) == 0 ? UNLOCKED : LOCKED)));
         if (redirects) {
             redirects = false;
             statements.addAll(step(List.of(online ? REDIRECT : "ALTER TABLE users ADD c$v int | " + REDIRECT)));
@@ -206,7 +243,7 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
                             ? "DROP TABLE IF EXISTS missing"
                             : "CREATE TABLE empty" + lastValue + " (id int)");
         }
-        if (random.nextInt(8) == 0) {
+        if (!backfills && random.nextInt(8) == 0) {
             statements.addAll(
                     random.nextInt(statements.size() + 1),
                     List.of("SAVEPOINT s", "ALTER TABLE users ADD UNIQUE (name)", "ROLLBACK TO s"));

@@ -59,6 +59,9 @@ final class MigrationSchedule {
     /** The number of the connection that started each statement. */
     final List<Integer> turns = new ArrayList<>();
 
+    /** The number of prepared commits that have adopted a shadow table. */
+    int adoptions;
+
     private final long seed;
     private final TestStorage storage;
     private final boolean faults;
@@ -100,7 +103,7 @@ final class MigrationSchedule {
                     Database.withJournal(
                             "migrations",
                             InMemoryDatabase.env(scheduler),
-                            storage.optionsWithLargeValues(),
+                            storage.optionsWithShadowTables(),
                             JobOptions.DEFAULT,
                             journal),
                     SqlEngine.PlanningPath.SIMPLE_FIRST);
@@ -113,7 +116,19 @@ final class MigrationSchedule {
             contents = workload.contents(admin::outcome);
             sequences = admin.outcome(SEQUENCES);
             assertEquals(List.of(), db.database().lockStatuses());
+            admin.run("DROP TABLE IF EXISTS missing"); // Any writer repeats a drop that was rolled back.
+            assertEquals(List.of(), db.database().confirmedVersion().catalog().shadows());
+            if (adoptions > 0) {
+                assertConsistent(admin);
+            }
             db.close();
+        }
+    }
+
+    /** Checks the indexes, constraints and large values of all tables. */
+    static void assertConsistent(Client client) {
+        for (var table : client.rows("SELECT tablename::text FROM pg_tables WHERE schemaname = 'public'")) {
+            client.rows("CHECK TABLE " + table.get(0)).forEach(row -> assertEquals("OK", row.get(0), row::toString));
         }
     }
 
@@ -158,6 +173,9 @@ final class MigrationSchedule {
 
     /** Returns the transaction that a record commits, which has no statements for the bookkeeping of a job. */
     private Attempt attemptOf(JournalEntry record, Map<String, Program> programsByThread) {
+        if (record.changes().catalogChanges().stream().anyMatch(CatalogChange.AdoptRows.class::isInstance)) {
+            adoptions++;
+        }
         if (record.id() != null) {
             return Objects.requireNonNull(
                             programsByThread.get(Thread.currentThread().getName()))

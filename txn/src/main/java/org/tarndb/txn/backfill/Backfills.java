@@ -387,7 +387,7 @@ public final class Backfills {
         return () -> synced.forEach(table -> table.adopt(round));
     }
 
-    /** Drops the shadow tables that the transaction, which has ended, did not adopt. */
+    /** Gives up the shadow tables of the transaction, which has ended. */
     public void close() {
         Stream.concat(obsolete.stream(), tables.values().stream()).forEach(StagedTable::close);
         obsolete.clear();

@@ -13,7 +13,9 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
@@ -106,10 +108,8 @@ final class DataStage extends Stage {
         if (changed) {
             settings.run(round.statement().cancellation(), () -> {
                 SortedStore units = result == null ? null : affectedUnits(round, current);
-                if (units == null) {
+                if (units == null || !tryRepair(round, current, units)) {
                     runAll(round, current);
-                } else {
-                    repair(round, current, units);
                 }
             });
         }
@@ -276,6 +276,26 @@ final class DataStage extends Stage {
         return same;
     }
 
+    /**
+     * Returns false if only a complete run can tell whether a row fails. In a self-join, the statement also evaluates
+     * the rows that a unit merely needs, without the rows that these need in turn.
+     */
+    private boolean tryRepair(Round round, Map<Long, TableVersion> current, SortedStore units) {
+        try {
+            repair(round, current, units);
+            return true;
+        } catch (TarnException e) {
+            List<Long> readIds = sources.stream()
+                    .skip(inserts ? 1 : 0)
+                    .map(source -> source.table().id())
+                    .toList();
+            if (!RowConversion.isRowError(e) || Set.copyOf(readIds).size() == readIds.size()) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
     private void repair(Round round, Map<Long, TableVersion> current, SortedStore units) {
         Repair repair = new Repair(round, current);
         round.forEach(units, (unit, ignored) -> repair.undo(unit));
@@ -375,9 +395,11 @@ final class DataStage extends Stage {
             byte[] key = newKey;
             byte[] row = Round.attach(target, slice, newRow);
             if (slice.rows().get(key) == null) {
-                // Keeping the generated values of an unchanged row spares the later stages that have used them.
+                // Keeping the generated values of an unchanged row spares the later stages that have used them. A
+                // statement that runs again as a whole must agree with currval instead.
                 List<byte[]> before = keysOf(unit, 2);
                 if (before.size() == 1
+                        && ownIndexes.get(0) != null
                         && rows.get(before.get(0)) == WriteSet.DELETED
                         && haveSameValues(target, statement.stable(), old.rows().get(before.get(0)), newRow)) {
                     key = before.get(0);

@@ -17,7 +17,7 @@ import org.tarndb.storage.catalog.TableDef;
  * @param sources the references to tables that the statement reads. The first is the target, and each source follows
  *     its parent.
  * @param assigned the ordinals of the columns that the statement may write
- * @param stable for INSERT, the ordinals of the columns whose values are not volatile
+ * @param stable for INSERT, the ordinals of the columns whose values are not generated
  * @param body runs the statement in its transaction, and returns the number of affected rows
  */
 public record DataStatement(

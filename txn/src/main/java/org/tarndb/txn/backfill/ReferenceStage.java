@@ -128,10 +128,10 @@ final class ReferenceStage extends Stage {
             return;
         }
         boolean existed = cause != null && references.exists(before(key.referencedTableId(), parents), referenced);
-        if (!key.isValidated() && !existed) {
+        if (cause != null && !existed) {
             TableVersion oldChildren = before(child.id(), children);
             if (references.haveSameReference(oldChildren, oldChildren.rows().get(rowKey), children, row)) {
-                return; // The row predates the constraint.
+                return; // The row violated the key before, as is possible with NOT VALID or disabled triggers.
             }
         }
         if (!acts) {

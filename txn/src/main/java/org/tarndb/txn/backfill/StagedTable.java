@@ -1,6 +1,8 @@
 package org.tarndb.txn.backfill;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -13,7 +15,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.store.StoreLoader;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.store.StoreStatus;
@@ -26,7 +27,6 @@ import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockKey;
-import org.tarndb.txn.recovery.MaintenanceScheduler;
 import org.tarndb.txn.statement.KeyMoves;
 import org.tarndb.txn.statement.RunningStatement;
 import org.tarndb.txn.statement.TransactionContext;
@@ -41,6 +41,9 @@ import org.tarndb.txn.view.WriteSet;
 final class StagedTable {
     /** The largest difference that the cut-over writes while it holds its locks. */
     private static final int MAX_DIRECT_ROWS = 2048;
+
+    /** The share of the memtable that each of those rows needs, which lowers the limit if the memtable is small. */
+    private static final int DIRECT_ROW_BYTES = 128;
 
     /** The size of one commit to a shadow table, whose journal record delays other commits. */
     private static final long COMMIT_BYTES = 8 << 20;
@@ -64,6 +67,7 @@ final class StagedTable {
     private final Set<byte[]> keys = new TreeSet<>(Arrays::compareUnsigned);
 
     private @Nullable TableDef shadow;
+    private final List<Long> shadowIds = new ArrayList<>();
 
     /** @param mayClone whether the result shares most of its rows with the committed table */
     StagedTable(TransactionContext context, TableDef table, Stage last, @Nullable Stage first, boolean mayClone) {
@@ -111,7 +115,7 @@ final class StagedTable {
             if (Arrays.equals(current.rows().get(key), result.rows().get(key))) {
                 keys.remove(key);
             } else if (keys.add(key)
-                    && keys.size() > MAX_DIRECT_ROWS
+                    && keys.size() > Math.min(MAX_DIRECT_ROWS, context.stores.memtableBytes() / DIRECT_ROW_BYTES)
                     && !table.name().isTemporary()) {
                 return false;
             }
@@ -121,6 +125,7 @@ final class StagedTable {
 
     private void createShadow(Round round) {
         TableDef created = table.rowsOnly(context.nextObjectId());
+        shadowIds.add(created.id());
         synced = null;
         DatabaseVersion version = commit(
                 round,
@@ -137,28 +142,22 @@ final class StagedTable {
         // If this fails, the shadow holds rows of both versions.
         shadow = null;
         synced = null;
-        try {
-            for (boolean more = before.rows() != result.rows() && change.next(); more; ) {
-                try (StoreLoader rows = space.loader(HEAP_COMMIT_BYTES)) {
-                    long limit = hasRuns ? COMMIT_BYTES : HEAP_COMMIT_BYTES;
-                    for (long bytes = 0; more && bytes < limit; more = change.next()) {
-                        round.countRow();
-                        if (!Arrays.equals(change.before(), change.after())) {
-                            byte[] row = Round.attach(table, result, change.after());
-                            rows.add(change.key(), row == null ? WriteSet.DELETED : row);
-                            bytes += change.key().length + (row == null ? 0 : row.length);
-                        }
+        for (boolean more = before.rows() != result.rows() && change.next(); more; ) {
+            try (StoreLoader rows = space.loader(HEAP_COMMIT_BYTES)) {
+                long limit = hasRuns ? COMMIT_BYTES : HEAP_COMMIT_BYTES;
+                for (long bytes = 0; more && bytes < limit; more = change.next()) {
+                    round.countRow();
+                    if (!Arrays.equals(change.before(), change.after())) {
+                        byte[] row = Round.attach(table, result, change.after());
+                        rows.add(change.key(), row == null ? WriteSet.DELETED : row);
+                        bytes += change.key().length + (row == null ? 0 : row.length);
                     }
-                    awaitCompaction(round, into);
-                    commit(round, Changes.ofRows(WriteSet.EMPTY.with(into.id(), rows.build())));
                 }
-            }
-            shadow = into;
-        } finally {
-            if (shadow == null) {
-                drop(context, into.id());
+                awaitCompaction(round, into);
+                commit(round, Changes.ofRows(WriteSet.EMPTY.with(into.id(), rows.build())));
             }
         }
+        shadow = into;
     }
 
     /** Waits while the shadow has so many layers that all commits would be delayed. */
@@ -241,23 +240,8 @@ final class StagedTable {
         return changed;
     }
 
-    /** Drops the shadow table, if it still exists, without waiting for the commit. */
+    /** Gives up the shadow tables, including those whose creation or filling has failed. */
     void close() {
-        if (shadow != null) {
-            drop(context, shadow.id());
-        }
-    }
-
-    private static void drop(TransactionContext context, long shadowId) {
-        if (context.pipeline.tip().table(shadowId) != null && context.pipeline.writeError() == null) {
-            try {
-                Changes drop = Changes.ofCatalog(new CatalogChange.DropTable(shadowId));
-                context.releaseDiskReserveFor(drop);
-                context.pipeline.prepare(drop, Durability.DEFAULT, null);
-                context.afterCommit(MaintenanceScheduler.UNKNOWN_BYTES);
-            } catch (TarnException e) {
-                // The next leader or the next open removes the table.
-            }
-        }
+        shadowIds.forEach(context.abandonedShadows::add);
     }
 }

@@ -188,6 +188,6 @@ public final class DdlRecorder {
     }
 
     public DdlPlan plan() {
-        return new DdlPlan(locks, work, statement.catalog(), blockingReason);
+        return new DdlPlan(locks, work, statement.catalog(), blockingReason, statement.definesTemporaryObject());
     }
 }

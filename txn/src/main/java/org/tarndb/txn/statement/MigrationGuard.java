@@ -195,13 +195,13 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Reports a change to the catalog. */
     void beforeChange(CatalogChange change, RunningStatement statement) {
-        if (!canBegin()) {
+        if (!enabled || owner != null) {
             return;
         }
         if (change.isTemporary(statement.catalog())) {
             statement.onTemporaryObject();
         } else {
-            begin(statement.cancellation());
+            beforeLock(statement.cancellation());
         }
     }
 

@@ -53,6 +53,7 @@ public final class TransactionContext {
     public final Sequences sequences;
     public final VersionHistory history;
     public final ExclusiveCommits exclusiveCommits;
+    public final AbandonedShadows abandonedShadows = new AbandonedShadows(this);
     public final NotificationQueue notifications = new NotificationQueue();
     final KeyMoves keyMoves = new KeyMoves();
     final RowWaiters rowWaiters = new RowWaiters();

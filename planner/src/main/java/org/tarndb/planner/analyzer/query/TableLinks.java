@@ -22,6 +22,7 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.SetOp;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
+import org.apache.calcite.rel.core.Union;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OpaqueAggregate;
@@ -85,13 +86,36 @@ public final class TableLinks {
      * @param terms the origin of its values, one for each branch of a union, or nothing if it has no single origin
      * @param inputs the columns of the references from which it is computed
      * @param isOuter whether an outer join can replace the value with null
+     * @param readsRows whether it depends on the data at all
+     * @param isInexact whether it stands for a group of equal values that an expression can tell apart, as 1.0 and 1.00
      */
-    public record Column(List<Term> terms, Set<Term> inputs, boolean isOuter, boolean isVolatile) {
+    public record Column(
+            List<Term> terms,
+            Set<Term> inputs,
+            boolean isOuter,
+            boolean isVolatile,
+            boolean readsRows,
+            boolean isInexact) {
         /** A value that no condition can restrict. */
         public static final Column OPAQUE = new Column(List.of(), Set.of(), false, false);
 
+        private Column(List<Term> terms, Set<Term> inputs, boolean isOuter, boolean isInexact) {
+            this(terms, inputs, isOuter, false, true, isInexact);
+        }
+
+        /** Returns whether any new value is as good as another, like the next value of a sequence. */
+        public boolean isGenerated() {
+            return isVolatile && !readsRows;
+        }
+
         private Column withTerms(List<Term> changed) {
-            return new Column(changed, inputs, isOuter, isVolatile);
+            return new Column(changed, inputs, isOuter, isVolatile, readsRows, isInexact);
+        }
+
+        private Column asGroupKey() {
+            boolean isExact =
+                    terms.stream().allMatch(term -> term.expr.type().baseType().hasLosslessKey());
+            return new Column(terms, inputs, isOuter, isVolatile, readsRows, !isExact);
         }
     }
 
@@ -187,11 +211,12 @@ public final class TableLinks {
             return visit(common.rel());
         }
         List<List<Column>> inputs = rel.getInputs().stream().map(this::visit).toList();
-        if (rel instanceof SetOp) {
+        if (rel instanceof SetOp operation) {
             inputs.forEach(input -> input.forEach(this::consume));
             return IntStream.range(0, Rels.width(rel))
                     .mapToObj(i ->
                             union(inputs.stream().map(input -> input.get(i)).toList()))
+                    .map(column -> operation instanceof Union && operation.all ? column : column.asGroupKey())
                     .toList();
         }
         if (rel instanceof Aggregate groups) {
@@ -238,9 +263,12 @@ public final class TableLinks {
         return columns.stream().flatMap(column -> column.inputs.stream()).collect(Collectors.toSet());
     }
 
+    /** An outer query's value loses its origin, because a condition in a subquery removes no outer row. */
     private List<Column> project(Project project, List<Column> input) {
         return Rexes.toExpr(project.getProjects()).stream()
-                .map(expr -> column(expr, input))
+                .map(expr -> isRestricted(expr, 0)
+                        ? column(expr, input)
+                        : column(expr, input).withTerms(List.of()))
                 .toList();
     }
 
@@ -265,7 +293,7 @@ public final class TableLinks {
         }
         return IntStream.range(0, Rels.width(rel))
                 .mapToObj(i -> (i < left.size() ? type.generatesNullsOnLeft() : type.generatesNullsOnRight())
-                        ? new Column(both.get(i).terms, both.get(i).inputs, true, false)
+                        ? new Column(both.get(i).terms, both.get(i).inputs, true, both.get(i).isInexact)
                         : both.get(i))
                 .toList();
     }
@@ -337,12 +365,14 @@ public final class TableLinks {
                         : List.of(),
                 Set.of(),
                 branches.stream().anyMatch(Column::isOuter),
-                false);
+                branches.stream().anyMatch(Column::isInexact));
     }
 
     private List<Column> distinct(Aggregate groups, List<Column> input) {
-        List<Column> keys =
-                groups.getGroupSet().toList().stream().map(input::get).toList();
+        List<Column> keys = groups.getGroupSet().toList().stream()
+                .map(input::get)
+                .map(Column::asGroupKey)
+                .toList();
         keys.forEach(this::consume);
         return keys;
     }
@@ -367,7 +397,7 @@ public final class TableLinks {
         return IntStream.range(0, Rels.width(operator))
                 .mapToObj(i -> i >= input.size()
                         ? Column.OPAQUE
-                        : operator.partition().get(i) ? input.get(i) : members.apply(input.get(i)))
+                        : operator.partition().get(i) ? input.get(i).asGroupKey() : members.apply(input.get(i)))
                 .toList();
     }
 
@@ -418,7 +448,7 @@ public final class TableLinks {
         List<Reference> origins = used.isEmpty() ? List.of() : originsOf(used.get(0));
         boolean hasTerms = !isVolatile
                 && !Subqueries.occurIn(expr)
-                && used.stream().allMatch(column -> originsOf(column).equals(origins))
+                && used.stream().allMatch(column -> originsOf(column).equals(origins) && !column.isInexact)
                 && (!isOuter || (expr instanceof CastExpr cast && cast.operand() instanceof ColumnRef));
         return new Column(
                 IntStream.range(0, hasTerms ? origins.size() : 0)
@@ -426,7 +456,9 @@ public final class TableLinks {
                         .toList(),
                 inputsOf(used),
                 isOuter,
-                isVolatile);
+                isVolatile,
+                Subqueries.occurIn(expr) || used.stream().anyMatch(Column::readsRows),
+                false);
     }
 
     private void collect(Expr expr, List<Column> row, List<Column> used) {

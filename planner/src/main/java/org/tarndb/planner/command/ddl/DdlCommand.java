@@ -128,6 +128,11 @@ public abstract class DdlCommand implements CommandPlan {
                 .withHint("Change or split the migration, or accept the wait with SET LOCAL online_ddl = prefer.");
     }
 
+    /** Returns false if the statement concerns a temporary object. Throws the errors that need no rows. */
+    public boolean startsMigration(SessionControl session) {
+        return online == null && !dryRun(session).isTemporary();
+    }
+
     private DdlPlan dryRun(SessionControl session) {
         Form form = form(session);
         return session.explain(form == Form.PROVISIONAL || form == Form.JOB, online != null, body(session));
