@@ -321,7 +321,7 @@ UPDATE adults SET n = (SELECT count(*) FROM picked p WHERE p.id = adults.id)
 -- blocks: not every comparison is a link
 -- before: ALTER TABLE tags ALTER owner TYPE numeric(12, 2), ADD day date GENERATED ALWAYS AS (date '2020-01-01' + owner::int) STORED
 -- before: ALTER TABLE users ADD at timestamp GENERATED ALWAYS AS (timestamp '2020-01-01' + id * interval '1 day') STORED
-SET LOCAL timezone = 'Asia/Tokyo'
+CREATE TABLE marker (id int)
 UPDATE users u SET n = (SELECT count(*) FROM tags t WHERE t.owner = u.id)
 UPDATE users u SET age = (SELECT count(*) FROM tags t WHERE t.day = u.at) + (SELECT count(*) FROM tags t WHERE t.day::timestamptz = u.at)
 UPDATE orders o SET n = (SELECT count(*) FROM tags t WHERE t.name::char(5) = 't' || o.total % 9)
@@ -366,7 +366,7 @@ CREATE TABLE copy AS SELECT * FROM tags
 TRUNCATE tags
 INSERT INTO tags SELECT * FROM copy WHERE id % 2 = 0
 UPDATE users SET n = -1 - n
-SET LOCAL online_ddl = off
+SELECT set_config(name, 'off', true) FROM pg_settings WHERE name = 'online_ddl'
 ALTER TABLE users ADD CHECK (n < 0)
 REINDEX TABLE orders
 UPDATE orders SET total = total - 1
@@ -391,3 +391,10 @@ REVOKE ALL ON users FROM backfiller
 -- before: CREATE PROCEDURE fill() LANGUAGE plpgsql SET timezone = 'Asia/Tokyo' AS $$BEGIN UPDATE users SET bio = to_timestamp(n * 3600)::text; END$$
 CALL fill()
 ALTER TABLE users ADD x int
+
+-- deferred check of an earlier row
+-- blocks: the check needs the row in the write set
+-- error: 23503
+CREATE TABLE tree (id int PRIMARY KEY, parent int REFERENCES tree DEFERRABLE INITIALLY DEFERRED)
+INSERT INTO tree VALUES (-1, -2)
+INSERT INTO tree SELECT id, NULL FROM users

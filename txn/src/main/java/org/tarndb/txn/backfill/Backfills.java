@@ -174,6 +174,10 @@ public final class Backfills {
             recorder.requireBlocking("An online job is changing " + table.describe() + ".");
         } else if (!table.deferrableKeys().isEmpty()) {
             recorder.requireBlocking("A backfill cannot check the deferrable keys of " + table.describe() + ".");
+        } else if (!transaction.changes().deferredKeys().isEmpty()
+                && !transaction.changes().writeSet().writesOf(table.id()).isEmpty()) {
+            // These checks look for their rows in the write set.
+            recorder.requireBlocking("The rows written to " + table.describe() + " may have deferred checks.");
         } else {
             transaction.setChanges(transaction.changes().with(marker));
         }
