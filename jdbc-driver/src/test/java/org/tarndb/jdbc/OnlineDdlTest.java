@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -62,6 +63,24 @@ class OnlineDdlTest {
         writer.close();
         migration.close();
         monitor.close();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            false | CREATE TABLE n AS SELECT * FROM t
+            false | CREATE TEMP TABLE n AS SELECT * FROM t
+            false | CREATE TABLE IF NOT EXISTS p AS SELECT max(a) FROM t
+            true  | CREATE TABLE n AS SELECT max(a) FROM t""")
+    void explainPredictsWhetherCopyLocksItsSource(boolean locks, String sql) throws SQLException {
+        run(migration, "INSERT INTO t (a) VALUES (1)"); // The table is no longer small.
+        run(migration, "SET online_ddl = prefer");
+        run(migration, "BEGIN; CREATE TABLE other (a int)");
+        List<String> plan = explain(sql);
+        assertEquals(!locks, plan.contains("Writers: do not wait"), plan::toString);
+        assertEquals(List.of(), column(monitor, EXCLUSIVE_LOCKS));
+
+        run(migration, sql);
+        assertEquals(locks, !column(monitor, EXCLUSIVE_LOCKS).isEmpty());
     }
 
     static Stream<Arguments> statementsAndForms() {

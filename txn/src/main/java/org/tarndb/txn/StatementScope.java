@@ -33,6 +33,11 @@ public final class StatementScope {
         return view;
     }
 
+    /** Returns a view that includes the objects that the statement has created so far. */
+    public ReadView currentView() {
+        return statement.transaction().viewForWriting(view.version());
+    }
+
     /** Returns the operations that insert, update, delete and lock rows. */
     public RowWriter rows() {
         return rows;

@@ -76,9 +76,8 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name)
         List<String> lines = new ArrayList<>(describe(explained, new Explainer(options.costs(), false, null)));
         if (explained instanceof DdlCommand ddl) {
             lines.addAll(ddl.explain(session, options.costs()));
-        } else if (explained instanceof CreateTableAsPlan copy) {
-            lines.add(copy.explainWriters(session));
-        } else if (explained instanceof DmlPlan && session.onlineDdl() != OnlineDdl.OFF) {
+        } else if (explained instanceof CreateTableAsPlan
+                || (explained instanceof DmlPlan && session.onlineDdl() != OnlineDdl.OFF)) {
             lines.add(session.explainWriters(options.statement()));
         }
         return lines;

@@ -10,6 +10,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -28,6 +30,7 @@ import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.analyzer.query.QueryCompilation;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.Plan;
@@ -55,6 +58,7 @@ import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.backfill.DataStatement;
 import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.ReadView;
@@ -185,6 +189,17 @@ final class SessionBackfills {
 
     private boolean hasRecentWrites(@Nullable Transaction current) {
         return current != null && current == recentOwner && current.progress() == recentProgress;
+    }
+
+    /** Runs a command that has no effects, such as EXPLAIN, without separating the recent writes from the next DDL. */
+    Result keepingRecentWrites(Supplier<Result> command) {
+        Transaction current = recentOwner;
+        boolean keeps = hasRecentWrites(current);
+        Result result = command.get();
+        if (keeps && current != null) {
+            recentProgress = current.progress();
+        }
+        return result;
     }
 
     /** Forgets the recent writes of a transaction that has ended. */
@@ -333,21 +348,19 @@ final class SessionBackfills {
     /** Runs CREATE TABLE AS as a stage that fills a new table, or returns null. */
     @Nullable
     Result createTableAs(DefaultPreparedSql prepared, StatementContext context, CreateTableAsPlan plan) {
-        boolean isAlone = transaction.commitsEachStatement();
         stageRecentWrites(context, () -> !plan.isTemporary());
-        if (isAlone || !plan.hasData() || !isRepeatable() || (plan.isTemporary() && !transaction.isMigration())) {
-            return null;
-        }
-        if (tablesOf(prepared.planned()).allMatch(table -> sharedRows(table) < 0) || !needsStage(prepared.planned())) {
+        if (!locksSources(plan, prepared.planned()) || !isRepeatable() || !needsStage(prepared.planned())) {
             return null;
         }
         Transaction current = transaction.current();
         Savepoint start = current.savepoint();
         boolean done = false;
         try {
-            Insert fill = plan.createEmpty(
-                    new CommandSession(session, prepared, context),
-                    tablesOf(prepared.planned()).map(TableDef::id).toList());
+            CommandSession command = new CommandSession(session, prepared, context);
+            AtomicReference<@Nullable Insert> created = new AtomicReference<>();
+            command.writeProvisionally(
+                    JobSettings.DEFAULT, scope -> created.set(plan.createEmpty(command, scope, tableIds(prepared))));
+            Insert fill = created.get();
             prepared.followSearchPath(context.cancellation()); // The temporary schema may be new.
             Result result =
                     fill == null ? Result.ofTag("CREATE TABLE AS") : Result.ofCount(stage(fill, prepared, context));
@@ -363,6 +376,19 @@ final class SessionBackfills {
                 current.rollbackTo(start);
             }
         }
+    }
+
+    /** Returns whether the ordinary form of CREATE TABLE AS reads shared tables as part of a migration. */
+    private boolean locksSources(CreateTableAsPlan plan, PlannedStatement planned) {
+        return session.settings().onlineDdl() != OnlineDdl.OFF
+                && !transaction.commitsEachStatement()
+                && plan.hasData()
+                && (!plan.isTemporary() || transaction.isMigration())
+                && tablesOf(planned).anyMatch(table -> sharedRows(table) >= 0);
+    }
+
+    private static List<Long> tableIds(DefaultPreparedSql prepared) {
+        return tablesOf(prepared.planned()).map(TableDef::id).toList();
     }
 
     private long stage(Statement statement, DefaultPreparedSql prepared, StatementContext context) {
@@ -389,11 +415,45 @@ final class SessionBackfills {
 
     /** Returns the line of EXPLAIN output that says whether writers wait for a statement. */
     String explainWriters(Statement statement, DefaultPreparedSql prepared, StatementContext context) {
-        StatementBody<DataStatement> planner =
-                scope -> plan(statement, prepared, context.parameters(), scope.view(), context, false);
-        String reason;
+        String reason = prepared.planned().plan() instanceof ExplainPlan explain
+                        && explain.explained() instanceof CreateTableAsPlan copy
+                ? blockingReason(copy, prepared, context)
+                : blockingReason(scope -> statement, prepared, context);
+        return reason == null ? "  Writers: do not wait" : "  Writers: wait until the transaction ends. " + reason;
+    }
+
+    private @Nullable String blockingReason(
+            CreateTableAsPlan plan, DefaultPreparedSql prepared, StatementContext context) {
+        if (!locksSources(plan, prepared.planned())) {
+            return null;
+        }
+        if (!needsStage(prepared.planned())) {
+            return "The transaction already makes writers wait.";
+        }
+        AtomicBoolean exists = new AtomicBoolean();
+        String reason = blockingReason(
+                scope -> {
+                    Insert fill =
+                            plan.createEmpty(new CommandSession(session, prepared, context), scope, tableIds(prepared));
+                    if (fill == null) {
+                        exists.set(true);
+                        throw new BlockingRequiredException("There is nothing to plan.");
+                    }
+                    prepared.followSearchPath(context.cancellation());
+                    return fill;
+                },
+                prepared,
+                context);
+        return exists.get() ? null : reason;
+    }
+
+    /** Returns why a data statement cannot be a stage, or null. The effects of {@code statement} are undone. */
+    private @Nullable String blockingReason(
+            StatementBody<Statement> statement, DefaultPreparedSql prepared, StatementContext context) {
+        StatementBody<DataStatement> planner = scope ->
+                plan(statement.run(scope), prepared, context.parameters(), scope.currentView(), context, false);
         try {
-            reason = executor.inTransaction(
+            return executor.inTransaction(
                             null,
                             false,
                             prepared.sql(),
@@ -403,9 +463,8 @@ final class SessionBackfills {
                                     Optional.ofNullable(current.explainBackfill(sql, cancellation, body)))
                     .orElse(null);
         } catch (BlockingRequiredException e) {
-            reason = e.reason();
+            return e.reason();
         }
-        return reason == null ? "  Writers: do not wait" : "  Writers: wait until the transaction ends. " + reason;
     }
 
     private boolean canStage(Write write, StatementContext context) {

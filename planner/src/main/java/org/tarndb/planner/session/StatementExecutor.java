@@ -27,6 +27,7 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.api.StatementKind;
 import org.tarndb.planner.command.CallPlan;
+import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.exec.Plan;
@@ -605,6 +606,10 @@ final class StatementExecutor {
                     context,
                     () -> !(plan instanceof DdlCommand ddl)
                             || ddl.startsMigration(new CommandSession(session, prepared, context)));
+        } else if (backfills != null
+                && plan instanceof ExplainPlan explain
+                && !explain.options().analyze()) {
+            return backfills.keepingRecentWrites(() -> explain.execute(new CommandSession(session, prepared, context)));
         }
         return plan.execute(new CommandSession(session, prepared, context));
     }

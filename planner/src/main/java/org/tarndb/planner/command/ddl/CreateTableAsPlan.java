@@ -29,8 +29,6 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.TableSpec;
-import org.tarndb.txn.job.JobSettings;
-import org.tarndb.txn.schema.OnlineDdl;
 
 /**
  * The plan for CREATE TABLE AS. It creates a table with the query's columns and, unless WITH NO DATA is specified,
@@ -79,12 +77,6 @@ public final class CreateTableAsPlan implements CommandPlan {
         return query == null ? List.of("CREATE TABLE") : explainer.format("CREATE TABLE", query);
     }
 
-    /** Returns the line of EXPLAIN output that describes the writers of the query's tables. */
-    public String explainWriters(SessionControl session) {
-        boolean locks = node.withData() && session.onlineDdl() != OnlineDdl.OFF && !session.autoCommits();
-        return "  Writers: " + (locks ? "wait during the work and until the transaction ends" : "do not wait");
-    }
-
     @Override
     public @Nullable Rows run(SessionControl session) {
         return execute(session).rows();
@@ -113,21 +105,19 @@ public final class CreateTableAsPlan implements CommandPlan {
      *
      * @throws BlockingRequiredException if the new table would hide one that the query reads
      */
-    public @Nullable Insert createEmpty(SessionControl session, List<Long> sourceIds) {
+    public @Nullable Insert createEmpty(SessionControl session, StatementScope scope, List<Long> sourceIds) {
         AtomicReference<ObjectName> created = new AtomicReference<>();
-        session.writeProvisionally(
-                JobSettings.DEFAULT,
-                scope -> DdlContext.run(session, scope, ddl -> {
-                    ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
-                    created.set(ddl.reserve(name, node.ifNotExists()) ? name : null);
-                    if (created.get() != null) {
-                        if (!scope.view().catalog().objectsWithName(name.name()).isEmpty()) {
-                            throw new BlockingRequiredException("Another object has the name of the new table.");
-                        }
-                        scope.schema().reserveInputs(sourceIds);
-                        define(name, planner.plan(node.query(), scope, session.context()), ddl);
-                    }
-                }));
+        DdlContext.run(session, scope, ddl -> {
+            ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
+            created.set(ddl.reserve(name, node.ifNotExists()) ? name : null);
+            if (created.get() != null) {
+                if (!scope.view().catalog().objectsWithName(name.name()).isEmpty()) {
+                    throw new BlockingRequiredException("Another object has the name of the new table.");
+                }
+                scope.schema().reserveInputs(sourceIds);
+                define(name, planner.plan(node.query(), scope, session.context()), ddl);
+            }
+        });
         ObjectName name = created.get();
         Position at = node.position();
         return name == null
