@@ -14,6 +14,7 @@ import picocli.CommandLine.Command;
             ShellCommand.class,
             ServerCommand.class,
             ClusterCommand.class,
+            MigrateCommand.class,
             DumpCommand.class,
             BackupCommand.Create.class,
             BackupCommand.Show.class,

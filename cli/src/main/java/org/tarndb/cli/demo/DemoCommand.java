@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "demo",
         description = {
-            "Build five indexes online, or migrate two tables, while other threads write.",
+            "Build five indexes online, or run a migration, while other threads write.",
             "Reports write latency and verifies that no write was lost.%n"
         },
         footer = "%nSee also: tarn demo cluster --help, tarn demo snapshots --help")
@@ -36,7 +36,7 @@ public final class DemoCommand extends BaseCommand {
     @Parameters(
             arity = "0..1",
             paramLabel = "migrate",
-            description = "Widen a referenced key, retype a column and add constraints instead of building indexes.")
+            description = "Run a migration with a backfill and a table split instead of building indexes.")
     @Nullable
     String scenario;
 

@@ -1,5 +1,9 @@
 package org.tarndb.cli.workload;
 
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -7,14 +11,17 @@ import java.sql.Statement;
 import java.sql.Types;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 
 /**
  * The schema change that the workload measures, in the dialect of each database. It widens the key of the orders,
- * converts their price from floating point to decimal, which rewrites every row, and adds constraints.
+ * converts their price from floating point to decimal, which rewrites every row, and adds constraints. With
+ * line items, it is a Flyway script that also backfills a column and moves the status to a table of its own.
  */
 final class Migration {
     static final String PRICE_CHECK = "orders_price";
 
+    private static final String SCRIPT = "V2__split_orders.sql";
     private static final List<String> ACTIONS = List.of(
             "ALTER COLUMN o_orderkey SET DATA TYPE BIGINT",
             "ALTER COLUMN o_totalprice SET DATA TYPE DECIMAL(15, 2)",
@@ -23,8 +30,8 @@ final class Migration {
 
     private Migration() {}
 
-    /** Returns the statements, each of which is a transaction. With line items, the reference also becomes unique. */
-    static List<String> statements(Target target, Orders orders) {
+    /** Returns the statements, each of which is a transaction, for orders without line items. */
+    static List<String> statements(Target target) {
         String alter = "ALTER TABLE " + target.table();
         if (target.url().startsWith("jdbc:sqlite:")) {
             // SQLite cannot alter a column. Its manual prescribes this procedure.
@@ -39,15 +46,16 @@ final class Migration {
             statements.add("SET EXCLUSIVE 0");
             return statements;
         }
-        String actions = "\n  " + String.join(",\n  ", ACTIONS);
-        String online = target.online() ? " ONLINE" : "";
-        return orders.hasLineItems()
-                ? List.of(
-                        alter + actions + ",\n  ADD CONSTRAINT " + OrderIndex.UNIQUE.indexName()
-                                + " UNIQUE (o_reference)" + online,
-                        "ALTER TABLE " + Orders.LINE_ITEMS + "\n  ALTER COLUMN l_orderkey SET DATA TYPE BIGINT"
-                                + online)
-                : List.of(alter + actions + online);
+        return List.of(alter + "\n  " + String.join(",\n  ", ACTIONS) + (target.online() ? " ONLINE" : ""));
+    }
+
+    /** Returns the text of the migration for orders with line items. */
+    static String script() {
+        try (InputStream in = Objects.requireNonNull(Migration.class.getResourceAsStream(SCRIPT))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
     }
 
     /** Returns the ways in which the tables lack the new definition. Changes nothing. */
@@ -61,6 +69,10 @@ final class Migration {
                         .contains(price.getMetaData().getColumnType(1))) {
                     problems.add("o_totalprice is not a decimal column");
                 }
+            }
+
+            if (orders.hasLineItems() && !Orders.isSplit(connection)) {
+                problems.add("o_orderstatus has not moved to " + Orders.STATUS_TABLE);
             }
 
             connection.setAutoCommit(false);

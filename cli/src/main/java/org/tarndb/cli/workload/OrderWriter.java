@@ -34,7 +34,13 @@ final class OrderWriter implements AutoCloseable {
         ACTIVE
     }
 
+    /** Statements that return the number of affected orders. */
+    private interface Write {
+        int run() throws SQLException;
+    }
+
     static final int READ_ONLY_INTERVAL = 10;
+    private static final String UNDEFINED_COLUMN = "42703";
     private static final int MAX_PRICE_CENTS = 50_000_000;
 
     /** The key slot for rows with a duplicate reference. Regular writes use slots 0 and 1. See {@link Orders}. */
@@ -51,6 +57,9 @@ final class OrderWriter implements AutoCloseable {
     private final List<Long> committedDuplicates = new ArrayList<>();
     private volatile UniqueIndexState uniqueIndexState = UniqueIndexState.ABSENT;
     private long nextReferenceSeed;
+
+    /** Whether the writer has switched to the statements for the split table, as a new version of an application would. */
+    private boolean split;
 
     OrderWriter(int id, WorkloadOptions options, Target target, Ledger ledger, boolean rollbacksExpected)
             throws SQLException {
@@ -129,9 +138,12 @@ final class OrderWriter implements AutoCloseable {
             if (values == null) {
                 updateCount = delete(key);
             } else if (ledger.get(key) != null) {
-                updateCount = update(key, values);
+                updateCount = inCurrentSchema(
+                        () -> split ? inTransaction(() -> updateSplit(key, values)) : update(key, values));
             } else {
-                updateCount = values.lineItems() == 0 ? insert(key, values) : insertWithLineItem(key, values);
+                updateCount = inCurrentSchema(() -> values.lineItems() == 0
+                        ? insert(key, values)
+                        : inTransaction(() -> insertWithLineItem(key, values)));
             }
         } catch (SQLException e) {
             if (Target.isRollback(e) || target.uniqueViolation().test(e)) {
@@ -172,7 +184,7 @@ final class OrderWriter implements AutoCloseable {
     private boolean tryInsertAndRollBack(long key, OrderValues values, WriteStatistics statistics) throws SQLException {
         connection.setAutoCommit(false);
         try {
-            insert(key, values);
+            inCurrentSchema(() -> insert(key, values));
             statistics.duplicatesRolledBack.increment();
             return true;
         } catch (SQLException e) {
@@ -235,24 +247,74 @@ final class OrderWriter implements AutoCloseable {
                 lineItems);
     }
 
-    private int insert(long key, OrderValues values) throws SQLException {
-        try (PreparedStatement insert = connection.prepareStatement(Orders.insertSql(target))) {
-            Orders.bind(insert, key, values, template);
-            return insert.executeUpdate();
+    /** Runs a write, and repeats it for the split table if the migration has just committed. */
+    private int inCurrentSchema(Write write) throws SQLException {
+        try {
+            return write.run();
+        } catch (SQLException e) {
+            if (split || !ledger.orders().hasLineItems() || !UNDEFINED_COLUMN.equals(e.getSQLState())) {
+                throw e;
+            }
+            split = true;
+            return write.run();
         }
     }
 
-    private int insertWithLineItem(long key, OrderValues values) throws SQLException {
+    private int inTransaction(Write write) throws SQLException {
         connection.setAutoCommit(false);
-        try (PreparedStatement line = connection.prepareStatement(Orders.INSERT_LINE_ITEM)) {
-            int updateCount = insert(key, values);
-            Orders.bindLineItem(line, key, 1, 1, 1);
-            line.executeUpdate();
+        try {
+            int updateCount = write.run();
             connection.commit();
             return updateCount;
         } finally {
             connection.rollback();
             connection.setAutoCommit(true);
+        }
+    }
+
+    private int insert(long key, OrderValues values) throws SQLException {
+        try (PreparedStatement insert = connection.prepareStatement(Orders.insertSql(target, split))) {
+            Orders.bind(insert, key, values, template);
+            if (split) {
+                insert.setInt(4, values.lineItems());
+            }
+            return insert.executeUpdate();
+        }
+    }
+
+    private int insertWithLineItem(long key, OrderValues values) throws SQLException {
+        int updateCount = insert(key, values);
+        try (PreparedStatement line = connection.prepareStatement(Orders.INSERT_LINE_ITEM)) {
+            Orders.bindLineItem(line, key, 1, 1, 1);
+            line.executeUpdate();
+        }
+        if (split) {
+            execute("INSERT INTO " + Orders.STATUS_TABLE + " VALUES (?, ?)", key, String.valueOf(values.status()));
+        }
+        return updateCount;
+    }
+
+    private int updateSplit(long key, OrderValues values) throws SQLException {
+        int updateCount = execute(
+                "UPDATE " + target.table()
+                        + " SET o_reference = ?, o_custkey = ?, o_totalprice = ? WHERE o_orderkey = ?",
+                values.reference(),
+                values.customer(),
+                BigDecimal.valueOf(values.priceCents(), 2),
+                key);
+        return updateCount
+                * execute(
+                        "UPDATE " + Orders.STATUS_TABLE + " SET o_orderstatus = ? WHERE o_orderkey = ?",
+                        String.valueOf(values.status()),
+                        key);
+    }
+
+    private int execute(String sql, Object... parameters) throws SQLException {
+        try (PreparedStatement statement = connection.prepareStatement(sql)) {
+            for (int i = 0; i < parameters.length; i++) {
+                statement.setObject(i + 1, parameters[i]);
+            }
+            return statement.executeUpdate();
         }
     }
 

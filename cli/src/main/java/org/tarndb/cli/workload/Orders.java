@@ -11,6 +11,7 @@ import java.nio.ByteBuffer;
 import java.sql.Connection;
 import java.sql.Date;
 import java.sql.PreparedStatement;
+import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.time.LocalDate;
@@ -38,6 +39,7 @@ public final class Orders {
     }
 
     static final String LINE_ITEMS = "tarn_demo.lineitem";
+    static final String STATUS_TABLE = "tarn_demo.order_status";
     static final String INSERT_LINE_ITEM = "INSERT INTO " + LINE_ITEMS + " VALUES (?, ?, ?, ?)";
 
     private static final int STANDARD_TEXT_POOL_BYTES = 300 << 20;
@@ -140,7 +142,7 @@ public final class Orders {
                 Statement statement = connection.createStatement()) {
             if (target.isTarn()) {
                 statement.execute("CREATE SCHEMA IF NOT EXISTS tarn_demo");
-                statement.execute("DROP TABLE IF EXISTS " + LINE_ITEMS + ", " + target.table());
+                statement.execute("DROP TABLE IF EXISTS " + STATUS_TABLE + ", " + LINE_ITEMS + ", " + target.table());
             }
             statement.execute(
                     "CREATE TABLE " + target.table() + " (" + columnsSql(target, schema != Schema.CURRENT) + ")");
@@ -153,7 +155,7 @@ public final class Orders {
             connection.setAutoCommit(false);
             insertAll(
                     connection,
-                    insertSql(target),
+                    insertSql(target, false),
                     generator,
                     (insert, order) ->
                             bind(insert, order.getOrderKey(), Objects.requireNonNull(get(order.getOrderKey())), order));
@@ -213,8 +215,20 @@ public final class Orders {
         return generator.iterator().next();
     }
 
-    static String insertSql(Target target) {
-        return "INSERT INTO " + target.table() + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
+    /** Returns whether the migration has moved the status of the orders to a table of its own. Only for Tarn. */
+    static boolean isSplit(Connection connection) throws SQLException {
+        try (Statement statement = connection.createStatement();
+                ResultSet table = statement.executeQuery("SELECT to_regclass('" + STATUS_TABLE + "')")) {
+            return table.next() && table.getString(1) != null;
+        }
+    }
+
+    /** @param split whether the fourth parameter is the number of line items instead of the status */
+    static String insertSql(Target target, boolean split) {
+        return "INSERT INTO " + target.table() + " (o_orderkey, o_reference, o_custkey, "
+                + (split ? "o_lines" : "o_orderstatus")
+                + ", o_totalprice, o_orderdate, o_orderpriority, o_clerk, o_shippriority, o_comment)"
+                + " VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?, ?)";
     }
 
     /** Sets the parameters of {@link #insertSql}, taking the other columns from {@code template}. */

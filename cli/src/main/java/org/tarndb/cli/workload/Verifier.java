@@ -55,18 +55,31 @@ public final class Verifier {
 
     private void checkRows(Ledger ledger, boolean keepRows) throws SQLException {
         Map<Long, Integer> lineItems = ledger.orders().hasLineItems() ? countLineItems() : new HashMap<>();
+        boolean split = ledger.orders().hasLineItems() && Orders.isSplit(connection);
         try (Statement statement = connection.createStatement()) {
             statement.setFetchSize(FETCH_ROWS);
+            String columns = "SELECT o_orderkey, o_reference, o_custkey, o_orderstatus, o_totalprice";
             ResultSet result = statement.executeQuery(
-                    "SELECT o_orderkey, o_reference, o_custkey, o_orderstatus, o_totalprice FROM " + target.table());
+                    split
+                            ? columns + ", o_lines FROM " + target.table() + " FULL JOIN " + Orders.STATUS_TABLE
+                                    + " USING (o_orderkey)"
+                            : columns + " FROM " + target.table());
             while (result.next()) {
                 long key = result.getLong(1);
+                if (result.getString(2) == null || result.getString(4) == null) {
+                    problems.add("order " + key + " is in only one of its two tables");
+                    continue;
+                }
                 OrderValues actual = new OrderValues(
                         result.getString(2),
                         result.getLong(3),
                         result.getString(4).charAt(0),
                         Math.round(100 * result.getDouble(5)),
                         Objects.requireNonNullElse(lineItems.remove(key), 0));
+                if (split && result.getInt(6) != actual.lineItems()) {
+                    problems.add(
+                            "order " + key + " has o_lines " + result.getInt(6) + ", expected " + actual.lineItems());
+                }
                 if (keys.get(Math.toIntExact(key))) {
                     problems.add("order " + key + " appears twice");
                 }

@@ -57,8 +57,11 @@ public final class Workload implements AutoCloseable {
         try {
             console.println("Loading %,d TPC-H orders into %s", ledger.orders().count(), target.name());
             ledger.orders().load(target);
+            // The cut-over of several tables rolls back a writer that holds one of them and waits for another.
+            boolean rollbacksExpected =
+                    faults != null || !target.isTarn() || ledger.orders().hasLineItems();
             for (int id = 0; id < options.writers; id++) {
-                writers.add(new OrderWriter(id, options, target, ledger, faults != null || !target.isTarn()));
+                writers.add(new OrderWriter(id, options, target, ledger, rollbacksExpected));
             }
         } catch (SQLException e) {
             close();
@@ -82,21 +85,45 @@ public final class Workload implements AutoCloseable {
 
     /** Measures the {@link Migration} of an outdated schema. */
     public RunResult migrate() throws SQLException, InterruptedException {
-        List<String> statements = Migration.statements(target, ledger.orders());
         console.println("Migrating%s with %s", target.online() ? " online" : "", options.describeWriters());
+        if (ledger.orders().hasLineItems()) {
+            String script = Migration.script();
+            console.println("%n%s", script);
+            return measure("migration", progress -> {
+                runScript(script, progress);
+                migrated = true;
+            });
+        }
+        List<String> statements = Migration.statements(target);
         statements.forEach(sql -> console.println("%s;", sql));
-        boolean unique = ledger.orders().hasLineItems();
         return measure("migration", progress -> {
-            setUniqueIndexState(unique ? UniqueIndexState.BUILDING : UniqueIndexState.ABSENT);
             for (String sql : statements) {
                 executeWithRetry(sql, progress);
             }
             migrated = true;
-            if (unique) {
-                builtIndexes.add(OrderIndex.UNIQUE);
-                setUniqueIndexState(UniqueIndexState.ACTIVE);
-            }
         });
+    }
+
+    /** Runs a script in one transaction, as Flyway does, and repeats it after an injected failure. */
+    private void runScript(String script, IntConsumer progress) throws SQLException {
+        String[] statements = script.strip().split(";", 0);
+        while (true) {
+            try (Connection migration = target.connect();
+                    Statement statement = migration.createStatement()) {
+                statement.execute("SET search_path = tarn_demo; SET online_ddl = require");
+                migration.setAutoCommit(false);
+                for (int i = 0; i < statements.length; i++) {
+                    statement.execute(statements[i]);
+                    progress.accept(100 * (i + 1) / (statements.length + 1));
+                }
+                migration.commit();
+                return;
+            } catch (SQLException e) {
+                if (faults == null || !Target.isRollback(e)) {
+                    throw e;
+                }
+            }
+        }
     }
 
     /** Changes an order without telling the ledger, so that the next verification must fail. */

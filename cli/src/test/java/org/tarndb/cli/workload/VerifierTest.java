@@ -106,10 +106,27 @@ class VerifierTest {
         assertEquals(
                 List.of(
                         "o_totalprice is not a decimal column",
+                        "o_orderstatus has not moved to tarn_demo.order_status",
                         "no constraint rejects o_totalprice = 0",
                         "no constraint rejects o_clerk = NULL",
                         "o_orderkey or l_orderkey is not a bigint"),
                 Migration.verify(target, orders));
+    }
+
+    @Test
+    void detectsWrongBackfillAndIncompleteSplit() throws Exception {
+        Orders orders = new Orders(0.001, Orders.Schema.OUTDATED_WITH_LINE_ITEMS);
+        orders.load(target);
+        target.execute("SET search_path = tarn_demo;" + Migration.script() + """
+                UPDATE orders SET o_lines = 0 WHERE o_orderkey = 1;
+                DELETE FROM order_status WHERE o_orderkey = 2""");
+
+        List<String> problems =
+                Verifier.verify(target, new Ledger(orders), List.of()).problems();
+        assertTrue(
+                problems.containsAll(
+                        List.of("order 1 has o_lines 0, expected 6", "order 2 is in only one of its two tables")),
+                problems::toString);
     }
 
     @Test
