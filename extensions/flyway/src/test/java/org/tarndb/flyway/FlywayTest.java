@@ -194,6 +194,42 @@ class FlywayTest {
         }
     }
 
+    /** The open writer would make any lock before the commit wait, and its rows must be backfilled too. */
+    @Test
+    void backfillsWhileWriterIsOpen() throws Exception {
+        String orders = """
+                CREATE TABLE orders (id int PRIMARY KEY, total int);
+                INSERT INTO orders SELECT i, 1 FROM generate_series(1, 3000) i;""";
+        configure(orders).load().migrate();
+        Flyway flyway = configure(orders, """
+                ALTER TABLE orders ADD cents int;
+                UPDATE orders SET cents = total * 100;
+                ALTER TABLE orders ALTER cents SET NOT NULL;
+                CREATE TABLE totals AS SELECT id, total FROM orders;
+                ALTER TABLE orders DROP total;""")
+                .dataSource(url + ";online_ddl=require", null, null)
+                .load();
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement writer = connection.createStatement()) {
+            writer.execute("BEGIN; INSERT INTO orders VALUES (0, 2)");
+            FutureTask<Integer> migration = new FutureTask<>(() -> flyway.migrate().migrationsExecuted);
+            new Thread(migration).start();
+            while (!migration.isDone()
+                    && execute("SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'") == null) {
+                Thread.yield();
+            }
+            // The history row has been written, so only the commit remains.
+            assertEquals(
+                    "1",
+                    execute("SELECT 1 FROM information_schema.tarn_locks WHERE object LIKE '%flyway_schema_history%'"
+                            + " AND mode = 'ROW EXCLUSIVE'"));
+            writer.execute("UPDATE orders SET total = 3 WHERE id = 1; COMMIT");
+            assertEquals(1, migration.get());
+        }
+        assertEquals(
+                "300400 3004", execute("SELECT sum(cents) || ' ' || sum(total) FROM orders JOIN totals USING (id)"));
+    }
+
     /** A logger that collects Flyway's warnings. */
     public static final class RecordingLog implements LogCreator {
         static final List<Object> WARNINGS = new CopyOnWriteArrayList<>();

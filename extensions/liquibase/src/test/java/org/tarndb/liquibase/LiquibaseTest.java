@@ -204,6 +204,31 @@ class LiquibaseTest {
         assertEquals(List.of("migration"), query("SELECT id FROM databasechangelog"));
     }
 
+    /** The open writer would make any lock before the commit wait, and its rows must be backfilled too. */
+    @Test
+    void backfillsWhileWriterIsOpen() throws Exception {
+        try (Connection connection = DriverManager.getConnection(url);
+                Statement writer = connection.createStatement()) {
+            writer.execute("CREATE TABLE orders (id int PRIMARY KEY, total int)");
+            writer.execute("INSERT INTO orders SELECT i, 1 FROM generate_series(1, 3000) i");
+            writer.execute("BEGIN; INSERT INTO orders VALUES (0, 2)");
+            FutureTask<Object> migration = new FutureTask<>(() -> command("update")
+                    .addArgumentValue("url", url + ";online_ddl=require")
+                    .addArgumentValue("changelogFile", "backfill.yaml")
+                    .execute());
+            new Thread(migration).start();
+            while (!migration.isDone()
+                    && query("SELECT 1 FROM information_schema.tarn_locks WHERE is_granted = 'NO'")
+                            .isEmpty()) {
+                Thread.yield();
+            }
+            writer.execute("UPDATE orders SET total = 3 WHERE id = 1; COMMIT");
+            migration.get();
+        }
+        assertEquals(List.of("300400"), query("SELECT sum(cents) FROM orders"));
+        assertEquals(List.of("backfill"), query("SELECT id FROM databasechangelog"));
+    }
+
     private Database connect() throws SQLException, DatabaseException {
         return DatabaseFactory.getInstance()
                 .findCorrectDatabaseImplementation(new JdbcConnection(DriverManager.getConnection(url)));

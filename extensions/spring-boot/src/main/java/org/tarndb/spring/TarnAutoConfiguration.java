@@ -3,8 +3,12 @@ package org.tarndb.spring;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import javax.sql.DataSource;
+import liquibase.integration.spring.SpringLiquibase;
+import org.flywaydb.core.Flyway;
+import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
@@ -39,6 +43,46 @@ public final class TarnAutoConfiguration {
     @ConditionalOnClass(name = "com.zaxxer.hikari.HikariDataSource")
     static ConnectionEviction tarnConnectionEviction() {
         return new ConnectionEviction();
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(Flyway.class)
+    @ConditionalOnProperty(MigrationDataSource.PROPERTY)
+    static class FlywayConfiguration {
+        @Bean
+        static BeanPostProcessor tarnOnlineFlyway(Environment environment) {
+            return new BeanPostProcessor() {
+                @Override
+                public Object postProcessBeforeInitialization(Object bean, String name) {
+                    if (!(bean instanceof Flyway flyway)) {
+                        return bean;
+                    }
+                    var settings = flyway.getConfiguration();
+                    return Flyway.configure(settings.getClassLoader())
+                            .configuration(settings)
+                            .dataSource(new MigrationDataSource(settings.getDataSource(), environment))
+                            .load();
+                }
+            };
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(SpringLiquibase.class)
+    @ConditionalOnProperty(MigrationDataSource.PROPERTY)
+    static class LiquibaseConfiguration {
+        @Bean
+        static BeanPostProcessor tarnOnlineLiquibase(Environment environment) {
+            return new BeanPostProcessor() {
+                @Override
+                public Object postProcessBeforeInitialization(Object bean, String name) {
+                    if (bean instanceof SpringLiquibase liquibase) {
+                        liquibase.setDataSource(new MigrationDataSource(liquibase.getDataSource(), environment));
+                    }
+                    return bean;
+                }
+            };
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

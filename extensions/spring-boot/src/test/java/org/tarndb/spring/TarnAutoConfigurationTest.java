@@ -25,6 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.quartz.Scheduler;
 import org.quartz.impl.calendar.HolidayCalendar;
@@ -40,8 +41,10 @@ import org.springframework.batch.core.step.builder.StepBuilder;
 import org.springframework.batch.infrastructure.repeat.RepeatStatus;
 import org.springframework.boot.SpringApplication;
 import org.springframework.boot.autoconfigure.AutoConfigurations;
+import org.springframework.boot.flyway.autoconfigure.FlywayAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceAutoConfiguration;
 import org.springframework.boot.jdbc.autoconfigure.DataSourceTransactionManagerAutoConfiguration;
+import org.springframework.boot.liquibase.autoconfigure.LiquibaseAutoConfiguration;
 import org.springframework.boot.session.autoconfigure.SessionAutoConfiguration;
 import org.springframework.boot.session.jdbc.autoconfigure.JdbcSessionAutoConfiguration;
 import org.springframework.boot.test.context.FilteredClassLoader;
@@ -49,6 +52,7 @@ import org.springframework.boot.test.context.runner.ApplicationContextRunner;
 import org.springframework.boot.test.context.runner.WebApplicationContextRunner;
 import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.jdbc.core.JdbcTemplate;
+import org.springframework.jdbc.datasource.SingleConnectionDataSource;
 import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
@@ -124,6 +128,38 @@ class TarnAutoConfigurationTest {
                             .size());
         }
         return url;
+    }
+
+    @ParameterizedTest
+    @CsvSource({"flyway, embedded, true", "flyway, postgresql, true", "liquibase, embedded, false"})
+    void setsOnlineDdlOnlyForMigrations(String tool, String driver, boolean autoCommit) {
+        new ApplicationContextRunner()
+                .withConfiguration(AutoConfigurations.of(
+                        TarnAutoConfiguration.class,
+                        DataSourceAutoConfiguration.class,
+                        tool.equals("flyway") ? FlywayAutoConfiguration.class : LiquibaseAutoConfiguration.class))
+                .withPropertyValues(
+                        "tarn.migrations.online-ddl=require",
+                        "tarn.driver=" + driver,
+                        "spring.datasource.hikari.maximum-pool-size=2",
+                        "spring.datasource.hikari.auto-commit=" + autoCommit,
+                        "spring.flyway.locations=classpath:online",
+                        "spring.liquibase.analytics-enabled=false",
+                        "spring.liquibase.change-log=classpath:online/V1__setting.sql")
+                .run(context -> {
+                    HikariDataSource pool = context.getBean(HikariDataSource.class);
+                    try (Connection first = pool.getConnection();
+                            Connection second = pool.getConnection()) {
+                        for (Connection connection : List.of(first, second)) {
+                            assertEquals(
+                                    "require off",
+                                    new JdbcTemplate(new SingleConnectionDataSource(connection, true))
+                                            .queryForObject(
+                                                    "SELECT value || ' ' || current_setting('online_ddl') FROM setting",
+                                                    String.class));
+                        }
+                    }
+                });
     }
 
     @Test

@@ -65,7 +65,7 @@ class SpringBoot3Test {
     }
 
     @Nested
-    @SpringBootTest
+    @SpringBootTest(properties = "tarn.migrations.online-ddl=prefer")
     class Starter {
         @Test
         void migratesDefaultDatabase(

@@ -1,0 +1,1 @@
+CREATE TABLE setting AS SELECT current_setting('online_ddl') AS value;
