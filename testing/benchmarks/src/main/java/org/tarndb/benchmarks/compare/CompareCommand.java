@@ -22,9 +22,10 @@ public final class CompareCommand extends BaseCommand {
             names = "--suite",
             split = ",",
             paramLabel = "NAME",
-            description = "Any of ${COMPLETION-CANDIDATES} (default: all but ROUTINES, SEARCH, BULK and SHORT).")
-    List<Suite> suites =
-            List.copyOf(EnumSet.complementOf(EnumSet.of(Suite.ROUTINES, Suite.SEARCH, Suite.BULK, Suite.SHORT)));
+            description =
+                    "Any of ${COMPLETION-CANDIDATES} (default: all but ROUTINES, SEARCH, BULK, MIGRATIONS and SHORT).")
+    List<Suite> suites = List.copyOf(
+            EnumSet.complementOf(EnumSet.of(Suite.ROUTINES, Suite.SEARCH, Suite.BULK, Suite.MIGRATIONS, Suite.SHORT)));
 
     @Option(
             names = "--engine",

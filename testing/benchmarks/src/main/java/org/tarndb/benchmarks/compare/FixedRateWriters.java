@@ -34,16 +34,21 @@ final class FixedRateWriters {
 
     private final Target target;
     private final int writesPerSecond;
-    private final String sql;
+    private final List<String> statements;
     private final Trial.Operation write;
     private final LongAdder writes = new LongAdder();
     private final LongAccumulator longestNanos = new LongAccumulator(Math::max, 0);
     private volatile boolean stopped;
 
     FixedRateWriters(Target target, int writesPerSecond, String sql, Trial.Operation write) {
+        this(target, writesPerSecond, List.of(sql), write);
+    }
+
+    /** @param statements the statements, which are assigned to the writers in turn */
+    FixedRateWriters(Target target, int writesPerSecond, List<String> statements, Trial.Operation write) {
         this.target = target;
         this.writesPerSecond = writesPerSecond;
-        this.sql = sql;
+        this.statements = statements;
         this.write = write;
     }
 
@@ -54,7 +59,8 @@ final class FixedRateWriters {
             stopped = false;
             List<Future<?>> writers = new ArrayList<>();
             for (int i = 0; i < COUNT; i++) {
-                writers.add(executor.submit(this::writeUntilStopped));
+                String sql = statements.get(i % statements.size());
+                writers.add(executor.submit(() -> writeUntilStopped(sql)));
             }
             Thread.sleep(warmUpMillis);
             long startNanos = System.nanoTime();
@@ -74,7 +80,7 @@ final class FixedRateWriters {
         }
     }
 
-    private boolean writeUntilStopped() throws SQLException, InterruptedException {
+    private boolean writeUntilStopped(String sql) throws SQLException, InterruptedException {
         SplittableRandom random = new SplittableRandom();
         try (Connection connection = target.connect();
                 PreparedStatement statement = connection.prepareStatement(sql)) {

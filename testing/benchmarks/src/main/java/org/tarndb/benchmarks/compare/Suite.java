@@ -33,6 +33,8 @@ enum Suite {
     SEARCH,
     /** Statements that process a whole table, each run once on synced files with default caches. */
     BULK,
+    /** Backfills and a table copy beside two writers, each run once on synced files with default caches. */
+    MIGRATIONS,
     /** Transfers without a warm-up, a counter beside a large value, and checkpoints of many tables, on unsynced files. */
     SHORT;
 
@@ -40,12 +42,12 @@ enum Suite {
         return switch (this) {
             case MEMORY, PLANNING -> Engine.Storage.MEMORY;
             case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH, SHORT -> Engine.Storage.FILE;
-            case SYNC, TPCC_SYNC, BULK -> Engine.Storage.SYNCED_FILE;
+            case SYNC, TPCC_SYNC, BULK, MIGRATIONS -> Engine.Storage.SYNCED_FILE;
         };
     }
 
     int cacheMegabytes(int rows) {
-        if (this == SEARCH || this == BULK || this == SHORT) {
+        if (this == SEARCH || this == BULK || this == MIGRATIONS || this == SHORT) {
             return 0;
         }
         return Math.max(this == PATTERNS ? 250 : 1, Math.min(2000, rows / (this == UNCACHED ? 62_500 : 4_000)));
@@ -57,7 +59,7 @@ enum Suite {
             case SYNC -> engine != Engine.H2 && engine != Engine.POSTGRESQL;
             case TPCC -> engine == Engine.H2 || TPCC_SYNC.includes(engine);
             case TPCC_SYNC, SEARCH, BULK -> engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL;
-            case ROUTINES -> engine.isTarn() || engine == Engine.POSTGRESQL;
+            case ROUTINES, MIGRATIONS -> engine.isTarn() || engine == Engine.POSTGRESQL;
             case UNCACHED, PATTERNS, SHORT -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             default -> engine != Engine.POSTGRESQL;
         };
@@ -76,6 +78,7 @@ enum Suite {
                 case ROUTINES -> workloads.routines();
                 case SEARCH -> new Search(trial, connection).run();
                 case BULK -> new LargeStatements(trial, connection).run();
+                case MIGRATIONS -> new DataMigrations(trial, connection).run();
                 case SHORT -> new ShortWrites(trial, connection).run();
                 case PATTERNS -> Patterns.run(trial);
                 case TPCH -> new Tpch(trial, connection).run();

@@ -94,6 +94,17 @@ class ComparisonTest {
     }
 
     @Test
+    @Tag("slow")
+    void measuresDataMigrations(@TempDir Path output) throws IOException {
+        StringWriter console = new StringWriter();
+        int exitCode = Commands.create(new CompareCommand())
+                .setOut(new PrintWriter(console))
+                .execute("--suite=migrations", "--engine=tarn", "--rows=3000", "--seconds=0.001", "--output=" + output);
+        assertEquals(0, exitCode, console::toString);
+        assertTrue(Files.readString(output.resolve("comparison.md")).contains("| Table copy, slowest write | ms |"));
+    }
+
+    @Test
     void summarizesPatterns() {
         Comparison comparison = new Comparison(List.of(Engine.TARN, Engine.H2, Engine.SQLITE));
         Map.of(Engine.TARN, List.of(10, 100), Engine.H2, List.of(5, 20), Engine.SQLITE, List.of(8, 10))
