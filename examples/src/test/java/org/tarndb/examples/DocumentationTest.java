@@ -55,7 +55,8 @@ class DocumentationTest {
     void snippetsMatchTheirSources() throws IOException {
         Pattern snippets = Pattern.compile("<!-- from (\\S+) -->\\s+```\\w+\\R(.*?)```", Pattern.DOTALL);
         try (Stream<Path> guides = Files.list(ROOT.resolve("docs/guide"))) {
-            for (Path page : guides.toList()) {
+            for (Path page :
+                    Stream.concat(guides, Stream.of(ROOT.resolve("README.md"))).toList()) {
                 for (Matcher snippet = snippets.matcher(Files.readString(page)); snippet.find(); ) {
                     String source =
                             Files.readString(ROOT.resolve(snippet.group(1))).replaceAll("\\s", "");
@@ -82,7 +83,7 @@ class DocumentationTest {
     @Test
     void tableOfSchemaChangesMatchesExplain() throws Exception {
         String page = "docs/guide/schema-changes.md";
-        List<MatchResult> changes = Pattern.compile("\\| `(.*)` \\| (instant|online|blocking) \\|")
+        List<MatchResult> changes = Pattern.compile("\\| `(.*)` \\| (instant|online|migration) \\|")
                 .matcher(Files.readString(ROOT.resolve(page)).split("Other statements", 2)[0])
                 .results()
                 .toList();
@@ -93,20 +94,23 @@ class DocumentationTest {
                 statement.execute(sql);
             }
             for (MatchResult change : changes) {
-                ResultSet plan = statement.executeQuery("EXPLAIN ALTER TABLE orders " + change.group(1));
-                assertTrue(plan.next() && plan.next());
-                assertEquals("  Method: " + change.group(2), plan.getString(1), change.group(1));
-                statement.execute("BEGIN; SET LOCAL online_ddl = require");
-                String state = "";
-                try {
-                    statement.execute("ALTER TABLE orders " + change.group(1));
-                } catch (SQLException e) {
-                    state = e.getSQLState();
+                String sql = "ALTER TABLE orders " + change.group(1);
+                String method = change.group(2);
+                assertEquals(method.replace("migration", "online"), methodOf(statement, sql), sql);
+                if (!method.equals("instant")) {
+                    assertEquals(method.replace("migration", "rejected"), methodOf(statement, sql + " ONLINE"), sql);
                 }
+                statement.execute("BEGIN; SET LOCAL online_ddl = require");
+                statement.execute(sql);
                 statement.execute("ROLLBACK");
-                assertEquals(change.group(2).equals("blocking") ? "0A000" : "", state, change.group(1));
             }
         }
+    }
+
+    private static String methodOf(Statement statement, String sql) throws SQLException {
+        ResultSet plan = statement.executeQuery("EXPLAIN " + sql);
+        assertTrue(plan.next() && plan.next());
+        return plan.getString(1).replace("  Method: ", "");
     }
 
     @ParameterizedTest
