@@ -83,6 +83,14 @@ class OnlineDdlTest {
         assertEquals(locks, !column(monitor, EXCLUSIVE_LOCKS).isEmpty());
     }
 
+    @Test
+    void explainDoesNotKeepSmallWriteFromRunningOnline() throws SQLException {
+        run(migration, "BEGIN; SET LOCAL online_ddl = require; DELETE FROM t WHERE id = 1");
+        explain("ALTER TABLE t ALTER a SET NOT NULL");
+        run(migration, "ALTER TABLE t ALTER a SET NOT NULL");
+        assertEquals(List.of(), column(monitor, EXCLUSIVE_LOCKS));
+    }
+
     static Stream<Arguments> statementsAndForms() {
         return """
                 ALTER TABLE t ADD n int DEFAULT 1
@@ -197,10 +205,10 @@ class OnlineDdlTest {
             strings = {
                 "LOCK TABLE t; CREATE INDEX ON t (b)",
                 "LOCK TABLE p IN SHARE MODE; CREATE INDEX ON t (b)",
-                "DELETE FROM t WHERE id = 1; ALTER TABLE t ALTER a SET NOT NULL",
+                "DELETE FROM t WHERE id = 1 RETURNING id; ALTER TABLE t ALTER a SET NOT NULL",
                 "ALTER TABLE t ADD n int; DELETE FROM t WHERE id = 1 RETURNING id; CREATE INDEX ON p (id)",
                 "ALTER TABLE p ADD n int; SELECT 1 FROM p WHERE id = 1; ALTER TABLE t VALIDATE CONSTRAINT later",
-                "UPDATE t SET a = 2 WHERE a = 1; ALTER TABLE t ALTER a SET NOT NULL",
+                "UPDATE t SET a = 2 WHERE a = 1; SAVEPOINT s; ALTER TABLE t ALTER a SET NOT NULL",
                 "SELECT 1; REINDEX TABLE t",
                 "TRUNCATE p CASCADE; REINDEX TABLE t",
                 "ALTER TABLE t ADD n int; UPDATE t SET n = (SELECT max(a) FROM t)",
