@@ -319,6 +319,9 @@ class OnlineDdlTest {
         run(migration, "SET online_ddl = require; SET lock_timeout = '1ms'; UPDATE big SET n = -1 WHERE n = 7");
         run(writer, "ROLLBACK; SET lock_timeout = '1ms'");
 
+        assertState("0A000", () -> execute("UPDATE big SET id = -id"));
+        assertState("0A000", () -> execute("UPDATE big SET id = -id WHERE id / 9999 = 0 AND n / 9999 = 0"));
+
         // The optimizer underestimates this condition.
         run(
                 migration,

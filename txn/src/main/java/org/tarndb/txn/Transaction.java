@@ -26,6 +26,7 @@ import org.tarndb.txn.backfill.DataStatement;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.commit.PendingCommit;
+import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.isolation.IsolationLevel;
@@ -342,6 +343,12 @@ public final class Transaction {
     /** Returns whether the running statement belongs to a stage, and works on private tables. */
     public boolean isInSandbox() {
         return state.isInSandbox();
+    }
+
+    /** Returns whether rows that the transaction has written to a table await a deferred foreign key check. */
+    public boolean hasDeferredReferences(TableDef table) {
+        return state.constraintModes().hasPending(table.id())
+                || ForeignKeyEnforcer.hasDeferredReferences(state.changes(), table);
     }
 
     public boolean hasStages() {

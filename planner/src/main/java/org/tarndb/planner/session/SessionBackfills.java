@@ -9,10 +9,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
@@ -83,7 +83,7 @@ final class SessionBackfills {
     private static final Pattern DDL = Pattern.compile("(?i)\\b(alter|create|drop)\\s+(table|index|unique|type)\\b");
 
     /** An execution of a data statement. */
-    private record Write(DefaultPreparedSql prepared, Parameters parameters, Executor settings) {}
+    private record Write(DefaultPreparedSql prepared, Parameters parameters, Consumer<Runnable> settings) {}
 
     private final DefaultSession session;
     private final SessionTransaction transaction;
@@ -115,22 +115,58 @@ final class SessionBackfills {
                 return result;
             }
         }
-        stageRecentWrites(context, () -> true);
+        stageRecentWrites(context, () -> obstacle(prepared, context.parameters(), context) == null);
         try (Pin pin = session.engine().database().stores().pin()) {
             session.preparer().revalidate(prepared, transaction.view(), context);
         }
-        Result staged = needsStage(prepared.planned()) ? tryStage(prepared, context) : null;
-        if (staged != null) {
-            return staged;
+        try {
+            if (needsStage(prepared.planned())) {
+                return Result.ofCount(stage(prepared.parsed().statement(), prepared, context));
+            }
+        } catch (BlockingRequiredException e) {
+            if (isRequired() && transaction.isMigration()) {
+                if (transaction.migrationRules().findBlockedScan(prepared.planned()) != null
+                        || isLarge(prepared.planned())) {
+                    throw DdlCommand.wouldBlock(e.reason());
+                }
+            } else if (isRequired() && isRepeatable()) {
+                executor.openTables(prepared, context);
+                return onManyRows(() -> requireInsert(prepared, e.reason()), ordinary);
+            }
         }
         executor.openTables(prepared, context);
         return ordinary.get();
     }
 
+    private boolean isRequired() {
+        return session.settings().onlineDdl() == OnlineDdl.REQUIRE;
+    }
+
+    /** Rejects a large statement outside a migration, unless it only inserts and so locks no existing row. */
+    private static void requireInsert(DefaultPreparedSql prepared, String reason) {
+        if (!(prepared.parsed().statement() instanceof Insert)) {
+            throw DdlCommand.wouldBlock(reason);
+        }
+    }
+
+    /** Runs a statement, and an action once the statement has written more than a small number of rows. */
+    private Result onManyRows(Runnable action, Supplier<Result> statement) {
+        long[] rows = {0};
+        transaction.migrationRules().setWriteObserver(() -> {
+            if (rows[0]++ == BackfillPlanner.SMALL_ROWS) {
+                action.run();
+            }
+        });
+        try {
+            return statement.get();
+        } finally {
+            transaction.migrationRules().setWriteObserver(null);
+        }
+    }
+
     /** Runs a statement as usual, or undoes it and returns null once it turns out to be a backfill. */
     private @Nullable Result writeFewRows(
             DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
-        Write write = new Write(prepared, context.parameters(), userAndSettings());
         Transaction current = transaction.commitsEachStatement() ? null : transaction.current();
         boolean followsWrites = hasRecentWrites(current);
         Savepoint start = current == null ? null : current.savepoint();
@@ -138,14 +174,17 @@ final class SessionBackfills {
         if (current != null && followsWrites) {
             recentProgress = current.progress();
         }
-        long[] rows = {0};
-        transaction.migrationRules().setWriteObserver(() -> {
-            if (++rows[0] == BackfillPlanner.SMALL_ROWS && canStage(write, context)) {
+        Runnable check = () -> {
+            String reason = obstacle(prepared, context.parameters(), context);
+            if (reason == null) {
                 throw new BlockingRequiredException("The statement writes many rows.");
             }
-        });
+            if (isRequired()) {
+                requireInsert(prepared, reason);
+            }
+        };
         try {
-            return writeAndRemember(prepared, context, ordinary);
+            return onManyRows(check, () -> writeAndRemember(prepared, context, ordinary));
         } catch (BlockingRequiredException e) {
             if (current != null && start != null && forgetReads != null) {
                 current.rollbackTo(start);
@@ -153,8 +192,6 @@ final class SessionBackfills {
                 recentProgress = current.progress();
             }
             return null;
-        } finally {
-            transaction.migrationRules().setWriteObserver(null);
         }
     }
 
@@ -221,13 +258,18 @@ final class SessionBackfills {
         List<Write> writes = List.copyOf(recent);
         Runnable undo = Objects.requireNonNull(undoRecent);
         endTransaction();
-        if (!startsMigration.getAsBoolean() || !writes.stream().allMatch(write -> canStage(write, context))) {
+        // As in PostgreSQL, pending checks must keep DDL from altering their table.
+        if (!startsMigration.getAsBoolean()
+                || writes.stream()
+                        .flatMap(write -> write.prepared.planned().targets().stream())
+                        .anyMatch(current::hasDeferredReferences)
+                || !writes.stream().allMatch(write -> obstacle(write.prepared, write.parameters, context) == null)) {
             return;
         }
         undo.run();
         try {
             current.startMigration(context.cancellation());
-            writes.forEach(write -> write.settings.execute(() -> executor.execute(
+            writes.forEach(write -> write.settings.accept(() -> executor.execute(
                     write.prepared,
                     write.parameters,
                     StatementExecutor.NO_TIMEOUT,
@@ -324,25 +366,6 @@ final class SessionBackfills {
                                 table.foreignKeys().stream().map(ForeignKeyDef::referencedTableId),
                                 planned.catalog().referencesTo(table.id()).stream()
                                         .map(reference -> reference.table().id()))));
-    }
-
-    /** Returns null if the statement must run in its ordinary form. Throws if that would block under {@code require}. */
-    private @Nullable Result tryStage(DefaultPreparedSql prepared, StatementContext context) {
-        try {
-            return Result.ofCount(stage(prepared.parsed().statement(), prepared, context));
-        } catch (BlockingRequiredException e) {
-            Plan source = prepared.planned().plan().operators();
-            if (session.settings().onlineDdl() == OnlineDdl.REQUIRE
-                    && (transaction.isMigration()
-                            ? transaction.migrationRules().findBlockedScan(prepared.planned()) != null
-                                    || isLarge(prepared.planned())
-                            : source != null
-                                    && source.estimatedRows() > BackfillPlanner.SMALL_ROWS
-                                    && !(prepared.parsed().statement() instanceof Insert))) {
-                throw DdlCommand.wouldBlock(e.reason());
-            }
-            return null;
-        }
     }
 
     /** Runs CREATE TABLE AS as a stage that fills a new table, or returns null. */
@@ -467,18 +490,13 @@ final class SessionBackfills {
         }
     }
 
-    private boolean canStage(Write write, StatementContext context) {
+    /** Returns why a statement's plan cannot be a stage, or null. */
+    private @Nullable String obstacle(DefaultPreparedSql prepared, Parameters parameters, StatementContext context) {
         try (Pin pin = session.engine().database().stores().pin()) {
-            plan(
-                    write.prepared.parsed().statement(),
-                    write.prepared,
-                    write.parameters,
-                    transaction.view(),
-                    context,
-                    false);
-            return true;
+            plan(prepared.parsed().statement(), prepared, parameters, transaction.view(), context, false);
+            return null;
         } catch (BlockingRequiredException e) {
-            return false;
+            return e.reason();
         }
     }
 
@@ -622,13 +640,13 @@ final class SessionBackfills {
     /** Returns the current user and settings, with which a stage repeats its work. */
     RowEvaluator.Settings captureSettings() {
         transaction.beginNested(executor.currentContext()); // The statements of a stage need an open transaction.
-        Executor settings = userAndSettings();
-        return (cancellation, action) -> settings.execute(
+        Consumer<Runnable> settings = userAndSettings();
+        return (cancellation, action) -> settings.accept(
                 () -> executor.runInternal("a backfill", cancellation, new Parameters(0), scope -> action.run()));
     }
 
     /** Returns an executor that runs an action with the current user and settings, later in this transaction. */
-    private Executor userAndSettings() {
+    private Consumer<Runnable> userAndSettings() {
         SessionSettings.Snapshot settings = session.settings().snapshot();
         long userId = session.triggers().currentUserId();
         return action ->

@@ -62,6 +62,7 @@ import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.StackDepth;
@@ -648,6 +649,9 @@ final class StatementExecutor {
                 } catch (RuntimeException | Error e) {
                     if (isImplicit) {
                         current.rollback();
+                        if (e instanceof BlockingRequiredException && transaction.commitsAfterNested()) {
+                            session.rollBackUnit(); // The blocking form starts with a new transaction.
+                        }
                     }
                     boolean conflicts = e instanceof TarnException error && error.code() == ErrorCode.SCHEMA_CHANGED;
                     if (!isImplicit || !conflicts || attempt == MAX_ATTEMPTS || transaction.commitsAfterNested()) {
