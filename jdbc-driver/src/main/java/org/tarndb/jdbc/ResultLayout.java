@@ -22,9 +22,10 @@ final class ResultLayout {
 
     private ResultLayout(TarnConnection connection, List<ResultColumn> columns) {
         this.columns = columns;
-        this.readers = columns.stream()
-                .map(column -> ColumnReader.of(column.type(), connection.valueOwner()))
-                .toArray(ColumnReader[]::new);
+        this.readers = new ColumnReader[columns.size()];
+        for (int i = 0; i < readers.length; i++) {
+            readers[i] = ColumnReader.of(columns.get(i).type(), connection.valueOwner());
+        }
     }
 
     /** Returns {@code cached} if it was created for the same column list, or else a new instance. */

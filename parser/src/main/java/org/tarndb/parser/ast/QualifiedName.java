@@ -53,7 +53,11 @@ public record QualifiedName(
     }
 
     public List<String> texts() {
-        return parts.stream().map(Identifier::text).toList();
+        String[] texts = new String[parts.size()];
+        for (int i = 0; i < texts.length; i++) {
+            texts[i] = parts.get(i).text();
+        }
+        return List.of(texts);
     }
 
     @Override

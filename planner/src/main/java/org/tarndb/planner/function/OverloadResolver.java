@@ -191,7 +191,11 @@ final class OverloadResolver {
     }
 
     private int count(IntPredicate test) {
-        return (int) IntStream.range(0, types.size()).filter(test).count();
+        int count = 0;
+        for (int i = 0; i < types.size(); i++) {
+            count += test.test(i) ? 1 : 0;
+        }
+        return count;
     }
 
     private boolean isUnknown(int argument) {

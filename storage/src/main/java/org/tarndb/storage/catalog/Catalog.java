@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -52,6 +53,16 @@ public final class Catalog implements NameSource {
     private volatile @Nullable List<SchemaObject> objects;
     /** The result of {@link #tables()}, once computed. */
     private volatile @Nullable List<TableDef> tables;
+    /** The last result of {@link #after}. */
+    private volatile @Nullable Successor successor;
+
+    /** A function that returns equivalent results for the same catalog, and has no other effect. */
+    public interface Change {
+        Catalog applyTo(Catalog catalog);
+    }
+
+    /** The reference is weak, because an old catalog would otherwise retain all later ones. */
+    private record Successor(Change change, WeakReference<Catalog> result) {}
 
     /** Creates a catalog that takes ownership of the collections. */
     Catalog(
@@ -71,6 +82,21 @@ public final class Catalog implements NameSource {
         this.lastObjectId = lastObjectId;
         this.comments = comments;
         this.access = access;
+    }
+
+    /**
+     * Returns the result of a change, and reuses it if this is the change that was last applied. A transaction applies
+     * each change to check it, to read its own schema and to commit, usually to the same catalog.
+     */
+    @SuppressWarnings("ReferenceEquality") // Equal changes may hold different versions of a type.
+    public Catalog after(Change change) {
+        Successor last = successor;
+        Catalog result = last != null && last.change == change ? last.result.get() : null;
+        if (result == null) {
+            result = change.applyTo(this);
+            successor = new Successor(change, new WeakReference<>(result));
+        }
+        return result;
     }
 
     /** Returns whether a schema is built in. Such schemas are not among {@link #schemas()}. */

@@ -103,15 +103,22 @@ public final class RowSchemas {
     }
 
     private RowLayout createLayout() {
-        RowFormat current = new RowFormat(columns.stream().map(Column::type).toList());
-        int ids = oldSchemas.stream().mapToInt(OldSchema::schemaId).max().orElse(-1) + 1;
+        List<SqlType> types = new ArrayList<>(columns.size());
+        @Nullable Object[] missingValues = new @Nullable Object[columns.size()];
+        for (Column column : columns) {
+            missingValues[types.size()] = column.missingValue();
+            types.add(column.type());
+        }
+        int ids = 0;
+        for (OldSchema schema : oldSchemas) {
+            ids = Math.max(ids, schema.schemaId() + 1);
+        }
         @Nullable OldSchemaReader[] readers = new @Nullable OldSchemaReader[ids];
-        @Nullable
-        Object[] missingValues = columns.stream().map(Column::missingValue).toArray();
+
         for (OldSchema schema : oldSchemas) {
             readers[schema.schemaId()] = reader(schema, missingValues);
         }
-        return new RowLayout(current, schemaId, readers);
+        return new RowLayout(new RowFormat(types), schemaId, readers);
     }
 
     private OldSchemaReader reader(OldSchema from, @Nullable Object[] missingValues) {

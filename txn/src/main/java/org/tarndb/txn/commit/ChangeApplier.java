@@ -205,7 +205,7 @@ public final class ChangeApplier {
     }
 
     private DatabaseVersion apply(DatabaseVersion version, CatalogChange change) {
-        Catalog catalog = change.applyTo(version.catalog());
+        Catalog catalog = version.catalog().after(change);
         DatabaseVersion changed = version.withCatalog(catalog);
         if (change instanceof CatalogChange.CreateTable create) {
             return changed.withTable(create.table().id(), emptyTable(create.table()));

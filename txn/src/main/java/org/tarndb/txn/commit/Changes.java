@@ -125,7 +125,7 @@ public record Changes(
     public Catalog applyTo(Catalog catalog) {
         Catalog changed = catalog;
         for (int i = 0; i < catalogChanges.size(); i++) {
-            changed = catalogChanges.get(i).applyTo(changed);
+            changed = changed.after(catalogChanges.get(i));
         }
         return changed;
     }

@@ -36,7 +36,7 @@ import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.storage.version.TableVersion;
 
 /** A catalog change, as held by a transaction and recorded in the journal. Tables and indexes are identified by ID. */
-public sealed interface CatalogChange {
+public sealed interface CatalogChange extends Catalog.Change {
     /** The table ID of a change that affects no table. */
     long NO_TABLE = -1;
 
@@ -45,6 +45,7 @@ public sealed interface CatalogChange {
      *
      * @throws TarnException SCHEMA_CHANGED if a concurrent change conflicts with this one
      */
+    @Override
     Catalog applyTo(Catalog catalog);
 
     /** Returns the change that removes an object. The caller is responsible for its dependents. */

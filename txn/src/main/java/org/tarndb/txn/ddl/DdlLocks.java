@@ -35,7 +35,7 @@ public final class DdlLocks {
         if (change instanceof CatalogChange.AddForeignKey add) {
             locks.put(add.key().referencedTableId(), mode);
         } else if (relation instanceof TableDef table && !table.foreignKeys().isEmpty()) {
-            TableDef after = change.applyTo(before).table(table.id());
+            TableDef after = before.after(change).table(table.id());
             for (ForeignKeyDef key : table.foreignKeys()) {
                 if (after == null || after.foreignKey(key.id()) == null) {
                     locks.put(key.referencedTableId(), mode);

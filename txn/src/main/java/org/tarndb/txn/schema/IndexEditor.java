@@ -71,7 +71,7 @@ public final class IndexEditor {
     }
 
     private TableDef tableAfter(CatalogChange change, long tableId) {
-        TableDef table = change.applyTo(statement.catalog()).table(tableId);
+        TableDef table = statement.catalog().after(change).table(tableId);
         if (table == null) {
             throw TarnException.internal("locked table is missing from the catalog");
         }

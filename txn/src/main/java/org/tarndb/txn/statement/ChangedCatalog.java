@@ -46,7 +46,7 @@ final class ChangedCatalog {
         for (int i = applied.size(); i < changes.size(); i++) {
             CatalogChange change = changes.get(i);
             Catalog before = changed;
-            changed = change.applyTo(before);
+            changed = before.after(change);
             // Indexes of a table that this transaction created stay readable: all rows are in the write set.
             if (hidesBuiltIndexes
                     && newBase.table(change.tableId()) != null
