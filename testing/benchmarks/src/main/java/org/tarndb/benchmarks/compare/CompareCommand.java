@@ -43,10 +43,7 @@ public final class CompareCommand extends BaseCommand {
     @Option(names = "--rows", paramLabel = "N", description = "Rows in the table (default: 1000000).")
     int rows = 1_000_000;
 
-    @Option(
-            names = "--seconds",
-            paramLabel = "N",
-            description = "Duration of each warm-up and measurement (default: 2).")
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement (default: 2).")
     double seconds = 2;
 
     @Option(

@@ -49,14 +49,24 @@ final class Comparison {
                 && 2 * all.stream().filter(measurement::agreesWith).count() <= answers;
     }
 
-    /** Returns the table. A peer's cell also shows how many times better Tarn is, in bold if Tarn loses. */
+    /** Returns the tables of the warm and of the cold results. */
     String table() {
-        StringBuilder table = new StringBuilder("| Workload | Unit |");
+        return (table(false) + "\n" + table(true)).strip() + "\n";
+    }
+
+    /** A peer's cell also shows how many times better Tarn is, in bold if Tarn loses. */
+    private String table(boolean cold) {
+        Map<String, Map<Engine, Measurement>> lines = new LinkedHashMap<>(workloads);
+        lines.keySet().removeIf(name -> name.startsWith(Measurement.COLD) != cold);
+        if (lines.isEmpty()) {
+            return "";
+        }
+        StringBuilder table = new StringBuilder(cold ? "| Cold workload | Unit |" : "| Warm workload | Unit |");
         engines.forEach(engine -> table.append(" " + engine.label() + " |"));
         table.append("\n|---|---|").append("--:|".repeat(engines.size()));
-        workloads.forEach((name, results) -> {
-            table.append(
-                    "\n| " + name + " | " + results.values().iterator().next().unit() + " |");
+        lines.forEach((name, results) -> {
+            table.append("\n| " + name.replace(Measurement.COLD, "") + " | "
+                    + results.values().iterator().next().unit() + " |");
             engines.forEach(engine -> table.append(" " + cell(engine, results) + " |"));
         });
         return table.append('\n').toString();
@@ -150,8 +160,8 @@ final class Comparison {
     }
 
     /**
-     * Writes a table of colored cells that say how much faster or slower Tarn is than each peer. It omits sizes and the
-     * individual TPC-H queries.
+     * Writes a table of colored cells that say how much faster or slower Tarn is than each peer. It omits sizes,
+     * cold rates and the individual TPC-H queries.
      */
     void writeChart(String title, Path file) throws IOException {
         Map<String, Map<Engine, Measurement>> lines = new LinkedHashMap<>(workloads);
@@ -159,7 +169,9 @@ final class Comparison {
             Measurement tarn = line.getValue().get(Engine.TARN);
             return tarn == null
                     || !tarn.unit().matches("ms|.*/s")
-                    || line.getKey().startsWith("TPC-H Q");
+                    || line.getKey().startsWith("TPC-H Q")
+                    || (line.getKey().startsWith(Measurement.COLD)
+                            && tarn.unit().endsWith("/s"));
         });
         List<Engine> peers =
                 engines.stream().filter(engine -> engine != Engine.TARN).toList();

@@ -49,7 +49,7 @@ final class FirstRow {
     }
 
     /** Returns this program and one driver, because DriverManager loads every driver that it finds. */
-    private static String classPathFor(String url) {
+    static String classPathFor(String url) {
         String scheme = url.split(":", -1)[1];
         URL location = FirstRow.class.getProtectionDomain().getCodeSource().getLocation();
         String own = new File(URI.create(location.toString())).getPath();
@@ -57,9 +57,9 @@ final class FirstRow {
         if (!scheme.equals("tarn")) {
             return String.join(File.pathSeparator, own, entriesNamed(scheme + ".*"));
         }
-        // Without a logging provider, SLF4J prints a warning at each start.
+
         return driver != null
-                ? String.join(File.pathSeparator, own, driver, entriesNamed("slf4j-nop.*"))
+                ? String.join(File.pathSeparator, own, driver)
                 : entriesNamed("(?!h2|hsqldb|derby|sqlite|duckdb|postgresql).*");
     }
 

@@ -42,6 +42,6 @@ record LargeStatements(Trial trial, Connection connection) {
     private void measure(String workload, Trial.Task task) throws SQLException {
         long start = System.nanoTime();
         task.run();
-        trial.report(new Measurement(workload, "ms", Trial.millisSince(start)));
+        trial.report(new Measurement(workload, "ms", Trial.millisSince(start)).asCold());
     }
 }

@@ -21,8 +21,15 @@ record Measurement(String workload, String unit, double value, boolean timedOut,
     /** Allows for SQLite's binary floating point and for the different scales of decimal division. */
     private static final double TOLERANCE = 1e-5;
 
+    /** The prefix of a workload that was measured before the JIT had compiled its code. */
+    static final String COLD = "Cold: ";
+
     Measurement(String workload, String unit, double value) {
         this(workload, unit, value, false, List.of());
+    }
+
+    Measurement asCold() {
+        return new Measurement(COLD + workload, unit, value, timedOut, answer);
     }
 
     /** Reads a result and returns its row count followed by one sum per column. Other values count as their hash. */

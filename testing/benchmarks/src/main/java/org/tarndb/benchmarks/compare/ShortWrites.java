@@ -47,10 +47,10 @@ record ShortWrites(Trial trial, Connection connection) {
                 insert.executeUpdate();
                 connection.commit();
                 if (i == FIRST_TRANSFERS) {
-                    trial.report(new Measurement("First 1,000 transfers", "ms", Trial.millisSince(start)));
+                    trial.report(new Measurement("First 1,000 transfers", "ms", Trial.millisSince(start)).asCold());
                 }
             }
-            trial.report(new Measurement("All transfers", "ms", Trial.millisSince(start)));
+            trial.report(new Measurement("All transfers", "ms", Trial.millisSince(start)).asCold());
         }
         connection.setAutoCommit(true);
     }

@@ -19,6 +19,8 @@ enum Suite {
     PLANNING,
     /** The time from starting a JVM to the first row. */
     STARTUP,
+    /** The migration and statements of an application's tests, in memory. */
+    TEST_RUN,
     /** Application query patterns on files. One million rows stands for 10,000 and 100,000 orders. */
     PATTERNS,
     /** The 22 queries of TPC-H on files. One million rows stands for scale factor 0.1. */
@@ -40,14 +42,14 @@ enum Suite {
 
     Engine.Storage storage() {
         return switch (this) {
-            case MEMORY, PLANNING -> Engine.Storage.MEMORY;
+            case MEMORY, PLANNING, TEST_RUN -> Engine.Storage.MEMORY;
             case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH, SHORT -> Engine.Storage.FILE;
             case SYNC, TPCC_SYNC, BULK, MIGRATIONS -> Engine.Storage.SYNCED_FILE;
         };
     }
 
     int cacheMegabytes(int rows) {
-        if (this == SEARCH || this == BULK || this == MIGRATIONS || this == SHORT) {
+        if (this == SEARCH || this == BULK || this == MIGRATIONS || this == SHORT || this == TEST_RUN) {
             return 0;
         }
         return Math.max(this == PATTERNS ? 250 : 1, Math.min(2000, rows / (this == UNCACHED ? 62_500 : 4_000)));
@@ -60,7 +62,8 @@ enum Suite {
             case TPCC -> engine == Engine.H2 || TPCC_SYNC.includes(engine);
             case TPCC_SYNC, SEARCH, BULK -> engine.isTarn() || engine == Engine.SQLITE || engine == Engine.POSTGRESQL;
             case ROUTINES, MIGRATIONS -> engine.isTarn() || engine == Engine.POSTGRESQL;
-            case UNCACHED, PATTERNS, SHORT -> engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
+            case UNCACHED, PATTERNS, SHORT, TEST_RUN ->
+                engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             default -> engine != Engine.POSTGRESQL;
         };
     }
@@ -75,6 +78,7 @@ enum Suite {
                 case UNCACHED -> workloads.uncachedFile();
                 case PLANNING -> workloads.newStatements();
                 case STARTUP -> workloads.startup();
+                case TEST_RUN -> TestRun.measure(trial);
                 case ROUTINES -> workloads.routines();
                 case SEARCH -> new Search(trial, connection).run();
                 case BULK -> new LargeStatements(trial, connection).run();

@@ -1,6 +1,8 @@
 package org.tarndb.benchmarks.compare;
 
 import java.io.IOException;
+import java.lang.management.CompilationMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
@@ -22,6 +24,9 @@ import org.tarndb.cli.workload.Target;
 
 /** One suite on one database. It runs in its own JVM and writes its measurements to standard output. */
 final class Trial {
+    /** The limit on the periods that follow the cold one. */
+    private static final int MAX_PERIODS = 5;
+
     /** One repetition of a workload. */
     interface Operation {
         void run(PreparedStatement statement, SplittableRandom random) throws SQLException;
@@ -103,7 +108,7 @@ final class Trial {
         System.out.println(measurement.encode());
     }
 
-    /** Repeats an operation on several connections and reports its rate, after a warm-up of the same duration. */
+    /** Repeats an operation on several connections and reports its cold and its warm rate. */
     void measureRate(String workload, int threads, int rowsPerOperation, String sql, Operation operation)
             throws SQLException, InterruptedException, ExecutionException {
         measureRate(workload, "rows/s", threads, rowsPerOperation, (connection, number) -> {
@@ -112,7 +117,7 @@ final class Trial {
         });
     }
 
-    /** Runs clients on several connections and reports their rate, after a warm-up of the same duration. */
+    /** Runs clients on several connections and reports their rate at first, and once the JIT has become quiet. */
     void measureRate(String workload, String unit, int threads, int unitsPerRun, ClientFactory factory)
             throws SQLException, InterruptedException, ExecutionException {
         ExecutorService executor = Executors.newFixedThreadPool(threads);
@@ -124,8 +129,16 @@ final class Trial {
                 connections.add(target.connect());
                 clients.add(factory.create(connections.get(i), i));
             }
-            repeat(executor, clients);
-            report(new Measurement(workload, unit, unitsPerRun * repeat(executor, clients)));
+            report(new Measurement(workload, unit, unitsPerRun * repeat(executor, clients)).asCold());
+            CompilationMXBean jit = ManagementFactory.getCompilationMXBean();
+            double rate = 0;
+            boolean compiling = true;
+            for (int i = 0; i < MAX_PERIODS && compiling; i++) {
+                long before = jit.getTotalCompilationTime();
+                rate = repeat(executor, clients);
+                compiling = jit.getTotalCompilationTime() - before > millis / 10;
+            }
+            report(new Measurement(workload, unit, unitsPerRun * rate));
         } finally {
             executor.shutdown();
             for (Connection connection : connections) {

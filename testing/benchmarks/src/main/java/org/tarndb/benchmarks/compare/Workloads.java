@@ -149,7 +149,7 @@ final class Workloads {
             }
             millis += i < STATEMENTS ? 0 : Trial.millisSince(start);
         }
-        trial.report(new Measurement(workload, "ms", millis / STATEMENTS, false, answer));
+        trial.report(new Measurement(workload, "ms", millis / STATEMENTS, false, answer).asCold());
     }
 
     /** Each workload is one statement, so that the network does not count. */
@@ -194,9 +194,10 @@ final class Workloads {
         connection.close();
         String url = trial.target.url() + (trial.engine == Engine.HSQLDB ? ";shutdown=true" : "");
         trial.report(new Measurement(
-                "JVM start to first row", "ms", FirstRow.measure(url, "SELECT code FROM item WHERE id = 7", 5)));
+                        "JVM start to first row", "ms", FirstRow.measure(url, "SELECT code FROM item WHERE id = 7", 5))
+                .asCold());
         String join = "SELECT b.code FROM item a JOIN item b ON b.id = a.category WHERE a.id = 7";
-        trial.report(new Measurement("JVM start to first join", "ms", FirstRow.measure(url, join, 5)));
+        trial.report(new Measurement("JVM start to first join", "ms", FirstRow.measure(url, join, 5)).asCold());
     }
 
     private void loadAndCheckpoint() throws SQLException {

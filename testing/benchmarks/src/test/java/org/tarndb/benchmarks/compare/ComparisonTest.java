@@ -119,6 +119,22 @@ class ComparisonTest {
     }
 
     @Test
+    void separatesColdFromWarmResults() {
+        Comparison comparison = new Comparison(List.of(Engine.TARN));
+        comparison.add(Engine.TARN, new Measurement("Insert", "rows/s", 10).asCold());
+        comparison.add(Engine.TARN, new Measurement("Insert", "rows/s", 50));
+        assertEquals("""
+        | Warm workload | Unit | Tarn |
+        |---|---|--:|
+        | Insert | rows/s | 50 |
+
+        | Cold workload | Unit | Tarn |
+        |---|---|--:|
+        | Insert | rows/s | 10 |
+        """, comparison.table());
+    }
+
+    @Test
     void reportsWrongAnswerAndLoss() {
         Comparison comparison = new Comparison(List.of(Engine.TARN, Engine.H2, Engine.SQLITE));
         comparison.add(Engine.TARN, new Measurement("Sum", "ms", 20, false, List.of(1.0, 41.0)));

@@ -1,0 +1,92 @@
+package org.tarndb.jdbc;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.tarndb.storage.testkit.ChildJvm;
+
+/**
+ * Limits the classes that the first statements of a JVM load, which determine their time. The budgets include lambdas,
+ * but not the classes of the JDK, whose number depends on its version.
+ */
+class StartupTest {
+    private static final int FIRST_ROW_CLASSES = 1_650;
+    private static final int FIRST_JOIN_CLASSES = 3_200;
+
+    static final class Program {
+        /** A class whose loading marks the first row in the log. */
+        static final class FirstRow {}
+
+        public static void main(String[] args) throws SQLException {
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:startup");
+                    Statement statement = connection.createStatement()) {
+                statement.execute("CREATE TABLE a (id int PRIMARY KEY, name varchar(20) NOT NULL)");
+                statement.execute("CREATE TABLE b (id int PRIMARY KEY, a int REFERENCES a (id), n numeric(9, 2))");
+                statement.execute("INSERT INTO a VALUES (1, 'x')");
+                statement.execute("INSERT INTO b VALUES (1, 1, 2.5)");
+                statement.executeQuery("SELECT name FROM a WHERE id = 1").next();
+                Object unused = new FirstRow();
+                statement
+                        .executeQuery("SELECT name, sum(n) FROM a JOIN b ON b.a = a.id GROUP BY name ORDER BY 1")
+                        .next();
+            }
+        }
+    }
+
+    @Test
+    void firstStatementsLoadFewClassesAndPrintNothing() throws IOException, InterruptedException {
+        String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .filter(entry -> !new File(entry).getName().matches("(slf4j-nop|h2|postgresql)-.*"))
+                .collect(Collectors.joining(File.pathSeparator));
+        // With one processor, no other thread loads classes. The verifier loads many, so it must be on.
+        Process process = ChildJvm.of(
+                        "-XX:ActiveProcessorCount=1",
+                        "-XX:+BytecodeVerificationRemote",
+                        "-Xlog:class+load:stdout:tags",
+                        "-cp",
+                        classPath,
+                        Program.class.getName())
+                .redirectErrorStream(true)
+                .start();
+        List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
+                .lines()
+                .toList();
+
+        // The JVM's own messages start with a tag, or report options from the environment.
+        assertEquals(
+                List.of(),
+                lines.stream()
+                        .filter(line -> !line.matches("(\\[|(NOTE: )?Picked up ).*"))
+                        .toList());
+        assertEquals(0, process.waitFor());
+        List<String> classes = lines.stream()
+                .filter(line -> line.matches("\\[class,load *] (org|com\\.google)\\..*"))
+                .map(line -> line.replaceFirst(".*?] (\\S+).*", "$1"))
+                .toList();
+        List<String> firstRow = classes.subList(0, classes.indexOf(Program.FirstRow.class.getName()));
+        assertEquals(
+                List.of(),
+                firstRow.stream()
+                        .filter(name -> name.startsWith("org.apache.calcite.rel."))
+                        .toList());
+        assertTrue(
+                firstRow.size() < FIRST_ROW_CLASSES && classes.size() < FIRST_JOIN_CLASSES + fallbackClasses(),
+                firstRow.size() + " classes for the first row, and " + classes.size() + " for the first join");
+    }
+
+    /** Later JDKs need the constructor of Calcite's cluster, which loads its metadata provider. */
+    private static int fallbackClasses() {
+        return Runtime.version().feature() > 25 ? 600 : 0;
+    }
+}
