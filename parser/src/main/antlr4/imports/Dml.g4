@@ -3,7 +3,7 @@ parser grammar Dml;
 
 // WITH is factored out, so that prediction does not have to scan past it.
 dataStatement
-    : with? (orderedQuery | insert | update | delete | merge)
+    : with? (orderedQuery | insert | (update | delete) onlineClause? | merge)
     ;
 
 // In these four statements, only stored SQL has a list of former column names after the alias.
@@ -58,8 +58,9 @@ update
         returning?
     ;
 
+// The alias is not greedy, so that DELETE FROM t ONLINE has none.
 delete
-    : DELETE FROM ONLY? qualifiedName (AS alias=identifier targetList? | alias=identifier)?
+    : DELETE FROM ONLY? qualifiedName (AS alias=identifier targetList? | alias=identifier)??
         (USING tableReference (COMMA tableReference)*)?
         (WHERE (CURRENT OF cursor=identifier | where=expression))?
         returning?

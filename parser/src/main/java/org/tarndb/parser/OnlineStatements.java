@@ -5,6 +5,7 @@ import java.util.regex.Pattern;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.Drop;
+import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.error.ParseException;
@@ -24,6 +25,7 @@ public final class OnlineStatements {
         try {
             Statement statement = new SqlParser().parse(sql);
             return (statement instanceof CreateIndex index && index.online())
+                    || statement instanceof OnlineDml
                     || (statement instanceof Reindex reindex && reindex.online() != null)
                     || (statement instanceof Drop
                             && DROP_CONCURRENTLY.matcher(text).find())

@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.print.SqlPrinter;
@@ -33,6 +34,7 @@ class RoundTripTest {
             Statement statement = PARSER.parse(sql);
             return statement instanceof Query
                     || statement instanceof DmlStatement
+                    || statement instanceof OnlineDml
                     || statement instanceof WithStatement;
         });
     }

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.Jobs;
+import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.notify.NotificationQueue;
@@ -307,6 +309,19 @@ public final class Transaction {
             });
             return count[0];
         });
+    }
+
+    /**
+     * Does the work of a job at its pace, and cuts over. The commit then also completes the job.
+     *
+     * @param backfill calls {@link #executeBackfill}, and returns its result
+     */
+    public void executeJob(StatementJob job, Cancellation cancellation, LongSupplier backfill) {
+        online().setStatementJob(job);
+        job.setAbortSignal(state.abortSignal());
+        job.afterScan(backfill.getAsLong());
+        cutOver(cancellation);
+        state.setChanges(state.changes().with(job.completion()));
     }
 
     /** Returns why {@link #executeBackfill} would need its locks at once, or null. Takes no lock and reads no rows. */

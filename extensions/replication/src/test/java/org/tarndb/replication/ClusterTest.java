@@ -174,6 +174,36 @@ class ClusterTest {
         interruptDataMigrations((leader, followers, disks) -> disks.forEach(TestDisk.Hang::failWrites));
     }
 
+    @Test
+    @Tag("slow")
+    void onlineUpdateTakesEffectOnceAcrossLeaderChanges() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        String second = cluster.followers().get(0);
+        cluster.run(leader, "CREATE TABLE t AS SELECT id, 0 AS n FROM generate_series(1, 5000) id");
+        cluster.run(leader, "UPDATE t SET n = n + 1 ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+        awaitBuildOnAllNodes(second, "name = 't'");
+        assertFails("25006", "follower", () -> cluster.run(second, "DELETE FROM t ONLINE"));
+        cluster.run(leader, "SELECT tarn_cluster_transfer('" + second + "')");
+        assertEquals(second, cluster.leader());
+        cluster.run(second, "INSERT INTO t VALUES (0, 0)");
+        cluster.run(second, "ALTER JOB t PAUSE");
+        cluster.run(second, "ALTER JOB t SET (max_rows_per_second = DEFAULT)");
+        cluster.stop(second);
+        String third = cluster.leader();
+        assertEquals("0", cluster.run(third, "SELECT sum(n) FROM t"));
+        cluster.run(third, "ALTER JOB t RESUME");
+        cluster.run(third, "ALTER JOB t WAIT");
+        cluster.start(second, "abc", PATIENT);
+        cluster.run(third, "SELECT tarn_cluster_transfer('" + second + "')");
+        assertEquals(second, cluster.leader());
+        for (String node : List.of("a", "b", "c")) {
+            cluster.await(
+                    () -> cluster.run(node, "SELECT count(*) FROM information_schema.tarn_jobs WHERE phase <> 'DONE'")
+                            .equals("0"));
+            cluster.assertReads("1 5001", node, "SELECT n || ' ' || count(*) FROM t GROUP BY n");
+        }
+    }
+
     /** A fault that ends a leadership while the followers' disks hang. */
     private interface Fault {
         void inject(String leader, List<String> followers, List<TestDisk.Hang> disks) throws SQLException;

@@ -27,6 +27,7 @@ import org.tarndb.parser.ast.statement.DropPublication;
 import org.tarndb.parser.ast.statement.DropTag;
 import org.tarndb.parser.ast.statement.ExpireSnapshots;
 import org.tarndb.parser.ast.statement.OnlineClause;
+import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.Reindex;
@@ -90,10 +91,12 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
             TarnParser.IntoContext into = QueryBuilder.into(context.orderedQuery());
             return into == null ? query : builders.ddl.selectInto(into, query);
         }
-        Statement body = context.getChild(context.getChildCount() - 1).accept(this);
-        return context.with() == null
-                ? body
-                : new WithStatement(builders.queries.with(context.with()), body, builders.source.position(context));
+        Statement body = context.getChild(context.with() == null ? 0 : 1).accept(this);
+        if (context.with() != null) {
+            body = new WithStatement(builders.queries.with(context.with()), body, source.position(context));
+        }
+        OnlineClause online = online(context.onlineClause());
+        return online == null ? body : new OnlineDml(body, online, source.position(context));
     }
 
     @Override

@@ -15,6 +15,8 @@ import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.statement.DmlStatement;
+import org.tarndb.parser.ast.statement.OnlineDml;
+import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.ast.type.TypeName;
@@ -154,6 +156,16 @@ final class SqlBuffer {
     }
 
     SqlBuffer statement(Statement statement) {
+        if (statement instanceof OnlineDml node) {
+            List<Option> options = node.online().options();
+            return statement(node.body())
+                    .add(node.online().nowait() ? " ONLINE NOWAIT" : " ONLINE")
+                    .clause(
+                            " WITH (",
+                            options,
+                            option -> name(option.name()).add(" = ").value(option.value()))
+                    .addIf(!options.isEmpty(), ")");
+        }
         if (statement instanceof WithStatement node) {
             return queries.with(node.with()).statement(node.body());
         }

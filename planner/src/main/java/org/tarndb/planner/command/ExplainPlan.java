@@ -13,6 +13,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.DdlCommand;
+import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Profile;
@@ -76,6 +77,8 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name)
         List<String> lines = new ArrayList<>(describe(explained, new Explainer(options.costs(), false, null)));
         if (explained instanceof DdlCommand ddl) {
             lines.addAll(ddl.explain(session, options.costs()));
+        } else if (explained instanceof OnlineDmlPlan online) {
+            lines.add(online.explainWriters(session));
         } else if (explained instanceof CreateTableAsPlan
                 || (explained instanceof DmlPlan && session.onlineDdl() != OnlineDdl.OFF)) {
             lines.add(session.explainWriters(options.statement()));

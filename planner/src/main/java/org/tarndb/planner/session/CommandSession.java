@@ -12,6 +12,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
+import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.JobProgress;
 import org.tarndb.planner.api.Parameters;
@@ -24,6 +25,8 @@ import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.session.StatementExecutor.TransactionCall;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.StatementJobDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -168,6 +171,12 @@ final class CommandSession implements SessionControl {
         TransactionCall<Boolean, Optional<Job>> start = (transaction, sql, cancellation, attempt) ->
                 Optional.ofNullable(transaction.startJob(sql, cancellation, settings, attempt));
         return write(true, ddl, start).orElse(null);
+    }
+
+    @Override
+    public Job startStatement(OnlineDml statement, TableDef table, JobSettings settings) {
+        StatementJobDef.Request request = StatementJobs.request(statement, prepared, context);
+        return database().jobs().startStatement(table, request, settings, cancellation());
     }
 
     @Override

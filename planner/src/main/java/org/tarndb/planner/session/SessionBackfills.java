@@ -22,6 +22,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
@@ -33,6 +34,7 @@ import org.tarndb.planner.api.Result;
 import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.DdlCommand;
+import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.scan.TableScan;
@@ -59,6 +61,7 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.backfill.DataStatement;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.ReadView;
@@ -436,13 +439,43 @@ final class SessionBackfills {
         return count;
     }
 
+    /** Runs the statement of a job as a stage, whatever the size of its table, and cuts over. */
+    void runJob(StatementJob job, OnlineDmlPlan plan, DefaultPreparedSql prepared, StatementContext context) {
+        if (plan.dml().table().id() != job.tableId()) {
+            throw new TarnException(ErrorCode.UNDEFINED_TABLE, "the name of the job's table now denotes another table");
+        }
+        try {
+            transaction
+                    .current()
+                    .executeJob(
+                            job, context.cancellation(), () -> stage(plan.node().body(), prepared, context));
+        } catch (BlockingRequiredException e) {
+            throw OnlineDmlPlan.cannotRun(e.reason());
+        }
+    }
+
     /** Returns the line of EXPLAIN output that says whether writers wait for a statement. */
     String explainWriters(Statement statement, DefaultPreparedSql prepared, StatementContext context) {
+        if (statement instanceof OnlineDml online) {
+            String reason = blockingReason(online, prepared, context);
+            return reason == null
+                    ? "  Writers: do not wait"
+                    : "  Writers: would wait, so the statement cannot run ONLINE. " + reason;
+        }
         String reason = prepared.planned().plan() instanceof ExplainPlan explain
                         && explain.explained() instanceof CreateTableAsPlan copy
                 ? blockingReason(copy, prepared, context)
-                : blockingReason(scope -> statement, prepared, context);
+                : blockingReason(scope -> statement, false, prepared, context);
         return reason == null ? "  Writers: do not wait" : "  Writers: wait until the transaction ends. " + reason;
+    }
+
+    /** Returns why no job can run a statement, or null. */
+    @Nullable
+    String blockingReason(OnlineDml statement, DefaultPreparedSql prepared, StatementContext context) {
+        return prepared.privileges().requirements().stream()
+                        .anyMatch(used -> used.object().name().isTemporary())
+                ? "It uses a temporary object, which the session of a job cannot access."
+                : blockingReason(scope -> statement.body(), true, prepared, context);
     }
 
     private @Nullable String blockingReason(
@@ -465,6 +498,7 @@ final class SessionBackfills {
                     prepared.followSearchPath(context.cancellation());
                     return fill;
                 },
+                false,
                 prepared,
                 context);
         return exists.get() ? null : reason;
@@ -472,13 +506,13 @@ final class SessionBackfills {
 
     /** Returns why a data statement cannot be a stage, or null. The effects of {@code statement} are undone. */
     private @Nullable String blockingReason(
-            StatementBody<Statement> statement, DefaultPreparedSql prepared, StatementContext context) {
+            StatementBody<Statement> statement, boolean alone, DefaultPreparedSql prepared, StatementContext context) {
         StatementBody<DataStatement> planner = scope ->
                 plan(statement.run(scope), prepared, context.parameters(), scope.currentView(), context, false);
         try {
             return executor.inTransaction(
                             null,
-                            false,
+                            alone,
                             prepared.sql(),
                             context.cancellation(),
                             planner,

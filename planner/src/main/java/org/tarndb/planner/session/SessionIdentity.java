@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -64,6 +65,29 @@ final class SessionIdentity {
             copy.role = assumed;
             copy.session.settings().setCurrentUser(copy.current().name());
         };
+    }
+
+    /** Returns the IDs of the authenticated user, the session user and the current user. */
+    List<Long> userIds() {
+        return List.of(authenticated.id(), sessionUser.id(), current().id());
+    }
+
+    /** Gives a new session the users that {@link #userIds} has returned for another. */
+    void assume(List<Long> ids) {
+        List<UserDef> users = ids.stream().map(this::requireUser).toList();
+        loggedIn = true;
+        authenticated = users.get(0);
+        sessionUser = users.get(1);
+        role = users.get(2).id() == sessionUser.id() ? null : users.get(2);
+        session.settings().setCurrentUser(current().name());
+    }
+
+    private UserDef requireUser(long id) {
+        UserDef user = catalog().access().user(id);
+        if (user == null) {
+            throw new TarnException(ErrorCode.INVALID_AUTHORIZATION, "the role that started the job was dropped");
+        }
+        return user;
     }
 
     boolean exists(String name) {

@@ -689,6 +689,17 @@ final class SessionSettings {
         return values;
     }
 
+    /** Returns the inheritable values that a new session may not have, whichever node it runs on. */
+    SortedMap<String, String> changedValues() {
+        SortedMap<String, String> values = new TreeMap<>();
+        inheritable().forEach((name, saved) -> {
+            if (saved.assigned || resets.containsKey(name)) {
+                values.put(name, saved.value);
+            }
+        });
+        return values;
+    }
+
     void inherit(Map<String, Saved> values) {
         restore(values);
     }

@@ -42,6 +42,7 @@ import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockWait;
@@ -111,6 +112,9 @@ final class SessionTransaction {
     private IsolationLevel openIsolation = IsolationLevel.READ_COMMITTED;
 
     private @Nullable Instant startTime;
+
+    /** The job for which the session exists, or null. */
+    private @Nullable StatementJob job;
 
     // The settings of the session, and those that override them for the next transaction
     private boolean autoCommit = true;
@@ -603,6 +607,20 @@ final class SessionTransaction {
     void onRowsRead(int rows) {
         rowsRead += rows;
         migrationRules.onRead(rows);
+        if (job != null) {
+            job.afterRead(rows);
+        }
+    }
+
+    /** Makes the transaction do the work of a job, with the specified value of {@code now()}. */
+    void setJob(StatementJob work, Instant start) {
+        job = work;
+        startTime = start;
+    }
+
+    @Nullable
+    StatementJob job() {
+        return job;
     }
 
     boolean hasChanges() {

@@ -97,6 +97,7 @@ public final class SqlEngine implements AutoCloseable {
         if (database.isReplicated()) {
             database.onStepDown(this::onStepDown);
         }
+        database.jobs().setStatementRunner(job -> StatementJobs.run(this, job));
     }
 
     RetainedMemory retainedMemory() {

@@ -30,6 +30,7 @@ import org.tarndb.planner.command.CallPlan;
 import org.tarndb.planner.command.ExplainPlan;
 import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.DdlCommand;
+import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
 import org.tarndb.planner.exec.statement.CommandPlan;
@@ -63,6 +64,7 @@ import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.statement.RowTracker;
 import org.tarndb.txn.statement.StackDepth;
@@ -593,6 +595,11 @@ final class StatementExecutor {
         CommandPlan plan;
         try (Pin pin = engine.database().stores().pin()) {
             plan = (CommandPlan) preparer.currentPlan(prepared, preparer.planningView(prepared.parsed()), context);
+        }
+        StatementJob job = transaction.job();
+        if (job != null && plan instanceof OnlineDmlPlan online && context.isOutermost()) {
+            backfills().runJob(job, online, prepared, context);
+            return Result.ofCount(0);
         }
         if (plan instanceof CreateTableAsPlan copy && mayBeStage(plan)) {
             Result staged = backfills().createTableAs(prepared, context, copy);

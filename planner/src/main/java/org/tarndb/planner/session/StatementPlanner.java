@@ -11,6 +11,7 @@ import org.tarndb.parser.ast.statement.CreateMaterializedView;
 import org.tarndb.parser.ast.statement.CreateRoutine;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.Explain;
+import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.SessionStatement;
 import org.tarndb.parser.ast.statement.ShowCatalog;
@@ -31,6 +32,7 @@ import org.tarndb.planner.command.ddl.CreateTableAsPlan;
 import org.tarndb.planner.command.ddl.CreateViewPlan;
 import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.MaterializedViews;
+import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.command.show.ShowCatalogPlan;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.LockingPlan;
@@ -98,6 +100,10 @@ record StatementPlanner(
 
     StatementPlan dml(Statement node) {
         return DmlPlanner.plan(node, queries());
+    }
+
+    StatementPlan onlineDml(OnlineDml node) {
+        return new OnlineDmlPlan(node, DmlPlanner.plan(node.body(), queries()));
     }
 
     StatementPlan copy(Copy node) {

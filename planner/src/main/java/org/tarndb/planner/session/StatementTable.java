@@ -60,6 +60,7 @@ import org.tarndb.parser.ast.statement.Insert;
 import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.Merge;
 import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.ReassignOwned;
 import org.tarndb.parser.ast.statement.Refresh;
@@ -109,6 +110,7 @@ import org.tarndb.planner.command.ddl.ExtensionHandler;
 import org.tarndb.planner.command.ddl.GrantExecutor;
 import org.tarndb.planner.command.ddl.MembershipExecutor;
 import org.tarndb.planner.command.ddl.ObjectCommands;
+import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.command.ddl.OwnerCommands;
 import org.tarndb.planner.command.ddl.ReindexPlan;
 import org.tarndb.planner.command.ddl.RoutineHandler;
@@ -173,6 +175,8 @@ final class StatementTable {
             case "Merge" -> define(Merge.class, "MERGE", CHECKED_BY_PLAN, StatementPlanner::dml);
             case "WithStatement" ->
                 define(WithStatement.class, node -> tag(node.body()), CHECKED_BY_PLAN, StatementPlanner::dml);
+            case "OnlineDml" ->
+                define(OnlineDml.class, OnlineDmlPlan::tag, CHECKED_BY_PLAN, StatementPlanner::onlineDml);
             case "Copy" -> define(Copy.class, "COPY", StatementRules::copy, StatementPlanner::copy);
             case "Explain" ->
                 define(

@@ -59,9 +59,9 @@ class DdlLocksTest {
             AlterDatabase AlterJob AlterPublication AlterUserSetting Analyze Backup CallProcedure CheckTable Checkpoint
             Close CommentOnShared Commit Copy CreateDatabase CreatePublication CreateTableAsExecute CreateTag Deallocate
             Declare Delete Discard DoBlock DropDatabase DropPublication DropTag Execute ExpireSnapshots Explain Fetch
-            Insert Listen LockTables Merge Notify Prepare PublishTables Query ReindexAll ReleaseSavepoint Rollback
-            Savepoint SetConstraints SetDatabase SetSchema SetTransaction SetVariable ShowCatalog ShowSnapshots
-            ShowVariable Shutdown StartTransaction Unlisten Update WithStatement""".split("\\s+"));
+            Insert Listen LockTables Merge Notify OnlineDml Prepare PublishTables Query ReindexAll ReleaseSavepoint
+            Rollback Savepoint SetConstraints SetDatabase SetSchema SetTransaction SetVariable ShowCatalog
+            ShowSnapshots ShowVariable Shutdown StartTransaction Unlisten Update WithStatement""".split("\\s+"));
 
     private interface Session {
         List<List<String>> run(String sql) throws SQLException;

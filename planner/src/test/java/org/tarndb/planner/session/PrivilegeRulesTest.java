@@ -105,6 +105,7 @@ class PrivilegeRulesTest {
             CREATE OR REPLACE VIEW v AS SELECT 1 AS id
             CREATE MATERIALIZED VIEW n AS SELECT 1
             REFRESH MATERIALIZED VIEW t
+            DELETE FROM t ONLINE
             CREATE TEMP TABLE n (LIKE t)
             CREATE SEQUENCE n
             CREATE TYPE n AS ENUM ()

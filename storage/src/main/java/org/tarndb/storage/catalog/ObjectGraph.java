@@ -126,8 +126,7 @@ record ObjectGraph(
                 embedders.replace(
                         id, before == null ? Map.of() : before.embedded, after == null ? Map.of() : after.embedded),
                 referencesWith(id, object),
-                altered.with(
-                        id, object instanceof TableDef table && !table.jobs().isEmpty() ? table : null),
+                altered.with(id, object instanceof TableDef table && table.hasJob() ? table : null),
                 deferring.with(
                         id,
                         object instanceof TableDef table

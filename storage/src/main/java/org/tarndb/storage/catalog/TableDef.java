@@ -61,6 +61,8 @@ public final class TableDef implements SchemaObject {
     private final List<Integer> droppedColumnNumbers;
     private final List<JobDef> jobs;
     private final long completedJobId;
+    private final @Nullable StatementJobDef statementJob;
+    private final long completedStatementId;
     private final @Nullable Materialization materialization;
     /** The result of {@link #primaryKeyIndex()}, once computed. */
     private volatile @Nullable IndexDef primaryKeyIndex;
@@ -122,6 +124,8 @@ public final class TableDef implements SchemaObject {
         this.keyCodec = primaryKey.isEmpty() ? KeyCodec.ROW_ID : primaryKeyCodec();
         this.jobs = List.copyOf(builder.jobs);
         this.completedJobId = builder.completedJobId;
+        this.statementJob = builder.statementJob;
+        this.completedStatementId = builder.completedStatementId;
         this.materialization = builder.materialization;
         List<IndexEntries> mappings = new ArrayList<>();
         boolean computedUnique = false;
@@ -160,6 +164,7 @@ public final class TableDef implements SchemaObject {
                 .lastIndexBeforeKey(lastIndexBeforeKey)
                 .keyIncluded(keyIncluded)
                 .jobs(jobs, completedJobId)
+                .statementJob(statementJob, completedStatementId)
                 .materialization(materialization)
                 .schemas(schemas);
     }
@@ -355,6 +360,21 @@ public final class TableDef implements SchemaObject {
             table = table.withoutJob(job);
         }
         return table.toBuilder().jobs(List.of(), lastJobId).build();
+    }
+
+    /** Returns the unfinished {@code UPDATE} or {@code DELETE} that runs as a job, or null. */
+    public @Nullable StatementJobDef statementJob() {
+        return statementJob;
+    }
+
+    /** Returns the ID of the last {@link #statementJob} that has taken effect, or 0. */
+    public long completedStatementId() {
+        return completedStatementId;
+    }
+
+    /** Returns whether the table has {@link #jobs} or a {@link #statementJob}. */
+    public boolean hasJob() {
+        return !jobs.isEmpty() || statementJob != null;
     }
 
     /** Returns the explicitly set options, keyed by {@link TableOption} name. */
@@ -710,7 +730,7 @@ public final class TableDef implements SchemaObject {
 
     @Override
     public long highestId() {
-        long highest = id;
+        long highest = Math.max(id, statementJob == null ? completedStatementId : statementJob.id());
         for (IndexDef index : indexes) {
             highest = Math.max(highest, index.id());
         }
@@ -963,7 +983,9 @@ public final class TableDef implements SchemaObject {
             @Stored(value = 21, nullable = true) @Nullable Materialization materialization,
             @Stored(22) List<TriggerDef> triggers,
             @Stored(23) List<Long> disabledKeyIds,
-            @Stored(24) List<Integer> keyIncluded)
+            @Stored(24) List<Integer> keyIncluded,
+            @Stored(value = 25, nullable = true) @Nullable StatementJobDef statementJob,
+            @Stored(26) long completedStatementId)
             implements Supplier<TableDef> {
         StoredTable(TableDef table) {
             this(
@@ -988,7 +1010,9 @@ public final class TableDef implements SchemaObject {
                     table.materialization,
                     table.triggers,
                     table.disabledKeyIds,
-                    table.keyIncluded);
+                    table.keyIncluded,
+                    table.statementJob,
+                    table.completedStatementId);
             for (RowSchemas.Column column : table.schemas.columns()) {
                 Object value = column.missingValue();
                 if (value != null) {
@@ -1022,6 +1046,7 @@ public final class TableDef implements SchemaObject {
                     .lastIndexBeforeKey(lastIndexBeforeKey)
                     .keyIncluded(keyIncluded)
                     .jobs(jobs, completedJobId)
+                    .statementJob(statementJob, completedStatementId)
                     .materialization(materialization)
                     .schemas(new RowSchemas(schemaId, lastColumnId, current, oldSchemas))
                     .build();
@@ -1046,6 +1071,8 @@ public final class TableDef implements SchemaObject {
         private List<Integer> droppedColumnNumbers = List.of();
         private List<JobDef> jobs = List.of();
         private long completedJobId;
+        private @Nullable StatementJobDef statementJob;
+        private long completedStatementId;
         private @Nullable Materialization materialization;
         private @Nullable RowSchemas schemas;
 
@@ -1121,6 +1148,12 @@ public final class TableDef implements SchemaObject {
         private Builder jobs(List<JobDef> changed, long completedId) {
             jobs = changed;
             completedJobId = completedId;
+            return this;
+        }
+
+        public Builder statementJob(@Nullable StatementJobDef changed, long completedId) {
+            statementJob = changed;
+            completedStatementId = completedId;
             return this;
         }
 

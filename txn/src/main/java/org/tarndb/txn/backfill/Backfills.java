@@ -50,6 +50,7 @@ public final class Backfills {
     private final Map<Long, StagedTable> tables = new HashMap<>();
     private final List<StagedTable> obsolete = new ArrayList<>();
     private boolean mustNotBlock;
+    private Runnable pacer = () -> {};
 
     public Backfills(TransactionState transaction) {
         this.transaction = transaction;
@@ -60,13 +61,18 @@ public final class Backfills {
         mustNotBlock = value;
     }
 
+    /** Sets an action that the rounds call regularly, and that may wait. */
+    public void setPacer(Runnable action) {
+        pacer = action;
+    }
+
     private List<Stage> stages() {
         return transaction.deferred().stages().stream().map(Stage.class::cast).toList();
     }
 
     /** Brings the existing stages up to the tip. */
     private Round round(RunningStatement statement) {
-        Round round = new Round(statement);
+        Round round = new Round(statement, pacer);
         try {
             stages().forEach(round::run);
         } catch (BlockingRequiredException e) {

@@ -29,6 +29,7 @@ final class Round {
     private static final int ROWS_PER_CHECK = 256;
 
     private final RunningStatement statement;
+    private final Runnable pacer;
     private final DatabaseVersion version;
     /** The results of the stages so far, by table ID. */
     private final Map<Long, TableVersion> results = new HashMap<>();
@@ -37,7 +38,8 @@ final class Round {
     private long changedRows;
 
     /** Waits until the tip is confirmed, because an error must not depend on a commit that may roll back. */
-    Round(RunningStatement statement) {
+    Round(RunningStatement statement, Runnable pacer) {
+        this.pacer = pacer;
         this.statement = statement;
         this.version = statement.tip();
         statement.awaitConfirmed(version);
@@ -86,6 +88,7 @@ final class Round {
     }
 
     void throwIfCancelled() {
+        pacer.run();
         statement.throwIfCancelled();
     }
 

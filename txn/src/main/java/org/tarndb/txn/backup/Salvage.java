@@ -275,6 +275,9 @@ public final class Salvage {
     private void removeJobs(TableDef table) {
         losses.add("the unfinished online change of " + table.describe());
         table.jobs().forEach(job -> drop(new CatalogChange.DropJob(table.id(), job.id())));
+        if (table.statementJob() != null) {
+            drop(new CatalogChange.SetStatementJob(table.id(), null));
+        }
     }
 
     private void removeIndex(TableDef table, IndexDef index, String reason) {

@@ -18,6 +18,7 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.UserDef;
@@ -525,6 +526,35 @@ public sealed interface CatalogChange extends Catalog.Change {
         @Override
         public Catalog applyTo(Catalog catalog) {
             return catalog.withTable(requireTable(catalog, tableId).withJob(job));
+        }
+    }
+
+    /** Registers the job of an UPDATE or DELETE, or changes its settings. Null removes a failed or canceled one. */
+    @Stored(46)
+    record SetStatementJob(
+            @Stored(1) long tableId,
+            @Stored(value = 2, nullable = true) @Nullable StatementJobDef job) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            TableDef table = requireTable(catalog, tableId);
+            return catalog.withTable(table.toBuilder()
+                    .statementJob(job, table.completedStatementId())
+                    .build());
+        }
+    }
+
+    /** Removes the job of an UPDATE or DELETE in the commit that changes the rows, which can thus succeed only once. */
+    @Stored(47)
+    record CompleteStatementJob(
+            @Stored(1) long tableId, @Stored(2) long jobId) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            TableDef table = requireTable(catalog, tableId);
+            StatementJobDef job = table.statementJob();
+            if (job == null || job.id() != jobId) {
+                throw new TarnException(ErrorCode.SCHEMA_CHANGED, "the job on " + table.describe() + " has ended");
+            }
+            return catalog.withTable(table.toBuilder().statementJob(null, jobId).build());
         }
     }
 

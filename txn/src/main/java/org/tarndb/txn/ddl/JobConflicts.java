@@ -21,7 +21,7 @@ public final class JobConflicts {
 
     /** Throws OBJECT_IN_USE if a table has a job. */
     public static void requireNoJob(TableDef table) {
-        if (!table.jobs().isEmpty()) {
+        if (table.hasJob()) {
             throw conflict(table);
         }
     }
@@ -29,7 +29,8 @@ public final class JobConflicts {
     /** Throws OBJECT_IN_USE if the difference between two catalogs affects a job that both contain. */
     public static void check(Catalog before, Catalog after) {
         for (TableDef table : after.tablesWithJobs()) {
-            if (before.table(table.id()) != table
+            TableDef old = before.table(table.id());
+            if ((old != table && (old == null || old.hasJob()))
                     || hasNewDependent(before, after, ObjectAddress.of(table))
                     || table.jobs().stream().anyMatch(job -> affects(before, after, job))) {
                 throw conflict(table);

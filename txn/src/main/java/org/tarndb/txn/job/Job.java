@@ -65,6 +65,7 @@ public final class Job {
 
     private volatile boolean resumed;
     private volatile boolean replaced;
+    private volatile long affectedRows;
     private volatile @Nullable TarnException error;
     private volatile @Nullable FinalMetrics finalMetrics;
 
@@ -140,6 +141,15 @@ public final class Job {
     /** Returns the object's type and name for messages, for example {@code foreign key "f"}. */
     public String describe() {
         return kind().describe(target.nameIn(table));
+    }
+
+    /** Returns the update count of an UPDATE or DELETE that this node has computed, and otherwise 0. */
+    public long affectedRows() {
+        return affectedRows;
+    }
+
+    void setAffectedRows(long rows) {
+        affectedRows = rows;
     }
 
     JobProgress progress() {
@@ -332,6 +342,7 @@ public final class Job {
         TarnException failure = error;
         if (isEnded()
                 && progress.phase() != JobPhase.DONE
+                && !isReplaced()
                 && (kind() != JobKind.REFRESH || failure == null || failure.code() != ErrorCode.OUTCOME_UNKNOWN)
                 && !existsIn(pipeline.tip())
                 && !existsIn(pipeline.confirmed())) {
@@ -406,7 +417,7 @@ public final class Job {
      */
     public void alter(UnaryOperator<JobSettings> change, Cancellation waitCancellation) {
         if (kind() == JobKind.REFRESH) {
-            apply(RefreshJob.requireSupported(change.apply(pacer.settings())));
+            apply(change.apply(pacer.settings()).requireSupportedBy(kind()));
             return;
         }
         if (completesActiveIndex() || (kind() == JobKind.FOREIGN_KEY && optionsIn(pipeline.tip()) == null)) {
@@ -424,7 +435,7 @@ public final class Job {
                                         ? "The object no longer exists."
                                         : "The job is complete.");
             }
-            JobSettings settings = change.apply(JobSettings.of(options));
+            JobSettings settings = change.apply(JobSettings.of(options)).requireSupportedBy(kind());
             changed.set(settings);
             return List.of(target.setOptions(current, settings.toOptions()));
         });
@@ -495,7 +506,7 @@ public final class Job {
                 replaced = true;
             }
         }
-        if (kind() == JobKind.ALTER_TABLE && isDoneIn(after)) {
+        if ((kind() == JobKind.ALTER_TABLE || target instanceof JobTarget.Statement) && isDoneIn(after)) {
             replaced = true;
         }
         cancelIfDropped(after);
@@ -588,7 +599,7 @@ public final class Job {
     void end(JobPhase phase, @Nullable TarnException failure) {
         error = failure;
         long nanos = Math.max(1, clock.nanoTime() - startedNanos);
-        long total = kind() == JobKind.REFRESH ? rows().total() : tableRowCount();
+        long total = kind().runsStatement() ? rows().total() : tableRowCount();
         long done = phase == JobPhase.DONE ? total : rows().done();
         finalMetrics = new FinalMetrics(
                 clock.now(), new JobProgress.Rows(done, Math.max(done, total)), Math.round(done * 1e9 / nanos));

@@ -10,7 +10,14 @@ public enum JobKind {
     /** A change that takes effect in a cut-over. */
     ALTER_TABLE,
     /** New rows for a materialized view. */
-    REFRESH;
+    REFRESH,
+    UPDATE,
+    DELETE;
+
+    /** Returns whether the job's work is one SQL statement, which a session executes. */
+    boolean runsStatement() {
+        return this == REFRESH || this == UPDATE || this == DELETE;
+    }
 
     /** Returns the type and name of a job's object for messages, for example {@code foreign key "f"}. */
     String describe(String name) {
@@ -20,6 +27,7 @@ public enum JobKind {
             case FOREIGN_KEY -> "foreign key";
             case ALTER_TABLE -> "online change";
             case REFRESH -> "materialized view";
+            case UPDATE, DELETE -> name() + " of table";
         };
         return type + " \"" + name + "\"";
     }

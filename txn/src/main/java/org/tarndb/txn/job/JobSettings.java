@@ -4,6 +4,8 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.tarndb.storage.catalog.IndexOption;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * The user-defined settings of one job. The catalog stores them as index options until the job ends.
@@ -39,6 +41,15 @@ public record JobSettings(long maxRowsPerSecond, long memoryBytes, boolean pause
             options.put(PAUSED, "TRUE");
         }
         return options;
+    }
+
+    /** Returns these settings, or throws FEATURE_NOT_SUPPORTED if a kind of job would ignore one. */
+    JobSettings requireSupportedBy(JobKind kind) {
+        if (memoryBytes != 0 && kind.runsStatement()) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "option \"memory\" is not supported for " + kind)
+                    .withHint("Set work_mem before starting the job.");
+        }
+        return this;
     }
 
     public JobSettings withMaxRowsPerSecond(long limit) {

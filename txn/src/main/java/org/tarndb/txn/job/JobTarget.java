@@ -10,6 +10,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexFill;
 import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.TableChange;
@@ -198,6 +199,55 @@ sealed interface JobTarget {
         @Override
         public List<CatalogChange> removalFrom(TableDef table) {
             return List.of();
+        }
+    }
+
+    /** The rows of a {@link StatementJob}. */
+    record Statement(StatementJobDef job) implements JobTarget {
+        @Override
+        public long id() {
+            return job.id();
+        }
+
+        @Override
+        public JobKind kind() {
+            return job.request().deletes() ? JobKind.DELETE : JobKind.UPDATE;
+        }
+
+        @Override
+        public String nameIn(TableDef table) {
+            return table.name().name();
+        }
+
+        @Override
+        public boolean existsIn(TableDef table) {
+            StatementJobDef current = table.statementJob();
+            return current != null && current.id() == id();
+        }
+
+        @Override
+        public boolean isDoneIn(TableDef table) {
+            return table.completedStatementId() >= id();
+        }
+
+        @Override
+        public List<IndexDef> indexesIn(TableDef table) {
+            return List.of();
+        }
+
+        @Override
+        public SortedMap<String, String> optionsIn(TableDef table) {
+            return Objects.requireNonNull(table.statementJob()).options();
+        }
+
+        @Override
+        public CatalogChange setOptions(TableDef table, SortedMap<String, String> options) {
+            return new CatalogChange.SetStatementJob(table.id(), job.withOptions(options));
+        }
+
+        @Override
+        public List<CatalogChange> removalFrom(TableDef table) {
+            return List.of(new CatalogChange.SetStatementJob(table.id(), null));
         }
     }
 

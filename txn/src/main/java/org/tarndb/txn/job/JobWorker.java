@@ -4,9 +4,13 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Waits;
@@ -42,6 +46,16 @@ final class JobWorker implements Runnable {
     private static final long QUORUM_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** The errors that end an attempt to run a statement but not its job. The SQL layer closes before the jobs do. */
+    private static final Set<ErrorCode> INTERRUPTIONS = Set.of(
+            ErrorCode.COMMIT_ROLLED_BACK,
+            ErrorCode.DATABASE_CLOSED,
+            ErrorCode.DEADLOCK_DETECTED,
+            ErrorCode.DEPENDENCY_ROLLED_BACK,
+            ErrorCode.MIGRATION_CONFLICT,
+            ErrorCode.OUTCOME_UNKNOWN,
+            ErrorCode.SCHEMA_CHANGED);
+
     private final JobContext context;
     private final CommitPipeline pipeline;
     private final Env env;
@@ -53,7 +67,14 @@ final class JobWorker implements Runnable {
     /** Canceled when the database closes or the job is canceled. */
     private final Cancellation stop;
 
-    JobWorker(JobContext context, Job job, Cancellation shutdown) {
+    private final Supplier<@Nullable Consumer<StatementJob>> statementRunner;
+
+    JobWorker(
+            JobContext context,
+            Job job,
+            Cancellation shutdown,
+            Supplier<@Nullable Consumer<StatementJob>> statementRunner) {
+        this.statementRunner = statementRunner;
         this.context = context;
         this.pipeline = context.pipeline();
         this.env = context.env();
@@ -97,6 +118,9 @@ final class JobWorker implements Runnable {
                 validate(keyIds.get(i));
             }
             while (job.target() instanceof JobTarget.Alteration change && !cutOver(change.job())) {
+                stop.throwIfCancelled();
+            }
+            while (job.target() instanceof JobTarget.Statement statement && !execute(statement.job())) {
                 stop.throwIfCancelled();
             }
             return true;
@@ -228,14 +252,45 @@ final class JobWorker implements Runnable {
         }
     }
 
-    /** Attempts the cut-over, or waits if another transaction or node performs it. Returns true once it is confirmed. */
-    private boolean cutOver(JobDef definition) {
+    /** Returns whether a confirmed commit has completed the job and removed its entry. Throws if it was dropped. */
+    private boolean isCompleted() {
         if (!job.existsIn(pipeline.tip())) {
             awaitDecided(JobWait.Reason.DROP, pipeline.tip().csn());
             if (job.isDoneIn(pipeline.confirmed())) {
                 return true;
             }
             requireNotDropped();
+        }
+        return false;
+    }
+
+    /** Attempts the statement, or waits on a follower. Returns true once its commit is confirmed. */
+    private boolean execute(StatementJobDef definition) {
+        if (isCompleted()) {
+            return true;
+        }
+        Consumer<StatementJob> runner = statementRunner.get();
+        if (runner == null || !pipeline.isLeader()) {
+            job.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
+            return false;
+        }
+        try {
+            runner.accept(new StatementJob(job, definition));
+            return true;
+        } catch (TarnException e) {
+            if (!INTERRUPTIONS.contains(e.code()) || pipeline.writeError() != null) {
+                throw e;
+            }
+            progress.recordRestart();
+            job.retryAfter(e, POLL_NANOS);
+            return false;
+        }
+    }
+
+    /** Attempts the cut-over, or waits if another transaction or node performs it. Returns true once it is confirmed. */
+    private boolean cutOver(JobDef definition) {
+        if (isCompleted()) {
+            return true;
         }
         if (!pipeline.isLeader()) {
             buildIndexes(); // Installing another node's checkpoint can move a cursor back.

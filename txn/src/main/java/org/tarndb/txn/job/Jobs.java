@@ -21,6 +21,7 @@ import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
@@ -53,6 +54,7 @@ public final class Jobs implements AutoCloseable {
     private final LongSupplier objectIds;
     private final RunningJobs running;
     private final Cancellation shutdown = new Cancellation();
+    private volatile @Nullable Consumer<StatementJob> statementRunner;
 
     /** Running and recently finished jobs by ID, in start order. */
     @GuardedBy("lock")
@@ -161,6 +163,7 @@ public final class Jobs implements AutoCloseable {
     private static List<JobTarget> unfinished(TableDef table) {
         List<JobTarget> targets = new ArrayList<>();
         table.jobs().forEach(change -> targets.add(new JobTarget.Alteration(change)));
+        Stream.ofNullable(table.statementJob()).map(JobTarget.Statement::new).forEach(targets::add);
         for (ForeignKeyDef key : table.foreignKeys()) {
             if (!key.isActive()
                     && targets.stream()
@@ -248,6 +251,25 @@ public final class Jobs implements AutoCloseable {
      */
     public Job startAlteration(TableDef table, JobDef job, List<CatalogChange> foreignKeys, Cancellation cancellation) {
         return start(new Registration.OfAlteration(table, job, foreignKeys), cancellation);
+    }
+
+    /**
+     * Registers and starts an UPDATE or DELETE.
+     *
+     * @throws TarnException OBJECT_IN_USE if the table has a job, or an error of {@link #start(TableDef, IndexSpec,
+     *     Cancellation)}
+     */
+    public Job startStatement(
+            TableDef table, StatementJobDef.Request request, JobSettings settings, Cancellation cancellation) {
+        Registration registration = Registration.ofStatement(
+                table, new StatementJobDef(objectIds.getAsLong(), request, settings.toOptions()));
+        settings.requireSupportedBy(registration.target().kind());
+        return start(registration, cancellation);
+    }
+
+    /** Sets the SQL layer that executes and commits the statements of jobs. They wait until there is one. */
+    public void setStatementRunner(Consumer<StatementJob> runner) {
+        statementRunner = runner;
     }
 
     /**
@@ -443,7 +465,7 @@ public final class Jobs implements AutoCloseable {
     }
 
     private JobWorker worker(Job job) {
-        return new JobWorker(context, job, shutdown);
+        return new JobWorker(context, job, shutdown, () -> statementRunner);
     }
 
     @GuardedBy("lock")
@@ -467,7 +489,7 @@ public final class Jobs implements AutoCloseable {
                 if (!job.isEnded() && job.name().equals(name) && job.mayExistIn(pipeline.confirmed())) {
                     if (job.kind() != JobKind.FOREIGN_KEY
                             && job.kind() != JobKind.ALTER_TABLE
-                            && job.kind() != JobKind.REFRESH) {
+                            && !job.kind().runsStatement()) {
                         return job;
                     }
                     // Prefer the newest job, because a refresh is still listed just after it has released its lock.

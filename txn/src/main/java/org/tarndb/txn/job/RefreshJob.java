@@ -43,17 +43,9 @@ public final class RefreshJob {
     RefreshJob(Jobs jobs, Waits waits, JobSettings settings, Cancellation cancellation, Consumer<JobStatus> listener) {
         this.jobs = jobs;
         this.waits = waits;
-        this.settings = requireSupported(settings);
+        this.settings = settings.requireSupportedBy(JobKind.REFRESH);
         this.cancellation = cancellation;
         this.listener = listener;
-    }
-
-    static JobSettings requireSupported(JobSettings settings) {
-        if (settings.memoryBytes() != 0) {
-            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "option \"memory\" is not supported for a refresh")
-                    .withHint("Set work_mem before starting the refresh.");
-        }
-        return settings;
     }
 
     /** Returns the signal that is set when the job or its statement is canceled, or the database closes. */

@@ -12,6 +12,7 @@ import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -279,6 +280,31 @@ abstract class Registration {
         SortedMap<String, String> options() {
             return options;
         }
+    }
+
+    /** Returns the registration for an UPDATE or DELETE. {@link JobConflicts} rejects it if the table has a job. */
+    static Registration ofStatement(TableDef plannedTable, StatementJobDef job) {
+        return new Registration(plannedTable) {
+            @Override
+            List<LockKey> nameLocks() {
+                return List.of();
+            }
+
+            @Override
+            List<CatalogChange> changes(Catalog catalog, TableDef table) {
+                return List.of(new CatalogChange.SetStatementJob(table.id(), job));
+            }
+
+            @Override
+            JobTarget target() {
+                return new JobTarget.Statement(job);
+            }
+
+            @Override
+            SortedMap<String, String> options() {
+                return job.options();
+            }
+        };
     }
 
     /** The registration of a change that a transaction has planned under its locks. */

@@ -34,6 +34,7 @@ import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.Jobs;
+import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.DeferredDdl;
 import org.tarndb.txn.statement.RunningStatement;
@@ -46,6 +47,9 @@ public final class OnlineChanges {
     private final Backfills backfills;
     private final List<Job> provisional = new ArrayList<>();
 
+    /** The job whose work the transaction does, or null. */
+    private @Nullable StatementJob statementJob;
+
     public OnlineChanges(TransactionState transaction, Jobs jobs) {
         this.transaction = transaction;
         this.jobs = jobs;
@@ -54,6 +58,11 @@ public final class OnlineChanges {
 
     public Backfills backfills() {
         return backfills;
+    }
+
+    public void setStatementJob(StatementJob job) {
+        statementJob = job;
+        backfills.setPacer(job::poll);
     }
 
     /** Runs DDL without locks or passes over rows, undoes it, and returns what it would do. */
@@ -173,8 +182,7 @@ public final class OnlineChanges {
     /** Takes the deferred locks, and makes the transaction read the stores of its jobs and stages. */
     public void cutOver(RunningStatement statement) {
         DeferredDdl deferred = transaction.deferred();
-        backfills.catchUp(statement);
-        statement.lockTables(deferred.locks());
+        catchUpAndLock(statement, () -> statement.lockTables(deferred.locks()));
         Runnable adoptStages = backfills.finish(statement);
         checkConstantKeys(statement);
         for (long id : deferred.locks().keySet()) {
@@ -189,6 +197,16 @@ public final class OnlineChanges {
         transaction.advanceReadVersion(statement.tip());
         transaction.setDeferred(DeferredDdl.NONE);
         adoptStages.run();
+    }
+
+    private void catchUpAndLock(RunningStatement statement, Runnable lock) {
+        StatementJob job = statementJob;
+        do {
+            backfills.catchUp(statement);
+        } while (job != null && !job.lock(lock, statement::releaseLocks));
+        if (job == null) {
+            lock.run();
+        }
     }
 
     /** Completes a deferred {@link SchemaEditor#continueSequence}. */

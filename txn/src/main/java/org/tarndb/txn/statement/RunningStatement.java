@@ -539,6 +539,11 @@ public final class RunningStatement {
         modes.keySet().forEach(transaction::addExclusiveTable);
     }
 
+    /** Releases the locks that the statement has taken. It must not have relied on them. */
+    public void releaseLocks() {
+        transaction.releaseStatementLocks();
+    }
+
     /** Throws OBJECT_IN_USE if an enclosing statement is writing to a table or has checks pending for it (rule N6). */
     public void requireNotWrittenByOuter(long tableId) {
         if (!allowsOuterUse && isWrittenByOuter(tableId)) {

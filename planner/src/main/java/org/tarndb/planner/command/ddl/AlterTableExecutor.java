@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Cast;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Literal;
 import org.tarndb.parser.ast.statement.AlterTable;
@@ -51,6 +53,7 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StoredSql;
@@ -650,7 +653,7 @@ final class AlterTableExecutor {
             Expression generated = using;
             ddl.schema().runAsOwner(table, () -> convert(column, generated, ddl.forStoredSql()));
         } else {
-            convert(column, using, ddl);
+            convert(column, isPlainCast(using, before, column) ? null : using, ddl);
         }
         change(ddl.current(table)
                 .columns()
@@ -659,6 +662,22 @@ final class AlterTableExecutor {
                 .withDimensions(column.dimensions())
                 .withTuning(
                         PgTuning.only(column.tuning(), ColumnTuning.Kind.STATISTICS, ColumnTuning.Kind.PARAMETERS)));
+    }
+
+    /** Returns whether USING only casts the column to its new type, with the same result as the default conversion. */
+    private boolean isPlainCast(@Nullable Expression using, ColumnDef before, ColumnDef after) {
+        Expression operand = using;
+        if (using instanceof Cast cast) {
+            ColumnDef target = columns.withType(before, cast.type());
+            if (!target.type().equals(after.type()) || !Objects.equals(target.domain(), after.domain())) {
+                return false;
+            }
+            operand = cast.operand();
+        }
+        // Other casts can differ from an assignment, as by truncating a string.
+        return operand instanceof ColumnReference reference
+                && reference.name().last().text().equals(before.name())
+                && RowConversion.preservesValues(before.type(), after.type());
     }
 
     /** Returns whether a column's expression is a literal that the new type would read differently. */

@@ -25,6 +25,7 @@ import org.tarndb.parser.ast.statement.CreateRoutine;
 import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.parser.ast.statement.ObjectType;
+import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.RoutineOption;
 import org.tarndb.parser.ast.statement.RoutineParameter;
 import org.tarndb.parser.ast.statement.ShowVariable;
@@ -382,6 +383,9 @@ public record CreateRoutinePlan(
         List<StoredSql> statements = new ArrayList<>();
         List<ResultColumn> columns = List.of();
         for (Statement statement : body.statements()) {
+            if (statement instanceof OnlineDml) {
+                throw StatementErrors.unsupported("ONLINE in the body of a routine", statement);
+            }
             QueryPlanner planner = planner(ddl, routine);
             BindContext context = planner.context().withCompleteTree();
             Supplier<@Nullable List<ResultColumn>> analysis =

@@ -5,9 +5,11 @@ import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
+import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -53,6 +55,9 @@ public interface SessionControl {
     /** Runs DDL in its own transaction, through {@link Transaction#startJob}. No transaction may be open. */
     @Nullable
     Job startJob(JobSettings settings, Consumer<StatementScope> ddl);
+
+    /** Starts the job of the running statement. Throws FEATURE_NOT_SUPPORTED if the statement cannot be a stage. */
+    Job startStatement(OnlineDml statement, TableDef table, JobSettings settings);
 
     /** Executes the statement again on a job's thread, in a new session with this one's user and settings. */
     Job launch(String name, RefreshJob job);

@@ -1,0 +1,89 @@
+package org.tarndb.planner.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.OnlineDml;
+import org.tarndb.parser.ast.statement.TransactionModes.IsolationLevel;
+import org.tarndb.planner.analyzer.ParameterTypes;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.command.ddl.OnlineDmlPlan;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.prepare.ParsedStatement;
+import org.tarndb.storage.catalog.StatementJobDef.Argument;
+import org.tarndb.storage.catalog.StatementJobDef.Request;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.DateTimes;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.access.ExternalAccess;
+import org.tarndb.txn.job.StatementJob;
+
+/** The transfer of an {@code UPDATE ... ONLINE} or {@code DELETE ... ONLINE} from its session to that of its job. */
+final class StatementJobs {
+    private StatementJobs() {}
+
+    /** Checks that a job can run the statement, and returns what the job must store. */
+    static Request request(OnlineDml statement, DefaultPreparedSql prepared, StatementContext context) {
+        DefaultSession session = prepared.session();
+        if (session.executor().isNested()) {
+            throw new TarnException(
+                    ErrorCode.ACTIVE_TRANSACTION,
+                    OnlineDmlPlan.tag(statement) + " ... ONLINE cannot be executed from a function");
+        }
+        String reason = session.executor().backfills().blockingReason(statement, prepared, context);
+        if (reason != null) {
+            throw OnlineDmlPlan.cannotRun(reason);
+        }
+        Parameters values = context.parameters();
+        List<Argument> arguments = new ArrayList<>();
+        for (SqlType type : prepared.parameterTypes()) {
+            SqlType bound = Objects.requireNonNull(values.type(arguments.size()));
+            Object value = values.value(arguments.size());
+            arguments.add(Argument.of(
+                    type,
+                    value == null || bound.equals(type)
+                            ? value
+                            : Casts.cast(value, bound, type, session.zone(), session.style())));
+        }
+        return new Request(
+                prepared.sql(),
+                OnlineDmlPlan.deletes(statement),
+                arguments,
+                session.identity().userIds(),
+                session.settings().changedValues(),
+                DateTimes.toMicros(context.statementTime()));
+    }
+
+    /** Executes and commits a job's statement in a new session. */
+    static void run(SqlEngine engine, StatementJob job) {
+        Request request = job.request();
+        try (DefaultSession session = engine.openSession(ExternalAccess.NONE, List.of(), () -> {})) {
+            request.settings().forEach((name, value) -> session.applyTrustedDefault(name, value, "session"));
+            session.set("online_ddl", "require");
+            // Like other jobs, it outlasts the timeouts of its statement.
+            session.set("statement_timeout", "0");
+            session.set("lock_timeout", "0");
+            session.identity().assume(request.userIds());
+            session.transaction().begin(IsolationLevel.READ_COMMITTED, false);
+            session.transaction().setJob(job, DateTimes.toInstant(request.nowMicros()));
+
+            Parameters values = new Parameters(request.arguments().size());
+            List<@Nullable SqlType> types = new ArrayList<>();
+            for (Argument argument : request.arguments()) {
+                values.set(types.size(), argument.type(), argument.value());
+                types.add(argument.type());
+            }
+            Cancellation stop = session.newCancellation();
+            try (Cancellation.Registration link = stop.follow(job.cancellation())) {
+                ParsedStatement parsed = engine.withParameterTypes(
+                        engine.parse(request.sql(), session.searchPath(), stop), ParameterTypes.declarations(types));
+                session.execute(session.preparer().prepare(parsed, stop), values, StatementExecutor.NO_TIMEOUT, stop);
+                session.commit(stop);
+            }
+        }
+    }
+}
