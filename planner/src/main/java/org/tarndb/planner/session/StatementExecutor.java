@@ -234,7 +234,7 @@ final class StatementExecutor {
                     StatementBody<Result> body = writeBody(prepared, context, mode, limit);
                     outcome = mayBeStage(plan)
                             ? backfills().write(prepared, context, () -> write(prepared, context, body))
-                            : write(prepared, context, body);
+                            : inTransaction(prepared, false, prepared.sql(), cancellation, body, Transaction::execute);
                 }
                 if (prepared.planned().plan() instanceof ExportPlan export) {
                     try (Rows rows = Objects.requireNonNull(outcome.rows())) {
