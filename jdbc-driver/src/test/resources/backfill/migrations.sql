@@ -398,3 +398,10 @@ ALTER TABLE users ADD x int
 CREATE TABLE tree (id int PRIMARY KEY, parent int REFERENCES tree DEFERRABLE INITIALLY DEFERRED)
 INSERT INTO tree VALUES (-1, -2)
 INSERT INTO tree SELECT id, NULL FROM users
+
+-- comparisons that a null satisfies for only some rows
+-- blocks: a null has no link
+-- before: UPDATE tags SET owner = NULL WHERE id % 2 = 0
+CREATE TABLE picked (kind int, id int)
+INSERT INTO picked SELECT 1, id FROM tags WHERE (owner, nullif(id, 0)) NOT IN (SELECT id, id FROM orders)
+INSERT INTO picked SELECT 2, t.id FROM tags t LEFT JOIN orders o ON (t.owner = o.id) IS NOT FALSE WHERE t.id < 25

@@ -100,9 +100,14 @@ final class StagedTable {
     /** Returns false if there are too many keys. */
     private boolean trackKeys(Round round, TableVersion result) {
         TableVersion current = first == null ? TableVersion.empty() : first.inputs.readUnstaged(round, table.id());
-        boolean fits = synced == null
+        TableVersion before = synced;
+        synced = null; // If this fails, the keys belong to no version.
+        if (before == null) {
+            keys.clear();
+        }
+        boolean fits = before == null
                 ? track(round, current, result, current, result)
-                : track(round, synced, result, current, result) && track(round, base, current, current, result);
+                : track(round, before, result, current, result) && track(round, base, current, current, result);
         base = current;
         return fits;
     }

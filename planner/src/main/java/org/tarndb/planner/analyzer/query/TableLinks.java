@@ -284,11 +284,13 @@ public final class TableLinks {
         isPlain = false;
         List<Column> both = Stream.concat(left.stream(), right.stream()).toList();
         both.stream().filter(Column::isVolatile).forEach(this::consume);
-        for (Expr condition : rel instanceof Join join ? Rels.conjuncts(join.getCondition()) : List.<Expr>of()) {
+        List<Expr> conditions = rel instanceof Join join ? Rels.conjuncts(join.getCondition()) : List.of();
+        boolean needsAnyRow = isRightPlain && !type.projectsRight() && conditions.size() == 1;
+        for (Expr condition : conditions) {
             if (type == JoinRelType.FULL || type == JoinRelType.RIGHT) {
                 consume(column(condition, both));
             } else {
-                restrict(condition, both, type == JoinRelType.INNER ? 0 : left.size(), isRightPlain);
+                restrict(condition, both, type == JoinRelType.INNER ? 0 : left.size(), needsAnyRow);
             }
         }
         return IntStream.range(0, Rels.width(rel))
@@ -302,9 +304,9 @@ public final class TableLinks {
      * Records the filter or the links of a condition.
      *
      * @param first the first of the columns whose rows the condition removes
-     * @param hasPlainRows whether those columns come from one table, without joins or groups
+     * @param needsAnyRow whether the result depends only on the existence of a matching row in one table
      */
-    private void restrict(Expr condition, List<Column> row, int first, boolean hasPlainRows) {
+    private void restrict(Expr condition, List<Column> row, int first, boolean needsAnyRow) {
         Column value = column(condition, row);
         consume(value);
         if (value.terms.size() == 1 && !value.isOuter && isRestricted(condition, first)) {
@@ -328,7 +330,7 @@ public final class TableLinks {
                 }
                 if (!acceptsNull || !isNullable(from)) {
                     link(from, to, nulls);
-                } else if (hasPlainRows && to.terms.stream().allMatch(term -> term.reference.filters.isEmpty())) {
+                } else if (needsAnyRow && to.terms.stream().allMatch(term -> term.reference.filters.isEmpty())) {
                     link(from, to, Nulls.MATCH_ALL);
                 }
             }
