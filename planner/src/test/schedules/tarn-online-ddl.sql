@@ -577,3 +577,39 @@ m: BEGIN; DROP TABLE IF EXISTS missing; SELECT pg_relation_size('t')
 --> m: [[0]]
 w: INSERT INTO t VALUES (1)
 --> w: 1
+
+-- A small write that the first DDL repeats as a stage keeps its generated key.
+m: CREATE TABLE t (id serial PRIMARY KEY, a int); SET online_ddl = require
+m: BEGIN; INSERT INTO t (a) VALUES (1), (2); ALTER TABLE t ALTER a SET NOT NULL
+w: INSERT INTO t (a) VALUES (3)
+--> w: 1
+m: COMMIT; TABLE t
+--> m: [[1, 1], [2, 2], [3, 3]]
+
+-- currval does not return the key of a row that a repair has replaced.
+m: CREATE TABLE s (id int PRIMARY KEY, a int); CREATE TABLE t (id serial, a int); INSERT INTO s VALUES (1, 1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; ALTER TABLE s ADD b int; INSERT INTO t (a) SELECT a FROM s WHERE id = 1
+--> m: 1
+w: UPDATE s SET a = 2
+--> w: 1
+m: SELECT currval('t_id_seq')
+--> m: error 40001
+
+-- A stage without rows may still draw from a sequence before a later setval.
+m: CREATE TABLE t (id int, n bigint); CREATE SEQUENCE s; SET online_ddl = require
+m: BEGIN; ALTER TABLE t ADD b int; UPDATE t SET n = nextval('s')
+w: INSERT INTO t VALUES (9)
+--> w: 1
+m: SELECT setval('s', 1000); COMMIT; SELECT n FROM t
+--> m: [[1]]
+
+-- A cascade reaches an orphan whose parent a writer has added.
+m: CREATE TABLE p (id int PRIMARY KEY); CREATE TABLE c (p int); INSERT INTO c VALUES (7)
+--> m: 1
+m: ALTER TABLE c ADD FOREIGN KEY (p) REFERENCES p ON DELETE CASCADE NOT VALID; SET online_ddl = prefer
+m: BEGIN; ALTER TABLE p ADD b int; DELETE FROM p
+w: INSERT INTO p VALUES (7)
+--> w: 1
+m: COMMIT; TABLE c
+--> m: []

@@ -1,9 +1,12 @@
 package org.tarndb.planner.session;
 
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +58,18 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     private final DefaultSession session;
     /** The latest values by sequence ID. */
+    private static final int MAX_DRAWS = 4_096;
+
+    /** A value that {@code nextval} has returned. */
+    record Draw(long counterId, long value) {}
+
+    /** The list to which the running statement's values are added, or null. */
+    private @Nullable List<Draw> draws;
+    /** The values of an undone statement, which its repetition draws first. */
+    private final Deque<Draw> reusable = new ArrayDeque<>(0);
+    /** The results of {@code currval} whose rows a repair may have replaced, by sequence ID. */
+    private final Map<Long, Long> outdatedValues = new HashMap<>();
+
     private final Map<Long, Long> currentValues = new HashMap<>();
 
     private long lastSequenceId;
@@ -92,6 +107,40 @@ final class DefaultSessionCatalog implements SessionCatalog {
         } finally {
             currentValues.putAll(kept);
             lastSequenceId = sequenceId;
+        }
+    }
+
+    /** Repairs some rows of an earlier statement. Its own {@code currval} is unknown if the repair draws values. */
+    void repair(Map<Long, Long> drawn, Runnable statement) {
+        Map<Long, Long> before = currentValues();
+        repeat(Map.of(), statement).forEach((id, value) -> {
+            if (!value.equals(before.get(id)) && drawn.containsKey(id)) {
+                outdatedValues.put(id, drawn.get(id));
+            }
+        });
+    }
+
+    /** Runs a statement, and adds the first values that it draws to a list. */
+    <T> T recordingDraws(List<Draw> target, Supplier<T> statement) {
+        List<Draw> outer = draws;
+        draws = target;
+        try {
+            return statement.get();
+        } finally {
+            draws = outer;
+            if (outer != null) {
+                outer.addAll(target);
+            }
+        }
+    }
+
+    /** Runs an undone statement again with the values that it has drawn, so that undoing it leaves no gaps. */
+    <T> T reusingDraws(List<Draw> undone, Supplier<T> statement) {
+        reusable.addAll(undone);
+        try {
+            return statement.get();
+        } finally {
+            reusable.clear();
         }
     }
 
@@ -239,7 +288,13 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     private long advance(SequenceDef sequence, Cancellation cancellation) {
-        long value = counters().next(session.transaction().open(sequence, true, cancellation), cancellation);
+        SequenceDef opened = session.transaction().open(sequence, true, cancellation);
+        long value = !reusable.isEmpty() && reusable.element().counterId == opened.counterId()
+                ? reusable.remove().value
+                : counters().next(opened, cancellation);
+        if (draws != null && draws.size() < MAX_DRAWS) {
+            draws.add(new Draw(opened.counterId(), value));
+        }
         currentValues.put(sequence.id(), value);
         lastSequenceId = sequence.id();
         return value;
@@ -262,6 +317,12 @@ final class DefaultSessionCatalog implements SessionCatalog {
                     ErrorCode.OBJECT_NOT_IN_STATE,
                     (name == null ? "lastval" : "currval of sequence \"" + name + "\"")
                             + " is not yet defined in this session");
+        }
+        if (sequence != null && value.equals(outdatedValues.get(sequence.id()))) {
+            throw new TarnException(
+                            ErrorCode.SERIALIZATION_FAILURE, "could not serialize access due to concurrent update")
+                    .withDetail("A backfill has drawn further values from " + sequence.describe() + ".")
+                    .withHint("Retry the transaction, and use RETURNING instead of currval.");
         }
         return value;
     }

@@ -45,6 +45,7 @@ import org.tarndb.planner.prepare.BackfillPlanner;
 import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
+import org.tarndb.planner.session.DefaultSessionCatalog.Draw;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.RoutineDef;
@@ -86,13 +87,14 @@ final class SessionBackfills {
     private static final Pattern DDL = Pattern.compile("(?i)\\b(alter|create|drop)\\s+(table|index|unique|type)\\b");
 
     /** An execution of a data statement. */
-    private record Write(DefaultPreparedSql prepared, Parameters parameters, Consumer<Runnable> settings) {}
+    private record Write(
+            DefaultPreparedSql prepared, Parameters parameters, Consumer<Runnable> settings, List<Draw> draws) {}
 
     private final DefaultSession session;
     private final SessionTransaction transaction;
     private final StatementExecutor executor;
 
-    /** The small writes with which the transaction has most recently been busy. DDL runs them again as stages. */
+    /** The latest consecutive small writes of the transaction. DDL runs them again as stages. */
     private final List<Write> recent = new ArrayList<>();
 
     private @Nullable Transaction recentOwner;
@@ -110,15 +112,23 @@ final class SessionBackfills {
     Result write(DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
         Plan source = prepared.planned().plan().operators();
         boolean isLarge = !transaction.isMigration() && isLarge(prepared.planned());
+        List<Draw> draws = new ArrayList<>(0);
+        DefaultSessionCatalog sequences = session.services().catalog();
         if (!transaction.isMigration() && !(isLarge && source != null && source.estimatedRows() > FEW_ROWS)) {
             Result result = isLarge && isRepeatable()
-                    ? writeFewRows(prepared, context, ordinary)
+                    ? writeFewRows(prepared, context, () -> sequences.recordingDraws(draws, ordinary))
                     : writeAndRemember(prepared, context, ordinary);
             if (result != null) {
                 return result;
             }
         }
         stageRecentWrites(context, () -> obstacle(prepared, context.parameters(), context) == null);
+        return draws.isEmpty()
+                ? stageOrWrite(prepared, context, ordinary)
+                : sequences.reusingDraws(draws, () -> stageOrWrite(prepared, context, ordinary));
+    }
+
+    private Result stageOrWrite(DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
         try (Pin pin = session.engine().database().stores().pin()) {
             session.preparer().revalidate(prepared, transaction.view(), context);
         }
@@ -219,9 +229,10 @@ final class SessionBackfills {
         }
         long effects = current.lastingEffects();
         recentProgress = -1;
-        Result result = ordinary.get();
+        List<Draw> draws = new ArrayList<>();
+        Result result = session.services().catalog().recordingDraws(draws, ordinary);
         if (current.lastingEffects() == effects) {
-            recent.add(new Write(prepared, context.parameters().copy(), userAndSettings()));
+            recent.add(new Write(prepared, context.parameters().copy(), userAndSettings(), draws));
             recentProgress = current.progress();
         }
         return result;
@@ -272,14 +283,18 @@ final class SessionBackfills {
         undo.run();
         try {
             current.startMigration(context.cancellation());
-            writes.forEach(write -> write.settings.accept(() -> executor.execute(
-                    write.prepared,
-                    write.parameters,
-                    StatementExecutor.NO_TIMEOUT,
-                    context.cancellation(),
-                    StatementExecutor.Mode.NORMAL,
-                    context,
-                    0)));
+            writes.forEach(write -> write.settings.accept(() -> session.services()
+                    .catalog()
+                    .reusingDraws(
+                            write.draws,
+                            () -> executor.execute(
+                                    write.prepared,
+                                    write.parameters,
+                                    StatementExecutor.NO_TIMEOUT,
+                                    context.cancellation(),
+                                    StatementExecutor.Mode.NORMAL,
+                                    context,
+                                    0))));
         } catch (TarnException e) {
             // The client believes that these statements have succeeded, so the transaction cannot continue.
             current.rollback();
@@ -339,7 +354,7 @@ final class SessionBackfills {
         return data == null || table.name().isTemporary() ? -1 : data.rows().size();
     }
 
-    /** Returns whether the ordinary form of a statement would make writers wait who do not yet. */
+    /** Returns whether the ordinary form of a statement would block additional writers. */
     private boolean needsStage(PlannedStatement planned) {
         Transaction current = transaction.transactionWithDdl();
         if (current == null) {
@@ -601,9 +616,10 @@ final class SessionBackfills {
             if (drawn == null) {
                 run.run();
                 drawn = sequences.currentValues();
+            } else if (hasUnits) {
+                sequences.repair(drawn, run);
             } else {
-                // A repair of only some rows does not change currval.
-                drawn = sequences.repeat(hasUnits ? Map.of() : drawn, run);
+                drawn = sequences.repeat(drawn, run);
             }
             return count[0];
         }

@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
@@ -264,8 +265,7 @@ final class MigrationSchedule {
             windows.entrySet()
                     .removeIf(open -> open.getValue()[0] <= position
                             && position <= open.getValue()[1]
-                            && comparable(open.getKey(), probe(connection, open.getKey()))
-                                    .equals(comparable(open.getKey(), open.getKey().outcomes)));
+                            && explains(probe(connection, open.getKey()), open.getKey()));
             if (i < prepared.size()
                     && prepared.get(i).failure.isEmpty()
                     && !prepared.get(i).statements.isEmpty()) {
@@ -287,10 +287,25 @@ final class MigrationSchedule {
                 actual.getOrDefault(name, 0L) >= value, () -> "sequences " + actual + " are behind " + serial));
     }
 
+    /** A repair can report the violation of an earlier statement, which a writer has caused meanwhile. */
+    private boolean explains(List<String> serial, Attempt attempt) {
+        return comparable(attempt, serial).equals(comparable(attempt, attempt.outcomes))
+                || (isMigration(attempt)
+                        && attempt.failure.matches("2[23]...")
+                        && serial.stream()
+                                .filter(outcome -> outcome.startsWith("error"))
+                                .findFirst()
+                                .equals(Optional.of("error " + attempt.failure)));
+    }
+
+    private boolean isMigration(Attempt attempt) {
+        return !onlineDdl.equals("off")
+                && attempt.statements.stream().anyMatch(sql -> sql.matches("(?s)(ALTER|CREATE|DO|DROP|TRUNCATE) .*"));
+    }
+
     /** Removes the update counts of a migration, which may come from an earlier state (invariant M2). */
     private List<String> comparable(Attempt attempt, List<String> outcomes) {
-        boolean isMigration = !onlineDdl.equals("off")
-                && attempt.statements.stream().anyMatch(sql -> sql.matches("(?s)(ALTER|CREATE|DO|DROP|TRUNCATE) .*"));
+        boolean isMigration = isMigration(attempt);
         return outcomes.stream()
                 .map(outcome -> isMigration && outcome.matches("\\d+") ? "count" : outcome)
                 .toList();

@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -153,6 +154,10 @@ public final class Backfills {
         Round round = roundBefore(statement, inputs);
         DataStage stage = new DataStage(inputs, data, transaction.evaluator().captureSettings(), watchedIds);
         add(round, stage);
+        if (stage.writtenRows() == 0
+                && !IntStream.range(0, target.columns().size()).allMatch(data.stable())) {
+            transaction.migration().onStageMayUseAnySequence();
+        }
         actions.forEach(key -> add(round, new ReferenceStage(inputs, key, stage, true)));
         for (ForeignKeyReference key : checks) {
             try {

@@ -26,6 +26,9 @@ final class ReferenceStage extends Stage {
 
     private @Nullable TableVersion seenChild;
     private @Nullable TableVersion seenParent;
+    /** The referenced table before the cause. */
+    private @Nullable TableVersion seenOriginal;
+
     private @Nullable TableVersion result;
 
     private long count;
@@ -88,6 +91,19 @@ final class ReferenceStage extends Stage {
                 }
             });
         }
+        TableVersion original = before(key.referencedTableId(), parents);
+        if (cause != null && seenOriginal != null) {
+            // A writer may have added the parent of an orphan, which the statement then removes.
+            TableVersion oldOriginal = seenOriginal;
+            round.forEachChange(oldOriginal, original, change -> {
+                byte[] added = references.keyOf(original, change.after());
+                if (added != null
+                        && !Arrays.equals(added, references.keyOf(oldOriginal, change.before()))
+                        && !references.exists(parents, added)) {
+                    enforceKey(round, children, parents, added, rows);
+                }
+            });
+        }
         if (acts) {
             SortedStore changed = rows.build();
             count = isFirst ? changed.size() : count;
@@ -95,6 +111,7 @@ final class ReferenceStage extends Stage {
         }
         seenChild = children;
         seenParent = parents;
+        seenOriginal = original;
     }
 
     /** Returns a table as it was before the cause and the actions that it has triggered. */

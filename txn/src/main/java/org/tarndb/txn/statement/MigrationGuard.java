@@ -41,7 +41,7 @@ import org.tarndb.txn.view.VersionReadView;
  * thread-safe.
  */
 public final class MigrationGuard implements VersionReadView.Guard {
-    /** It also excludes other migrations, because two that read and then write a history table would deadlock. */
+    /** The lock mode for reads. It also excludes other migrations, because two that read and then write a history table would deadlock. */
     private static final LockMode READ_MODE = LockMode.SHARE_ROW_EXCLUSIVE;
 
     /** An opened object. A linked list keeps the cost for short transactions low. */
@@ -88,6 +88,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         /** The CSN of the tip when that error occurred. */
         long ddlErrorCsn;
 
+        boolean stagesMayUseAnySequence;
         boolean hadSnapshot;
         long startCsn;
         long lockedReads;
@@ -506,8 +507,13 @@ public final class MigrationGuard implements VersionReadView.Guard {
         ddl().stageSequenceIds.add(sequence.id());
     }
 
+    /** Records that a stage has volatile values but no rows, so that its sequences are unknown. */
+    public void onStageMayUseAnySequence() {
+        ddl().stagesMayUseAnySequence = true;
+    }
+
     public boolean isUsedByStage(SequenceDef sequence) {
-        return ddl().stageSequenceIds.contains(sequence.id())
+        return (ddl().stagesMayUseAnySequence || ddl().stageSequenceIds.contains(sequence.id()))
                 && !transaction.deferred().stages().isEmpty();
     }
 
