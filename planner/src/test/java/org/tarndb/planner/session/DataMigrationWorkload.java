@@ -199,7 +199,9 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
     @Override
     public boolean mayConflict(Program program) {
         return program != programs.get(0)
-                || !program.currentUnit().statements().get(0).matches("(ALTER|CREATE|DROP).*");
+                || !program.currentUnit().statements().get(0).matches("(ALTER|CREATE|DROP).*")
+                // The outcome of undone DDL is a read, which can go stale.
+                || program.currentUnit().statements().stream().anyMatch(sql -> sql.startsWith("ROLLBACK TO"));
     }
 
     @Override

@@ -218,6 +218,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         ddl().scanned.clear();
         ddl().ddlError = null;
         ddl().latestDdl = statement;
+        TransactionState.Mark before = transaction.mark();
         work.run();
         if (!statement.definesTemporaryObject()) {
             beforeLock(statement.cancellation());
@@ -225,7 +226,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
         DdlRecorder recorder = statement.recorder();
         List<CatalogChange> changes = transaction.changes().catalogChanges();
         if (owner != null && (recorder == null || !recorder.explains()) && !changes.isEmpty()) {
-            protectUndoneScans(statement);
+            protectUndoneScans(statement, before);
             addScans(changes.get(changes.size() - 1));
         }
     }
@@ -260,8 +261,8 @@ public final class MigrationGuard implements VersionReadView.Guard {
      * Counts the passes of undone DDL as reads once the migration discards values. Until then, a stale outcome cannot
      * lose a write, and a migration that merely retries its DDL stays online.
      */
-    private void protectUndoneScans(RunningStatement statement) {
-        if (ddl().scans.stream().allMatch(scan -> scan.change != null) || !discardsValues(statement)) {
+    private void protectUndoneScans(RunningStatement statement, TransactionState.Mark before) {
+        if (ddl().scans.stream().allMatch(scan -> scan.change != null) || !discardsValues(statement, before)) {
             return;
         }
         for (Scan scan : ddl().scans) {
@@ -278,16 +279,20 @@ public final class MigrationGuard implements VersionReadView.Guard {
         ddl().scans.removeIf(scan -> scan.change == null);
     }
 
-    /** Returns whether the commit would drop or overwrite values that writers can still store. */
-    private boolean discardsValues(RunningStatement statement) {
+    /** Returns whether the DDL since a mark drops or overwrites values that writers can still store. */
+    private boolean discardsValues(RunningStatement statement, TransactionState.Mark before) {
         DeferredDdl deferred = transaction.deferred();
+        Catalog committed = statement.tip().catalog();
+        Catalog earlier = before.changes().applyTo(committed);
         for (long id : deferred.locks().keySet()) {
-            TableDef committed = statement.tip().catalog().table(id);
+            TableDef old = committed.table(id) == null ? null : earlier.table(id);
             TableDef own = statement.catalog().table(id);
-            if (committed != null
+            if (old != null
                     && (own == null
-                            || !columnNumbers(own).containsAll(columnNumbers(committed))
-                            || !deferred.rewritesOf(id).stream().allMatch(RowConversion.Step::preservesValues))) {
+                            || !columnNumbers(own).containsAll(columnNumbers(old))
+                            || !deferred.rewritesOf(id).stream()
+                                    .skip(before.deferred().rewritesOf(id).size())
+                                    .allMatch(RowConversion.Step::preservesValues))) {
                 return true;
             }
         }
