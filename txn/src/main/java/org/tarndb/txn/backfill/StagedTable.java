@@ -34,7 +34,7 @@ import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.WriteSet;
 
 /**
- * The path by which the final result for one table becomes part of the transaction's commit. A small difference from
+ * The staged result of one table, on its way into the transaction's commit. A small difference from
  * the committed rows goes into the write set. Otherwise, ordinary commits copy the rows to a <em>shadow table</em> while
  * writers continue, and the transaction's commit only adopts that table. Not thread-safe.
  */
