@@ -42,7 +42,7 @@ public final class Backfills {
     /** The number of rounds that may fail to shrink before the migration takes its locks anyway. */
     private static final int MAX_STALLED_ROUNDS = 4;
 
-    /** A round with more rows, and with so many for each changed row, recomputes tables instead of repairing them. */
+    /** A round counts as recomputing a table if it exceeds both of these limits. */
     private static final long RECOMPUTED_ROWS = 100_000;
 
     private static final long RECOMPUTED_ROWS_PER_CHANGE = 200;

@@ -165,7 +165,7 @@ final class StagedTable {
         shadow = into;
     }
 
-    /** Waits while the shadow has so many layers that all commits would be delayed. */
+    /** Waits briefly for compaction, because too many layers in the shadow table delay all commits. */
     private void awaitCompaction(Round round, TableDef into) {
         long deadline = context.env.clock().deadlineAfter(TimeUnit.SECONDS.toNanos(1));
         for (TableVersion data;
