@@ -158,9 +158,9 @@ SELECT int4pl(1, 2);
 REINDEX SCHEMA CONCURRENTLY public;
 --> ERROR 0A000
 
--- Stored SQL lists the columns that an alias covers.
+-- Stored SQL cannot list the columns of an aliased join if their names repeat.
 CREATE TABLE covered (a int, b int, c int);
-CREATE VIEW by_join AS SELECT j::text FROM (covered CROSS JOIN (SELECT 1 d) s) j;
+CREATE VIEW by_join AS SELECT j::text FROM ((covered CROSS JOIN (SELECT 1 a) s) i CROSS JOIN (SELECT 1 d) r) j;
 ALTER TABLE covered DROP c CASCADE;
 --> ERROR 0A000
 SELECT xmlparse(DOCUMENT '<a/>');

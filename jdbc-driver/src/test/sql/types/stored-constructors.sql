@@ -18,6 +18,11 @@ TABLE v;
 --> (1,"(5,in,low,)",hi,)|(4,p,hi,)|{"(6,g,low,)"}|("(1,n,low,)","{""(2,o,hi,)""}")|("(1,n,low,)","{""(2,o,hi,)""}")
 TABLE totals;
 --> (1,all,low,)
+SELECT pg_get_viewdef('totals');
+-->  SELECT ROW((count(*))::integer, 'all'::text, 'low'::e, NULL)::c AS a\n   FROM t;
+SELECT pg_get_expr(adbin, adrelid) FROM pg_attrdef ORDER BY adnum;
+--> ROW(1, 'it''s'::text, 'low'::e, NULL)
+--> '(2,"b c",hi,)'::c
 DROP VIEW totals;
 INSERT INTO t (id) VALUES (2) RETURNING r, l, put();
 --> (1,it's,low,)|(2,"b c",hi,)|(7,f,low,)

@@ -69,6 +69,8 @@ class RandomRenameTest {
             CREATE VIEW v# AS SELECT {t.a} FROM {t} JOIN {u} USING ({t.a})
             CREATE VIEW v# AS SELECT p FROM {u} x (p) WHERE EXISTS (SELECT FROM {t} WHERE {t.a} = p)
             CREATE VIEW v# AS SELECT to_jsonb(x.*) AS j FROM {u} x
+            CREATE VIEW v# AS SELECT k, j::text AS l FROM ({t} JOIN {u} ON {t.b} = 2) j (h, i, k)
+            CREATE VIEW v# AS SELECT ROW({u.d}, '{'lo}')::{c} AS k FROM {u}
             CREATE VIEW v# AS SELECT {c.x} FROM (SELECT ({t.r}).* FROM {t}) x
             CREATE VIEW v# AS SELECT * FROM (SELECT {f}({t.a}), {g}('abc'::text), ({t.r}).{c.x}, '{'lo}'::{e} FROM {t}) x
             CREATE VIEW v# AS SELECT {c.x} FROM {h}() WHERE {c.y} = '{'hi}'

@@ -35,7 +35,8 @@ final class LiteralBuilder {
         Position position = source.position(context);
         Token first = context.getStart();
         return switch (first.getType()) {
-            case TarnLexer.NULL_ -> new Literal.NullLiteral(position);
+            case TarnLexer.NULL_ ->
+                new Literal.NullLiteral(source.follows(position, Literal.NullLiteral.MARK), position);
             case TarnLexer.TRUE_ -> new Literal.BooleanLiteral(true, position);
             case TarnLexer.FALSE_ -> new Literal.BooleanLiteral(false, position);
             case TarnLexer.EXACT_NUMBER -> number(first.getText(), position);

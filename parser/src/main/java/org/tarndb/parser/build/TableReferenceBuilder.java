@@ -1,17 +1,20 @@
 package org.tarndb.parser.build;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.Literal.NullLiteral;
 import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.NamedTable.AsOf;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
@@ -80,8 +83,12 @@ final class TableReferenceBuilder {
         }
         if (context.subquery() != null) {
             Query query = builders.queries.subquery(context.subquery());
-            boolean marked = !lateral && alias != null && builders.source.follows(position, DerivedTable.MARK);
-            return new DerivedTable(lateral, query, marked ? joinOf(query) : null, alias, position);
+            return !lateral
+                            && alias != null
+                            && builders.source.follows(position, DerivedTable.MARK)
+                            && joinOf(query) != null
+                    ? storedJoin((Select) query, alias, position)
+                    : new DerivedTable(lateral, query, null, alias, position);
         }
         if (context.tableReference() != null) {
             TableReference joined = table(context.tableReference());
@@ -96,22 +103,29 @@ final class TableReferenceBuilder {
                 position);
     }
 
+    /** Builds the stored form of an aliased join, in whose select list NULL stands for a dropped column. */
+    private static DerivedTable storedJoin(Select select, TableAlias alias, Position position) {
+        List<SelectItem> items = new ArrayList<>();
+        List<Identifier> columns = new ArrayList<>(alias.columns());
+        for (SelectItem item : select.items()) {
+            if (!(item instanceof SelectItem.SelectExpression selected
+                    && selected.expression() instanceof NullLiteral)) {
+                items.add(item);
+            } else if (items.size() < columns.size()) {
+                columns.remove(items.size());
+            }
+        }
+        Select kept = Select.ofItems(items, select.from(), null, select.position());
+        return new DerivedTable(
+                false, kept, joinOf(kept), new TableAlias(alias.name(), columns, alias.position()), position);
+    }
+
     /** Returns the join of a query that has only a select list and a FROM item, or null. */
     private static @Nullable Join joinOf(Query query) {
         return query instanceof Select select
                         && select.from().size() == 1
                         && select.from().get(0) instanceof Join join
-                        && select.equals(new Select(
-                                false,
-                                List.of(),
-                                select.items(),
-                                select.from(),
-                                null,
-                                null,
-                                null,
-                                List.of(),
-                                null,
-                                select.position()))
+                        && select.equals(Select.ofItems(select.items(), select.from(), null, select.position()))
                 ? join
                 : null;
     }

@@ -437,6 +437,7 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlBuffer> {
         if (literal instanceof Literal.StringLiteral string) {
             return out.stringLiteral(string.value());
         }
-        return out.add("NULL");
+        return out.addIf(((Literal.NullLiteral) literal).added(), Literal.NullLiteral.MARK)
+                .add("NULL");
     }
 }

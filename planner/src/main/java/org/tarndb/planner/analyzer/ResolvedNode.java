@@ -47,7 +47,7 @@ public final class ResolvedNode {
     /** The table or view that a name denotes. */
     public @Nullable ObjectName relation;
 
-    /** The field, assigned column or key that an identifier denotes. */
+    /** The field, assigned column or key that an identifier denotes, or the column of a listed select item. */
     public @Nullable ObjectAddress address;
 
     /** The WITH query that a FROM item reads. */

@@ -172,7 +172,7 @@ public final class ResolvedTree {
     public Set<ObjectAddress> uses() {
         wholeRowColumns.stream()
                 .filter(column -> recordFields.contains(column.label()))
-                .forEach(column -> addColumn(column, true));
+                .forEach(this::addColumn);
         return uses;
     }
 
@@ -208,27 +208,41 @@ public final class ResolvedTree {
         }
     }
 
-    /** Records a column that a node names. */
+    /** Records a column that a node names. A column that is only {@linkplain ResolvedNode#isListed listed} can be dropped. */
     public void addColumn(OutputColumn column, Node node) {
-        addColumn(column, !isComplete() || !of(node).isListed);
+        if (isComplete() && of(node).isListed) {
+            of(node).address = addressOf(column);
+        } else {
+            addColumn(column);
+        }
     }
 
-    /** Records a column if it comes from a row type, or from a relation that the SQL names. */
-    private void addColumn(OutputColumn output, boolean used) {
+    private void addColumn(OutputColumn column) {
+        if (column.column().table() != null) {
+            read.add(column.column().table());
+        }
+        dependOn(column);
+    }
+
+    /** Prevents dropping or retyping a column, without reading it. */
+    public void dependOn(OutputColumn column) {
+        ObjectAddress address = addressOf(column);
+        if (address != null) {
+            uses.add(address);
+        }
+    }
+
+    /** Returns the address of a column that comes from a row type, or from a relation that the SQL names, or null. */
+    private @Nullable ObjectAddress addressOf(OutputColumn output) {
         ResultColumn column = output.column();
         RowField field = output.field();
-        if (column.table() != null) {
-            read.add(column.table());
-            SchemaObject relation = catalog == null ? null : catalog.object(column.table());
-            if (relation != null
-                    && uses.contains(ObjectAddress.of(relation))
-                    && relation.ordinalOf(column.name()) >= 0) {
-                ObjectAddress address = ObjectAddress.column(relation, column.name());
-                uses.add(used ? address : address.inColumnList());
-            }
-        } else if (field != null) {
-            addField(field.row().type(), field.index(), used);
+        if (column.table() == null) {
+            return field == null ? null : selectField(field.row().type(), field.index());
         }
+        SchemaObject relation = catalog == null ? null : catalog.object(column.table());
+        return relation != null && uses.contains(ObjectAddress.of(relation)) && relation.ordinalOf(column.name()) >= 0
+                ? ObjectAddress.column(relation, column.name())
+                : null;
     }
 
     void addWholeRow(List<OutputColumn> columns) {
@@ -241,21 +255,23 @@ public final class ResolvedTree {
             recordFields.add(name.text());
         }
         for (int i = 0; i < row.fields().size(); i++) {
-            if (row.fields().get(i).name().equals(name.text())) {
-                record(name).address = addField(row, i, true);
+            ObjectAddress field = row.fields().get(i).name().equals(name.text()) ? selectField(row, i) : null;
+            if (field != null) {
+                use(name, field);
             }
         }
         return name;
     }
 
-    private @Nullable ObjectAddress addField(SqlType row, int index, boolean used) {
+    /** Records that the SQL relies on the type of a field. Returns its address, or null for a field of a record. */
+    private @Nullable ObjectAddress selectField(SqlType row, int index) {
         CompositeDef type = row.compositeDef();
         if (type == null || !isComplete()) {
             return null;
         }
         ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, type.id(), type.numberOf(index));
         uses.addAll(TypeDef.addressesOf(row));
-        uses.addAll(List.of(used ? column : column.inColumnList(), column.inRowValue()));
+        uses.add(column.inRowValue());
         return column;
     }
 
@@ -294,7 +310,7 @@ public final class ResolvedTree {
 
     /** Records the columns of a FROM item that a {@code *} or a field selection stands for. */
     void addColumns(Expression node, QualifiedName relation, List<OutputColumn> columns) {
-        columns.forEach(column -> addColumn(column, true));
+        columns.forEach(this::addColumn);
         of(node).expansion = columns.stream()
                 .map(column -> reference(relation.texts(), column, node))
                 .toList();
@@ -326,10 +342,17 @@ public final class ResolvedTree {
                     || source == null
                     || !hasRepeatedLabels(source)
                     || Collections.indexOfSubList(columns, source.columns()) < 0) {
-                values.add(reference(table == null ? List.of() : List.of(table), column, star));
-            } else if (source.columns().indexOf(column) == 0) {
+                Expression value = reference(table == null ? List.of() : List.of(table), column, star);
+                of(value).isListed = of(star).isListed;
+                addColumn(column, value);
+                values.add(value);
+                continue;
+            }
+            if (source.columns().indexOf(column) == 0) {
                 values.add(new WholeRow(Identifiers.qualified(List.of(table)), star.position()));
             }
+            // Without the column, the aliases of a join would name other columns.
+            Stream.ofNullable(addressOf(column)).forEach(address -> uses.add(address.inColumnList()));
         }
         of(star).columns = columns;
         of(star).expansion = values;

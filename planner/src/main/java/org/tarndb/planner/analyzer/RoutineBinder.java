@@ -24,8 +24,6 @@ import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.error.ParseException;
-import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.catalog.PgRoutines;
@@ -398,17 +396,9 @@ public final class RoutineBinder {
                 || !(select.items().get(0) instanceof SelectItem.SelectExpression item)) {
             return null;
         }
-        String plain = "SELECT " + SqlPrinter.print(item.expression());
-        String whole = SqlPrinter.rewrite(select, new SqlRewriter() {
-            @Override
-            public List<SelectItem> selectItem(SelectItem other) {
-                return List.of(
-                        other == item
-                                ? new SelectItem.SelectExpression(item.expression(), null, item.position())
-                                : other);
-            }
-        });
-        return whole.equals(plain) ? item.expression() : null;
+        return select.equals(Select.ofItems(select.items(), List.of(), null, select.position()))
+                ? item.expression()
+                : null;
     }
 
     /** Returns the body of a function with the arguments in place of the parameters, or null if a call is needed. */

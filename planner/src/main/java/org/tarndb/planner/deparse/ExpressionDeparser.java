@@ -238,7 +238,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 .mapToObj(i -> {
                     Expression value = row.values().get(i);
                     ColumnDef field = ColumnDef.of(type.fields().get(i));
-                    return explicit(implicitRow(value, single(value), field.type()), field);
+                    return value instanceof Literal.NullLiteral newer && newer.added()
+                            ? make(Form.SIMPLE, value, () -> out.add("NULL"))
+                            : explicit(implicitRow(value, single(value), field.type()), field);
                 })
                 .toList();
     }

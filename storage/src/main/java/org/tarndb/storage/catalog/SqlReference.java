@@ -193,7 +193,7 @@ public sealed interface SqlReference {
             String text = last
                     ? IntStream.range(0, row.fields().size())
                             .filter(i -> row.numberOf(i) >= number)
-                            .mapToObj(i -> i == 0 ? "NULL" : ", NULL")
+                            .mapToObj(i -> (i == 0 ? "" : ", ") + "/* tarn:added */ NULL")
                             .collect(Collectors.joining())
                     : position < 0 ? null : position == 0 ? "" : ", ";
             return new Delimiter(constructor, type, number, last, text);
@@ -202,6 +202,28 @@ public sealed interface SqlReference {
         @Override
         public String sql() {
             return Objects.requireNonNull(current);
+        }
+    }
+
+    /**
+     * An item of the select list that fixes the columns of an aliased join. Once its column has been dropped, it is
+     * NULL, which the parser removes together with its alias.
+     */
+    @Stored(5)
+    record Listed(
+            @Stored(1) ObjectAddress column,
+            @Stored(2) String written,
+            @Stored(3) String current) implements SqlReference {
+        @Override
+        public Listed resolve(NameSource names, Predicate<String> claim) {
+            SchemaObject object = names.object(column.id());
+            boolean dropped = object != null && object.droppedColumnNumbers().contains((int) column.part());
+            return new Listed(column, written, dropped ? "NULL" : written);
+        }
+
+        @Override
+        public String sql() {
+            return current;
         }
     }
 

@@ -23,8 +23,8 @@ public final class StoredSql {
     /** The character that stands for the next reference in a template. DDL rejects it in the SQL itself. */
     public static final String PLACEHOLDER = "\0";
 
-    /** Matches quoted text, or else a {@link SqlReference.Name#mark}, whose ID it captures. */
-    private static final Pattern CALL = Pattern.compile("'[^']*'|\"[^\"]*\"|/\\* tarn:id (\\d+) \\*/ ");
+    /** Matches quoted text, or else a comment that users do not see. Captures the ID in a {@link SqlReference.Name#mark}. */
+    private static final Pattern CALL = Pattern.compile("'[^']*'|\"[^\"]*\"|/\\* tarn:(?:added|id (\\d+)) \\*/ ");
 
     record Template(
             @Stored(1) String text,
@@ -68,7 +68,7 @@ public final class StoredSql {
 
     /** Returns stored text as it is shown to users. Its calls may then denote other overloads. */
     public static String withoutIds(String text) {
-        return CALL.matcher(text).replaceAll(match -> match.group(1) == null ? "$0" : "");
+        return CALL.matcher(text).replaceAll(match -> match.group().startsWith("/") ? "" : "$0");
     }
 
     /** Behaves like {@link #withoutIds} for optional text. */

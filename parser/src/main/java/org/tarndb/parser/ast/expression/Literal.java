@@ -12,7 +12,14 @@ public sealed interface Literal extends Expression {
         return visitor.visitLiteral(this);
     }
 
-    record NullLiteral(Position position) implements Literal {}
+    /** @param added whether {@link #MARK} precedes it, as it does where a stored row constructor has gained a field */
+    record NullLiteral(boolean added, Position position) implements Literal {
+        public static final String MARK = "/* tarn:added */ ";
+
+        public NullLiteral(Position position) {
+            this(false, position);
+        }
+    }
 
     record BooleanLiteral(boolean value, Position position) implements Literal {}
 

@@ -39,13 +39,18 @@ public record Select(
         List<SelectItem> items = values.stream()
                 .<SelectItem>map(value -> new SelectItem.SelectExpression(value, null, position))
                 .toList();
+        return ofItems(items, from, where, position);
+    }
+
+    public static Select ofItems(
+            List<SelectItem> items, List<TableReference> from, @Nullable Expression where, Position position) {
         return new Select(false, List.of(), items, from, where, null, null, List.of(), null, position);
     }
 
     /** Creates {@code SELECT * FROM table}. */
     public static Select allFrom(TableReference table) {
-        List<SelectItem> all = List.of(new SelectItem.AllColumns(null, table.position()));
-        return new Select(false, List.of(), all, List.of(table), null, null, null, List.of(), null, table.position());
+        return ofItems(
+                List.of(new SelectItem.AllColumns(null, table.position())), List.of(table), null, table.position());
     }
 
     @Override

@@ -234,6 +234,7 @@ public final class DmlPlanner {
     private OnConflict bindOnConflict(ConflictClause clause, ModifyScope scope) {
         Action action = new Action(Action.Kind.NOTHING, RowExpr.TRUE, List.of());
         if (!clause.updates().isEmpty()) {
+            scope.target().columns().forEach(planner.context().tree()::dependOn); // As in PostgreSQL, for EXCLUDED
             ExpressionBinder binder = planner.binder(scope.withExcluded(), "ON CONFLICT");
             List<ColumnValue> values =
                     target.updateValues(clause.updates(), scope.target().columns(), binder, scope::beforeChange);

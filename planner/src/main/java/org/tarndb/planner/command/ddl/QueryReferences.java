@@ -9,18 +9,22 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.expr.RowField;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SqlReference;
 import org.tarndb.storage.catalog.SqlReference.Alias;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.ErrorCode;
@@ -131,6 +135,12 @@ class QueryReferences extends ObjectReferences {
 
     @Override
     public Expression expression(Expression expression) {
+        ObjectAddress listed = tree.of(expression).address;
+        if (listed != null) {
+            String sql = SqlPrinter.print(expression);
+            return new ColumnReference(
+                    QualifiedName.of(marker(new SqlReference.Listed(listed, sql, sql))), Position.NONE);
+        }
         return super.expression(equivalent(expression));
     }
 
