@@ -30,3 +30,8 @@ SELECT DISTINCT pg_get_constraintdef(oid) FROM pg_constraint WHERE conname = 't_
 CREATE VIEW commented AS SELECT public./* tarn:id 1 */ exact(1), pg_catalog./* tarn:id 1 */ abs(-1), '/* tarn:id 1 */ ' x;
 TABLE commented;
 --> exact|1|'/* tarn:id 1 */ '
+
+-- A RETURN body is printed on one line.
+CREATE FUNCTION one_line(p jsonb) RETURNS jsonb RETURN (SELECT JSON_QUERY(p, '$.a') FROM unnest(ARRAY[1]) WITH ORDINALITY u
+    UNION SELECT k FROM JSON_TABLE(p, '$[*]' PASSING 1 AS v COLUMNS (k jsonb PATH '$', NESTED '$.b' COLUMNS (o FOR ORDINALITY))) j);
+SELECT pg_get_function_sqlbody('one_line'::regproc);

@@ -1,12 +1,12 @@
 package org.tarndb.parser.print;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
-import org.tarndb.parser.ast.expression.Slice;
-import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.query.NamedTable;
-import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.Assignment;
 import org.tarndb.parser.ast.statement.ColumnTarget;
 import org.tarndb.parser.ast.statement.Delete;
@@ -19,143 +19,117 @@ import org.tarndb.parser.ast.statement.Merge.MergeAction;
 import org.tarndb.parser.ast.statement.Merge.MergeBranch;
 import org.tarndb.parser.ast.statement.Update;
 
-/** Printer for INSERT, UPDATE, DELETE and MERGE. */
-final class DmlPrinter {
+/** The part of {@link SqlPrinter} for INSERT, UPDATE, DELETE and MERGE. */
+public class DmlPrinter {
 
-    private final SqlBuffer out;
+    private final SqlPrinter out;
 
-    DmlPrinter(SqlBuffer out) {
+    protected DmlPrinter(SqlPrinter out) {
         this.out = out;
     }
 
-    SqlBuffer print(DmlStatement statement) {
+    public final SqlPrinter print(DmlStatement statement) {
         if (statement instanceof Insert node) {
-            return insert(node);
-        }
-        if (statement instanceof Update node) {
-            return update(node);
-        }
-        return statement instanceof Delete node ? delete(node) : merge((Merge) statement);
-    }
-
-    private SqlBuffer insert(Insert node) {
-        table("INSERT INTO ", node, false);
-        targets(out.rewriter.insertedColumns(node, node.columns()));
-        overriding(node.overriding());
-        if (node.source() == null) {
-            out.add(" DEFAULT VALUES");
-        } else {
-            out.add(" ").query(node.source());
-        }
-        if (node.onConflict() != null) {
+            target("INSERT INTO ", node, false);
+            columns(node, node.columns(), node.overriding());
+            if (node.source() == null) {
+                out.add(" DEFAULT VALUES");
+            } else {
+                source(node.source());
+            }
             conflict(node.onConflict());
+        } else if (statement instanceof Update node) {
+            target("UPDATE ", node, node.only())
+                    .clause(" SET ", node.assignments(), this::assignment)
+                    .from(" FROM ", node.from())
+                    .condition(" WHERE ", 1, node.where());
+        } else if (statement instanceof Delete node) {
+            target("DELETE FROM ", node, node.only())
+                    .from(" USING ", node.using())
+                    .condition(" WHERE ", 1, node.where());
+        } else if (statement instanceof Merge node) {
+            target("MERGE INTO ", node, node.only())
+                    .from(" USING ", List.of(node.source()))
+                    .condition(" ON ", 2, node.on());
+            node.branches().forEach(branch -> branch(node, branch));
         }
-        return returning(node.returning());
+        return statement.returning().isEmpty() ? out : out.line(" RETURNING", 1).selectItems(statement.returning());
     }
 
-    private SqlBuffer update(Update node) {
-        table("UPDATE ", node, node.only())
-                .add(" SET ")
-                .list(node.assignments(), this::assignment)
-                .clause(" FROM ", node.from(), out::table)
-                .clause(" WHERE ", node.where());
-        return returning(node.returning());
+    protected SqlPrinter target(String keywords, DmlStatement node, boolean only) {
+        return out.start(keywords).table(new NamedTable(node.table(), only, null, node.alias(), node.position()));
     }
 
-    private SqlBuffer delete(Delete node) {
-        table("DELETE FROM ", node, node.only())
-                .clause(" USING ", node.using(), out::table)
-                .clause(" WHERE ", node.where());
-        return returning(node.returning());
+    private void columns(Node insert, List<ColumnTarget> listed, Overriding overriding) {
+        out.enclosed(" (", out.insertedColumns(insert, listed), this::column)
+                .addIf(overriding != Overriding.UNSPECIFIED, " OVERRIDING " + overriding + " VALUE");
     }
 
-    private SqlBuffer merge(Merge node) {
-        table("MERGE INTO ", node, node.only())
-                .add(" USING ")
-                .table(node.source())
-                .add(" ON ")
-                .expression(node.on());
-        node.branches().forEach(this::mergeBranch);
-        return returning(node.returning());
+    protected void source(Query rows) {
+        out.add(" ").query(rows);
     }
 
-    private SqlBuffer table(String keywords, DmlStatement node, boolean only) {
-        return out.add(keywords).table(new NamedTable(node.table(), only, null, node.alias(), node.position()));
-    }
-
-    private void overriding(Overriding overriding) {
-        out.addIf(overriding != Overriding.UNSPECIFIED, " OVERRIDING " + overriding + " VALUE");
-    }
-
-    private void conflict(ConflictClause clause) {
-        out.add(" ON CONFLICT")
-                .clause(" (", clause.keys(), out::expression)
-                .addIf(!clause.keys().isEmpty(), ")")
-                .clause(" WHERE ", clause.predicate());
+    private void conflict(@Nullable ConflictClause clause) {
+        if (clause == null) {
+            return;
+        }
+        out.add(" ON CONFLICT");
+        conflictKeys(clause);
         if (clause.constraint() != null) {
             out.add(" ON CONSTRAINT ").name(clause.constraint());
         }
-        if (clause.updates().isEmpty()) {
-            out.add(" DO NOTHING");
-        } else {
-            out.add(" DO UPDATE SET ").list(clause.updates(), this::assignment).clause(" WHERE ", clause.where());
-        }
+        out.add(clause.updates().isEmpty() ? " DO NOTHING" : " DO UPDATE SET ")
+                .list(clause.updates(), this::assignment)
+                .condition(" WHERE ", 1, clause.where());
     }
 
-    private void assignment(Assignment assignment) {
-        if (!assignment.byField()) {
-            target(assignment.columns().get(0));
-        } else {
-            out.add("(").list(assignment.columns(), this::target).add(")");
-        }
-        out.add(" = ").expression(assignment.value());
+    protected void conflictKeys(ConflictClause clause) {
+        out.enclosed(" (", clause.keys(), out::expression).clause(" WHERE ", clause.predicate());
     }
 
-    private void targets(List<ColumnTarget> targets) {
-        out.clause(" (", targets, this::target).addIf(!targets.isEmpty(), ")");
+    protected void assignment(Assignment assignment) {
+        out.addIf(assignment.byField(), "(")
+                .list(assignment.columns(), this::column)
+                .add(assignment.byField() ? ") = " : " = ")
+                .expression(assignment.value());
     }
 
-    private void target(ColumnTarget target) {
+    protected final SqlPrinter column(ColumnTarget target) {
         out.name(target.column());
         for (Expression step : target.steps()) {
-            if (step instanceof Subscript subscript) {
-                out.add("[").expression(subscript.index()).add("]");
-            } else if (step instanceof Slice slice) {
-                out.add("[")
-                        .clause("", slice.lower())
-                        .add(":")
-                        .clause("", slice.upper())
-                        .add("]");
-            } else if (step instanceof FieldSelection selection && selection.field() != null) {
-                out.add(".").name(selection.field());
-            } else {
+            if (!(step instanceof FieldSelection selection)) {
+                out.subscript(step);
+            } else if (selection.field() == null) {
                 out.add(".*");
+            } else {
+                out.add(".").name(selection.field());
             }
         }
+        return out;
     }
 
-    private SqlBuffer returning(List<SelectItem> items) {
-        return out.selectItems(" RETURNING ", items);
+    /** Returns whether {@code WHEN NOT MATCHED} has the optional words {@code BY TARGET}. */
+    protected boolean namesTarget(Merge merge) {
+        return false;
     }
 
-    private void mergeBranch(MergeBranch branch) {
-        out.add(
-                switch (branch.match()) {
-                    case MATCHED -> " WHEN MATCHED";
-                    case NOT_MATCHED_BY_TARGET -> " WHEN NOT MATCHED";
-                    case NOT_MATCHED_BY_SOURCE -> " WHEN NOT MATCHED BY SOURCE";
-                });
-        out.clause(" AND ", branch.condition()).add(" THEN ");
+    private void branch(Merge merge, MergeBranch branch) {
+        out.line(" WHEN ", 2)
+                .add(
+                        branch.match() == MergeBranch.Match.NOT_MATCHED_BY_TARGET && !namesTarget(merge)
+                                ? "NOT MATCHED"
+                                : SqlPrinter.words(branch.match()))
+                .condition(" AND ", 3, branch.condition())
+                .line(" THEN ", 3);
         if (branch.action() instanceof MergeAction.MergeUpdate update) {
             out.add("UPDATE SET ").list(update.assignments(), this::assignment);
         } else if (branch.action() instanceof MergeAction.MergeInsert insert) {
             out.add("INSERT");
-            targets(out.rewriter.insertedColumns(insert, insert.columns()));
-            overriding(insert.overriding());
+            columns(insert, insert.columns(), insert.overriding());
             if (insert.values().isEmpty()) {
                 out.add(" DEFAULT VALUES");
             } else {
-                out.add(" VALUES ").values(insert.values());
+                out.line(" VALUES ", 4).values(insert.values());
             }
         } else {
             out.add(branch.action() instanceof MergeAction.MergeDelete ? "DELETE" : "DO NOTHING");

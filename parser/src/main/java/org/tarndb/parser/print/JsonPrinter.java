@@ -3,6 +3,7 @@ package org.tarndb.parser.print;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.ArraySubquery;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.JsonExpression.Action;
 import org.tarndb.parser.ast.expression.JsonExpression.Behavior;
@@ -17,30 +18,37 @@ import org.tarndb.parser.ast.expression.JsonExpression.Output;
 import org.tarndb.parser.ast.expression.JsonExpression.PathQuery;
 import org.tarndb.parser.ast.expression.JsonExpression.Quotes;
 import org.tarndb.parser.ast.expression.JsonExpression.Variable;
-import org.tarndb.parser.ast.expression.Precedence;
 import org.tarndb.parser.ast.query.JsonTable;
 
-/** Printer for the SQL/JSON functions. */
-record JsonPrinter(SqlBuffer out) {
-    SqlBuffer expression(JsonExpression node) {
-        if (node instanceof IsJson test) {
-            return out.expression(test.operand(), Precedence.COMPARISON)
-                    .add(test.negated() ? " IS NOT JSON" : " IS JSON")
-                    .addIf(test.type() != ItemType.VALUE, " " + test.type())
-                    .addIf(test.uniqueKeys(), " WITH UNIQUE KEYS");
+/** The part of {@link SqlPrinter} for the SQL/JSON functions. */
+public class JsonPrinter {
+    private static final int STEP = SqlPrinter.STEP / 2;
+
+    private final SqlPrinter out;
+
+    protected JsonPrinter(SqlPrinter out) {
+        this.out = out;
+    }
+
+    /** Returns the words that follow IS or IS NOT. */
+    public static String predicate(IsJson test) {
+        return "JSON" + (test.type() == ItemType.VALUE ? "" : " " + test.type())
+                + (test.uniqueKeys() ? " WITH UNIQUE KEYS" : "");
+    }
+
+    /** Appends a path query or a constructor. */
+    public final SqlPrinter call(JsonExpression node) {
+        if (!(node instanceof PathQuery query)) {
+            return constructor((Constructor) node);
         }
-        if (node instanceof Constructor constructor) {
-            return constructor(constructor);
-        }
-        PathQuery query = (PathQuery) node;
         out.add(query.function() + "(");
-        input(query.document()).add(", ").expression(query.path());
-        passing(query.passing());
-        output(" RETURNING ", query.returning());
+        input(query.document()).add(", ");
+        path(query.path()).clause(" PASSING ", query.passing(), this::variable);
+        returning(" RETURNING ", query.returning());
         return handling(query.handling()).add(")");
     }
 
-    private SqlBuffer constructor(Constructor node) {
+    protected SqlPrinter constructor(Constructor node) {
         ConstructorFunction function = node.function();
         if (function == ConstructorFunction.JSON_ARRAY_QUERY) {
             out.add("JSON_ARRAY(")
@@ -48,7 +56,10 @@ record JsonPrinter(SqlBuffer out) {
         } else {
             out.add(function + "(");
             for (int i = 0; i < node.arguments().size(); i++) {
-                out.add(i == 0 ? "" : function.buildsObject() && i % 2 == 1 ? " : " : ", ");
+                out.addIf(i > 0, ", ");
+                if (function.buildsObject()) {
+                    key(node.arguments().get(i++)).add(" : ");
+                }
                 input(node.arguments().get(i));
             }
         }
@@ -57,67 +68,86 @@ record JsonPrinter(SqlBuffer out) {
                         node.absentOnNull() == function.buildsObject(),
                         node.absentOnNull() ? " ABSENT ON NULL" : " NULL ON NULL")
                 .addIf(node.uniqueKeys(), " WITH UNIQUE KEYS");
-        output(node.arguments().isEmpty() ? "RETURNING " : " RETURNING ", node.returning());
-        return ExpressionPrinter.aggregateClauses(out.add(")"), node.call());
+        returning(node.arguments().isEmpty() ? "RETURNING " : " RETURNING ", node.returning());
+        return out.add(")").aggregateClauses(node.call());
     }
 
-    SqlBuffer table(JsonTable node) {
-        out.add("JSON_TABLE(");
+    public void table(JsonTable node) {
+        out.add("JSON_TABLE(").line("", STEP, 0);
         input(node.document()).add(", ");
         rows(node.rows(), node.passing());
-        return out.addIf(node.failsOnError(), " ERROR ON ERROR").add(")");
+        out.addIf(node.failsOnError(), " ERROR ON ERROR").line(")", -STEP, 0);
     }
 
-    private void rows(JsonTable.Rows rows, List<Variable> passing) {
-        out.string(rows.path());
+    protected void rows(JsonTable.Rows rows, List<Variable> passing) {
+        path(rows.path());
         if (rows.name() != null) {
             out.add(" AS ").name(rows.name());
         }
-        passing(passing);
-        out.add(" COLUMNS (").list(rows.columns(), this::column).add(")");
-    }
-
-    private void column(JsonTable.Column column) {
-        if (column instanceof JsonTable.Rows nested) {
-            out.add("NESTED PATH ");
-            rows(nested, List.of());
-        } else if (column instanceof JsonTable.Ordinality ordinality) {
-            out.name(ordinality.name()).add(" FOR ORDINALITY");
-        } else if (column instanceof JsonTable.Value value) {
-            out.name(value.name());
-            output(" ", value.type());
-            out.addIf(value.exists(), " EXISTS");
-            if (value.path() != null) {
-                out.add(" PATH ").string(value.path());
+        if (!passing.isEmpty()) {
+            out.add(" ").line("PASSING ", 0, STEP).list(passing, variable -> {
+                out.line("", 0, 0);
+                variable(variable);
+            });
+        }
+        out.add(" ").line("COLUMNS (", passing.isEmpty() ? 0 : -STEP, STEP).list(rows.columns(), column -> {
+            out.line("", 0, 0);
+            if (column instanceof JsonTable.Rows nested) {
+                out.add("NESTED PATH ");
+                rows(nested, List.of());
+            } else if (column instanceof JsonTable.Value value) {
+                column(value);
+            } else {
+                out.name(((JsonTable.Ordinality) column).name()).add(" FOR ORDINALITY");
             }
-            handling(value.handling());
+        });
+        out.line(")", -STEP, 0);
+    }
+
+    protected void column(JsonTable.Value column) {
+        out.name(column.name()).add(" ").type(column.type().type());
+        format(column.type().format()).addIf(column.exists(), " EXISTS");
+        if (column.path() != null) {
+            out.add(" PATH ");
+            path(column.path());
         }
+        handling(column.handling());
     }
 
-    private SqlBuffer input(Input input) {
-        return out.expression(input.value()).add(format(input.format()));
+    protected SqlPrinter path(Expression path) {
+        return out.expression(path);
     }
 
-    private void output(String prefix, @Nullable Output output) {
+    protected SqlPrinter path(String path) {
+        return out.add(SqlPrinter.quoteLiteral(path));
+    }
+
+    protected SqlPrinter key(Input key) {
+        return input(key);
+    }
+
+    protected SqlPrinter input(Input input) {
+        out.expression(input.value());
+        return format(input.format());
+    }
+
+    protected void returning(String keyword, @Nullable Output output) {
         if (output != null) {
-            out.add(prefix).type(output.type()).add(format(output.format()));
+            out.add(keyword).type(output.type());
+            format(output.format());
         }
     }
 
-    private static String format(Format format) {
-        return format == Format.UNSPECIFIED
-                ? ""
-                : format == Format.JSON ? " FORMAT JSON" : " FORMAT JSON ENCODING UTF8";
+    protected final SqlPrinter format(Format format) {
+        return out.addIf(format != Format.UNSPECIFIED, " FORMAT JSON")
+                .addIf(format == Format.JSON_UTF8, " ENCODING UTF8");
     }
 
-    private void passing(List<Variable> variables) {
-        out.clause(
-                " PASSING ",
-                variables,
-                variable -> input(variable.input()).add(" AS ").name(variable.name()));
+    private void variable(Variable variable) {
+        input(variable.input()).add(" AS ").name(variable.name());
     }
 
-    private SqlBuffer handling(Handling handling) {
+    protected SqlPrinter handling(Handling handling) {
         out.add(
                 switch (handling.wrapper()) {
                     case UNSPECIFIED -> "";
@@ -129,10 +159,10 @@ record JsonPrinter(SqlBuffer out) {
         return behavior(handling.onError(), " ON ERROR");
     }
 
-    private SqlBuffer behavior(Behavior behavior, String event) {
+    protected SqlPrinter behavior(Behavior behavior, String event) {
         return behavior.action() == Action.UNSPECIFIED
                 ? out
-                : out.add(" " + behavior.action().name().replace('_', ' '))
+                : out.add(" " + SqlPrinter.words(behavior.action()))
                         .clause(" ", behavior.value())
                         .add(event);
     }

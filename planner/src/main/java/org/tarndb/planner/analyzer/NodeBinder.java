@@ -739,13 +739,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     /** Binds adjacent subscripts and slices, which select one dimension each. */
     private Expr subscripts(Expression last) {
-        List<Expression> steps = new ArrayList<>();
-        Expression base = last;
-        for (boolean chained = true; chained; ) {
-            steps.add(0, base);
-            chained = base instanceof Slice slice ? slice.chained() : ((Subscript) base).chained();
-            base = base instanceof Slice slice ? slice.operand() : ((Subscript) base).operand();
-        }
+        List<Expression> steps = Subscript.chain(last);
+        Expression base = Subscript.operandOf(steps.get(0));
         Expr operand = subscripted(base);
         boolean sliced = steps.stream().anyMatch(Slice.class::isInstance);
         if (operand.type().kind() == TypeKind.EXTENSION || operand.type().kind() == TypeKind.JSONB) {

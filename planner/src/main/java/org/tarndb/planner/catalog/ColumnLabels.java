@@ -2,9 +2,12 @@ package org.tarndb.planner.catalog;
 
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Function;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
 import org.tarndb.parser.ast.expression.ArraySubquery;
 import org.tarndb.parser.ast.expression.CaseExpression;
@@ -22,24 +25,11 @@ import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.WholeRow;
-import org.tarndb.parser.print.SqlRewriter;
+import org.tarndb.parser.ast.type.TypeName;
 
 /** PostgreSQL's rules for naming a select item that has no alias. */
 public final class ColumnLabels {
-    private static final SqlRewriter UNCHANGED = new SqlRewriter() {};
-
-    private final Function<Expression, @Nullable String> subqueries;
-    private final UnaryOperator<Expression> equivalents;
-    private final SqlRewriter rewriter;
-
-    private ColumnLabels(
-            Function<Expression, @Nullable String> subqueries,
-            UnaryOperator<Expression> equivalents,
-            SqlRewriter rewriter) {
-        this.equivalents = equivalents;
-        this.subqueries = subqueries;
-        this.rewriter = rewriter;
-    }
+    private ColumnLabels() {}
 
     /** Returns the name of an index's column for an expression, which is also a part of a generated index name. */
     public static String ofIndexKey(Expression key) {
@@ -49,32 +39,45 @@ public final class ColumnLabels {
 
     /** Returns the label of an expression. {@code subqueries} holds the column labels of its scalar subqueries. */
     public static String of(Expression node, Map<Expression, String> subqueries) {
-        return new ColumnLabels(subqueries::get, UnaryOperator.identity(), UNCHANGED).of(node);
+        Node origin = origin(node, UnaryOperator.identity());
+        return origin instanceof ScalarSubquery query && subqueries.containsKey(query)
+                ? subqueries.get(query)
+                : text(origin);
     }
 
-    /** Returns the label that an expression has once it is rewritten, or an empty string if it is that of a subquery. */
-    public static String rewritten(Expression node, UnaryOperator<Expression> equivalents, SqlRewriter rewriter) {
-        return new ColumnLabels(other -> other instanceof ScalarSubquery ? "" : null, equivalents, rewriter).of(node);
+    /**
+     * Returns the node from which an expression takes its label, or null. It is the identifier of a column or field, the
+     * name of a function or type, or a construct such as CASE.
+     *
+     * @param equivalents replaces the expression and its operands
+     */
+    public static @Nullable Node origin(Expression written, UnaryOperator<Expression> equivalents) {
+        Expression node = equivalents.apply(written);
+        if (node instanceof ColumnReference column) {
+            return column.name().last();
+        } else if (node instanceof FunctionCall call) {
+            return call.name();
+        } else if (node instanceof JsonExpression.Constructor constructor) {
+            return constructor.call().name();
+        } else if (node instanceof FieldSelection selection) {
+            return selection.field();
+        } else if (node instanceof WholeRow row) {
+            return row.table().last();
+        } else if (node instanceof Collate collate) {
+            return origin(collate.operand(), equivalents);
+        } else if (node instanceof Subscript || node instanceof Slice) {
+            return origin(Subscript.operandOf(node), equivalents);
+        } else if (node instanceof Cast cast) {
+            return isBitString(cast) ? null : prefer(origin(cast.operand(), equivalents), cast.type());
+        } else if (node instanceof CaseExpression choice) {
+            return prefer(choice.otherwise() == null ? null : origin(choice.otherwise(), equivalents), choice);
+        }
+        return node instanceof ScalarSubquery || keyword(node) != null ? node : null;
     }
 
-    private String of(Expression node) {
-        String name = name(node);
-        if (name != null) {
-            return name;
-        }
-        if (node instanceof Subscript subscript) {
-            return of(subscript.operand());
-        }
-        if (node instanceof Slice slice) {
-            return of(slice.operand());
-        }
-        if (node instanceof Collate collate) {
-            return of(collate.operand());
-        }
-        if (node instanceof Cast cast && !isBitString(cast)) {
-            return rewriter.type(cast.type()).name().last().text();
-        }
-        return node instanceof CaseExpression ? "case" : "?column?";
+    /** Returns the origin of an operand if it outranks that of the enclosing cast or CASE. */
+    private static Node prefer(@Nullable Node operand, Node own) {
+        return operand == null || operand instanceof TypeName || operand instanceof CaseExpression ? own : operand;
     }
 
     /** Returns whether a cast stands for a literal such as {@code B'101'}, whose parts all have the same position. */
@@ -83,51 +86,28 @@ public final class ColumnLabels {
                 && cast.type().position().equals(cast.operand().position());
     }
 
-    /** Returns a name that an enclosing cast or CASE keeps, or null if there is none. */
-    private @Nullable String name(@Nullable Expression written) {
-        Expression node = written == null ? null : equivalents.apply(written);
-        if (node instanceof ColumnReference column) {
-            return rewriter.identifier(column.name().last()).text();
+    /** Returns the label that an {@link #origin} other than a subquery supplies. */
+    public static String text(@Nullable Node origin) {
+        if (origin instanceof Identifier name) {
+            return name.text();
+        } else if (origin instanceof QualifiedName name) {
+            return name.last().text();
         }
-        if (node instanceof FunctionCall call) {
-            return rewriter.function(call.name()).last().text();
-        }
+        return origin instanceof TypeName type
+                ? text(type.name())
+                : Objects.requireNonNullElse(keyword(origin), "?column?");
+    }
+
+    private static @Nullable String keyword(@Nullable Node node) {
         if (node instanceof JsonExpression.PathQuery query) {
             return query.function().name().toLowerCase(Locale.ROOT);
-        }
-        if (node instanceof JsonExpression.Constructor constructor) {
-            return name(constructor.call());
-        }
-        if (node instanceof FieldSelection selection && selection.field() != null) {
-            return rewriter.identifier(selection.field()).text();
-        }
-        if (node instanceof WholeRow row) {
-            return row.table().last().text();
-        }
-        if (node instanceof SpecialValue value) {
+        } else if (node instanceof SpecialValue value) {
             return value.kind().name().toLowerCase(Locale.ROOT);
-        }
-        if (node instanceof Collate collate) {
-            return name(collate.operand());
-        }
-        if (node instanceof Cast cast) {
-            return name(cast.operand());
-        }
-        if (node instanceof Subscript subscript) {
-            return name(subscript.operand());
-        }
-        if (node instanceof Slice slice) {
-            return name(slice.operand());
-        }
-        if (node instanceof CaseExpression choice) {
-            return name(choice.otherwise());
-        }
-        if (node instanceof ArrayConstructor || node instanceof ArraySubquery) {
+        } else if (node instanceof ArrayConstructor || node instanceof ArraySubquery) {
             return "array";
-        }
-        if (node instanceof RowConstructor) {
+        } else if (node instanceof RowConstructor) {
             return "row";
         }
-        return node instanceof Exists ? "exists" : node == null ? null : subqueries.apply(node);
+        return node instanceof Exists ? "exists" : node instanceof CaseExpression ? "case" : null;
     }
 }

@@ -4,16 +4,15 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
@@ -189,12 +188,10 @@ public final class RowExpressionService implements RowExpressionCompiler {
 
     /** Returns the distinct names of the columns that an expression refers to. */
     public static List<String> columnNames(Expression node) {
-        Set<String> names = new LinkedHashSet<>();
-        SqlPrinter.print(node, name -> {
-            names.add(name.text());
-            return name;
-        });
-        return List.copyOf(names);
+        return SqlPrinter.find(ColumnReference.class, node).stream()
+                .map(column -> column.name().last().text())
+                .distinct()
+                .toList();
     }
 
     /**

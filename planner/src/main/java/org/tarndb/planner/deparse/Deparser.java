@@ -4,6 +4,7 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +25,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.deparse.Output.Layout;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.Catalog;
@@ -85,7 +87,6 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         Expression node = new SqlParser().parseExpression(sql);
         BindContext context = context(owner);
         ExpressionBinder binder = new ExpressionBinder(context, scopeOf(owner), "a stored expression");
-        Output out = new Output(pretty, true);
         return context.inStoredSql(() -> {
             context.withCompleteTree();
             if (target == null) {
@@ -93,8 +94,8 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
             } else {
                 binder.bindAssigned(node, target);
             }
-            return out.add(new QueryDeparser(this, context, out, owner).expressions.assigned(node, target))
-                    .toString();
+            QueryDeparser out = new QueryDeparser(this, context, new Layout(pretty, true, 0), owner);
+            return out.add(out.expressions.assigned(node, target)).toString();
         });
     }
 
@@ -103,16 +104,15 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         StoredSql stored =
                 Objects.requireNonNull(view.query()).resolve(names.objects().catalog());
         Query query = (Query) new SqlParser().parse(stored.text());
-        BindContext context = context(view);
-        Output out = new Output(pretty, true);
-        out.wrap = wrap;
         List<String> labels = view.columns().stream().map(ColumnDef::name).toList();
-        boolean printed = tryPrint(() -> context.inStoredSql(stored, () -> {
-            new QueryCompilation(context.withCompleteTree(), sources.get()).analyze(query);
-            new QueryDeparser(this, context, out, view).query(query, labels, List.of(), true);
-            return out;
-        }));
-        return (printed ? out : " " + StoredSql.withoutIds(stored.text())) + ";";
+        String printed = print(
+                view,
+                stored,
+                query,
+                null,
+                new Layout(pretty, true, wrap),
+                out -> out.query(query, labels, List.of(), true));
+        return (printed != null ? printed : " " + StoredSql.withoutIds(stored.text())) + ";";
     }
 
     @Override
@@ -121,13 +121,38 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
                 routine.inputs().stream().map(RoutineDef.Parameter::value).toList();
         Variables arguments = Variables.ofArguments(routine.name().name(), inputs);
         boolean atomic = routine.form() == RoutineDef.Form.ATOMIC;
-        Output out = new Output(false, atomic);
-        out.add(atomic ? "BEGIN ATOMIC\n" : "");
+        StringBuilder body = new StringBuilder(atomic ? "BEGIN ATOMIC\n" : "");
         for (ScriptStatement statement : ScriptSplitter.split(routine.body().text())) {
             Statement node = new SqlParser().parse(statement.text());
-            BindContext context = context(routine);
-            boolean printed = tryPrint(() -> context.inStoredSql(
+            String printed = print(
+                    routine,
                     routine.body(),
+                    node,
+                    arguments,
+                    new Layout(false, atomic, 0),
+                    out -> out.statement(node, atomic));
+            if (printed == null) {
+                return StoredSql.withoutIds(Definitions.STORED.body(routine));
+            }
+            body.append(printed).append(atomic ? ";\n" : "");
+        }
+        return body + (atomic ? "END" : "");
+    }
+
+    /**
+     * Binds and prints a statement. Returns null if it reads a table snapshot, whose columns are not in the catalog. It is then shown as it is stored.
+     */
+    private @Nullable String print(
+            SchemaObject owner,
+            StoredSql sql,
+            Statement node,
+            @Nullable Variables arguments,
+            Layout layout,
+            Consumer<QueryDeparser> printer) {
+        BindContext context = context(owner);
+        try {
+            return context.inStoredSql(
+                    sql,
                     () -> context.withVariables(arguments, () -> {
                         QueryCompilation compilation = new QueryCompilation(context.withCompleteTree(), sources.get());
                         if (node instanceof Query query) {
@@ -135,26 +160,15 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
                         } else {
                             DmlPlanner.plan(node, compilation);
                         }
-                        new QueryDeparser(this, context, out, routine).statement(node, atomic);
-                        return out.add(atomic ? ";\n" : "");
-                    })));
-            if (!printed) {
-                return StoredSql.withoutIds(Definitions.STORED.body(routine));
-            }
-        }
-        return out + (atomic ? "END" : "");
-    }
-
-    /** Returns false if PostgreSQL has no form for the SQL, such as AS OF. It is then shown as it is stored. */
-    private static boolean tryPrint(Runnable printer) {
-        try {
-            printer.run();
-            return true;
+                        QueryDeparser out = new QueryDeparser(this, context, layout, owner);
+                        printer.accept(out);
+                        return out.toString();
+                    }));
         } catch (TarnException e) {
             if (e.code() != ErrorCode.FEATURE_NOT_SUPPORTED) {
                 throw e;
             }
-            return false;
+            return null;
         }
     }
 

@@ -1,9 +1,6 @@
 package org.tarndb.planner.deparse;
 
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -51,13 +48,13 @@ import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.UnaryExpression;
 import org.tarndb.parser.ast.expression.WholeRow;
-import org.tarndb.parser.ast.expression.Window;
 import org.tarndb.parser.ast.expression.WindowFrame;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.TableFunction;
 import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.print.JsonPrinter;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionDomains;
@@ -149,19 +146,17 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private final Deparser deparser;
-    final PgNames names;
+    private final PgNames names;
     private final BindContext context;
     private final ResolvedTree tree;
-    private final Output out;
-    private final QueryDeparser queries;
+    private final QueryDeparser out;
 
-    ExpressionDeparser(Deparser deparser, BindContext context, Output out, QueryDeparser queries) {
+    ExpressionDeparser(Deparser deparser, BindContext context, QueryDeparser out) {
         this.deparser = deparser;
         this.names = deparser.names();
         this.context = context;
         this.tree = context.tree();
         this.out = out;
-        this.queries = queries;
     }
 
     static ColumnDef of(SqlType type) {
@@ -225,7 +220,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     private boolean isWholeRow(Expression node) {
         return node instanceof Cast cast
                 ? isWholeRow(cast.operand()) && typeOf(cast).equals(typeOf(cast.operand()))
-                : queries.isWholeRow(node);
+                : out.isWholeRow(node);
     }
 
     /** Returns a term for a list in which a whole row would be expanded unless it has a cast. */
@@ -247,14 +242,14 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Converts a row constructor to a composite type by converting its fields. Returns any other term unchanged. */
     private Term implicitRow(Expression node, Term term, SqlType type) {
-        return type.compositeDef() != null && queries.asConstructor(node) instanceof RowConstructor row
+        return type.compositeDef() != null && out.asConstructor(node) instanceof RowConstructor row
                 ? new Term(Form.SIMPLE, of(type), null, () -> list("ROW(", fields(row, type), ")"))
                 : term;
     }
 
     /** Prints the call of a FROM item. An expression that is not written like a call needs CAST. */
     void tableFunction(TableFunction item) {
-        Term term = resolve(term(Objects.requireNonNullElseGet(item.expression(), item::call)));
+        Term term = resolve(term(item.value()));
         if (item.expression() instanceof Cast) {
             out.add("CAST(").add(term.printer).add(" AS " + typeName(term.type) + ")");
         } else {
@@ -271,9 +266,9 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Prints a key of ORDER BY, DISTINCT ON or PARTITION BY, where an output could hide a column. */
     void sortKey(Expression written) {
-        Expression node = queries.joins.shown(written);
-        if (queries.isColumn(node)) {
-            out.add(queries.sortColumn(node));
+        Expression node = out.joins.shown(written);
+        if (out.isColumn(node)) {
+            out.add(out.sortColumn(node));
         } else {
             key(node);
         }
@@ -287,7 +282,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     private void key(Expression node, Term term) {
         if (term.form == Form.CONSTANT && !term.isUnknown()) {
             out.add(constantText(term.literal, term.base()) + "::" + typeName(term.type));
-        } else if ((queries.isColumn(node) && term.type.equals(typeOf(node)))
+        } else if ((out.isColumn(node) && term.type.equals(typeOf(node)))
                 || term.form == Form.CONSTANT
                 || !(out.pretty || term.form == Form.CALL)) {
             out.add(resolve(term).printer);
@@ -298,49 +293,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     void direction(SortItem item) {
         SortItem.NullOrder unusual = item.descending() ? SortItem.NullOrder.LAST : SortItem.NullOrder.FIRST;
-        out.add(item.descending() ? " DESC" : "").add(item.nullOrder() == unusual ? " NULLS " + unusual : "");
+        out.addIf(item.descending(), " DESC").addIf(item.nullOrder() == unusual, " NULLS " + unusual);
     }
 
-    void orderBy(String keywords, List<SortItem> items) {
-        out.add(items.isEmpty() ? "" : keywords).list(queries.distinct(items, SortItem::expression), ", ", item -> {
-            sortKey(item.expression());
-            direction(item);
-        });
-    }
-
-    void window(Window.WindowSpecification window) {
-        List<Runnable> parts = new ArrayList<>();
-        if (window.base() != null) {
-            parts.add(() ->
-                    out.add(names.quote(Objects.requireNonNull(window.base()).text())));
-        }
-        if (!window.partitionBy().isEmpty()) {
-            parts.add(() -> out.add("PARTITION BY ")
-                    .list(queries.distinct(window.partitionBy(), key -> key), ", ", this::sortKey));
-        }
-        if (!window.orderBy().isEmpty()) {
-            parts.add(() -> orderBy("ORDER BY ", window.orderBy()));
-        }
-        WindowFrame frame = window.frame();
-        if (frame != null) {
-            parts.add(() -> frame(frame, queries.orderOf(window)));
-        }
-        out.add("(").list(parts, " ", Runnable::run).add(")");
-    }
-
-    private void frame(WindowFrame frame, List<SortItem> order) {
-        List<WindowFrame.FrameBound> bounds =
-                frame.end() == null ? List.of(frame.start()) : List.of(frame.start(), frame.end());
-        out.add(frame.unit() + (bounds.size() > 1 ? " BETWEEN " : " ")).list(bounds, " AND ", bound -> {
-            if (bound.offset() != null) {
-                out.add(frameOffset(frame.unit(), bound.offset(), order)).add(" ");
-            }
-            out.add(words(bound.kind()));
-        });
-        out.add(frame.exclusion() == WindowFrame.Exclusion.NO_OTHERS ? "" : " EXCLUDE " + words(frame.exclusion()));
-    }
-
-    private Runnable frameOffset(WindowFrame.Unit unit, Expression offset, List<SortItem> order) {
+    Runnable frameOffset(WindowFrame.Unit unit, Expression offset, List<SortItem> order) {
         if (unit != WindowFrame.Unit.RANGE) {
             return assigned(offset, of(SqlType.BIGINT));
         }
@@ -350,14 +306,10 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         return key.kind().isInteger() ? typed(offset, of(key)) : resolve(term(offset)).printer;
     }
 
-    private static String words(Enum<?> constant) {
-        return constant.name().replace('_', ' ');
-    }
-
     // Types and casts
 
     Term term(Expression node) {
-        return queries.joins.shown(node).accept(this);
+        return out.joins.shown(node).accept(this);
     }
 
     private List<Term> terms(List<Expression> nodes) {
@@ -501,11 +453,12 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 || type.type().kind() == TypeKind.ARRAY
                 || (modifier(type) < 0 && !isConvertedByFunction(operand.base(), type.type()));
         Form form = !relabels ? Form.CALL : isSimple(operand, Form.OTHER, false) ? Form.SIMPLE : Form.OTHER;
-        return new Term(form, type, null, () -> {
-            out.strict("(");
-            operand(operand.withHiddenCast(), Form.OTHER, false);
-            out.strict(")").add("::" + typeName(type));
-        });
+        return new Term(
+                form,
+                type,
+                null,
+                () -> out.strict(() -> operand(operand.withHiddenCast(), Form.OTHER, false))
+                        .add("::" + typeName(type)));
     }
 
     private static boolean isConvertedByFunction(SqlType from, SqlType to) {
@@ -602,14 +555,18 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private Term operation(Form form, ColumnDef type, String prefix, List<Term> operands, String infix, String suffix) {
-        return new Term(form, type, null, () -> {
-            out.strict("(").add(prefix);
-            for (int i = 0; i < operands.size(); i++) {
-                out.add(i == 0 ? "" : infix);
-                operand(operands.get(i), form, i == 0);
-            }
-            out.add(suffix).strict(")");
-        });
+        return new Term(
+                form,
+                type,
+                null,
+                () -> out.strict(() -> {
+                    out.add(prefix);
+                    for (int i = 0; i < operands.size(); i++) {
+                        out.addIf(i > 0, infix);
+                        operand(operands.get(i), form, i == 0);
+                    }
+                    out.add(suffix);
+                }));
     }
 
     private Term binary(Expression node, String operator, Term left, Term right) {
@@ -651,7 +608,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         return negated ? logical(Form.NOT, List.of(term)) : term;
     }
 
-    private Output list(String prefix, List<Term> terms, String suffix) {
+    private SqlPrinter list(String prefix, List<Term> terms, String suffix) {
         return out.add(prefix).list(terms, ", ", term -> term.printer.run()).add(suffix);
     }
 
@@ -673,7 +630,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitParameter(Parameter node) {
-        return make(Form.SIMPLE, node, () -> out.add(queries.parameter(node.index())));
+        return make(Form.SIMPLE, node, () -> out.add(out.parameter(node.index())));
     }
 
     @Override
@@ -696,21 +653,21 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitColumnReference(ColumnReference node) {
-        return queries.joins.isExpanded(node)
+        return out.joins.isExpanded(node)
                 ? joinColumn(
-                        Objects.requireNonNull(queries.joins.origin(node.name())),
+                        Objects.requireNonNull(out.joins.origin(node.name())),
                         node.name().last().text())
-                : make(Form.SIMPLE, node, () -> out.add(queries.column(node.name(), false)));
+                : make(Form.SIMPLE, node, () -> out.add(out.column(node.name(), false)));
     }
 
     /** Returns a column of a FROM item in terms of the joined tables. */
     private Term joinColumn(TableReference item, String label) {
-        ColumnDef type = queries.joins.typeOf(item, label);
+        ColumnDef type = out.joins.typeOf(item, label);
         if (!(item instanceof Join join)) {
-            return new Term(Form.SIMPLE, type, null, () -> out.add(queries.column(item, label)));
+            return new Term(Form.SIMPLE, type, null, () -> out.add(out.column(item, label)));
         }
         List<Term> inputs = new ArrayList<>();
-        for (TableReference side : queries.joins.inputs(join, label)) {
+        for (TableReference side : out.joins.inputs(join, label)) {
             Term value = joinColumn(side, label);
             Term converted = explicit(value, type);
             inputs.add(
@@ -725,7 +682,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitWholeRow(WholeRow node) {
-        return make(Form.SIMPLE, node, () -> out.add(queries.wholeRow(node.table(), false)));
+        return make(Form.SIMPLE, node, () -> out.add(out.wholeRow(node.table(), false)));
     }
 
     @Override
@@ -902,13 +859,14 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private Term withArray(Term left, String operator, @Nullable ResolvedCall call, String quantifier, Term array) {
-        return test(Form.OTHER, () -> {
-            out.strict("(");
-            operand(left, Form.OTHER, true);
-            out.add(" " + operatorName(operator, left, call) + " " + quantifier + " (");
-            operand(array, Form.OTHER, false);
-            out.add(")").strict(")");
-        });
+        return test(
+                Form.OTHER,
+                () -> out.strict(() -> {
+                    operand(left, Form.OTHER, true);
+                    out.add(" " + operatorName(operator, left, call) + " " + quantifier + " (");
+                    operand(array, Form.OTHER, false);
+                    out.add(")");
+                }));
     }
 
     @Override
@@ -934,7 +892,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 Form.PREDICATE,
                 () -> list("(" + prefix, operands, prefix.isEmpty() ? "" : ")")
                         .add(words)
-                        .add(() -> queries.subquery(query, false))
+                        .subquery(query)
                         .add(")"));
     }
 
@@ -945,20 +903,17 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     @Override
     public Term visitExists(Exists node) {
         return test(
-                Form.PREDICATE,
-                () -> out.add("(EXISTS ")
-                        .add(() -> queries.subquery(node.query(), false))
-                        .add(")"));
+                Form.PREDICATE, () -> out.add("(EXISTS ").subquery(node.query()).add(")"));
     }
 
     @Override
     public Term visitScalarSubquery(ScalarSubquery node) {
-        return make(Form.PREDICATE, node, () -> queries.subquery(node.query(), false));
+        return make(Form.PREDICATE, node, () -> out.subquery(node.query()));
     }
 
     @Override
     public Term visitArraySubquery(ArraySubquery node) {
-        return make(Form.PREDICATE, node, () -> out.add("ARRAY").add(() -> queries.subquery(node.query(), false)));
+        return make(Form.PREDICATE, node, () -> out.add("ARRAY").subquery(node.query()));
     }
 
     @Override
@@ -968,7 +923,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             ColumnDef base = Objects.requireNonNullElse(ExpressionDomains.commonArray(List.of(type)), of(type.type()));
             return type.scalarDomain() == null ? castArray(array, type) : cast(castArray(array, base), type);
         }
-        if (type.type().compositeDef() != null && queries.asConstructor(node.operand()) instanceof RowConstructor row) {
+        if (type.type().compositeDef() != null && out.asConstructor(node.operand()) instanceof RowConstructor row) {
             return castRow(row, type);
         }
         return explicit(term(node.operand()), type);
@@ -993,7 +948,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 array.values().stream()
                         .map(value -> value instanceof ArrayConstructor inner
                                 ? castArray(inner, type)
-                                : queries.asConstructor(value) instanceof RowConstructor row
+                                : out.asConstructor(value) instanceof RowConstructor row
                                                 && element.type().compositeDef() != null
                                         ? castRow(row, element)
                                         : explicit(term(value), nested ? type : element))
@@ -1039,15 +994,16 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         .toList(),
                 typeOf(node));
         Term subject = node.operand() == null ? null : resolve(term(node.operand()));
-        int step = Output.STEP / 2;
+        int step = SqlPrinter.STEP / 2;
         return make(Form.SIMPLE, node, () -> {
-            out.line("CASE", 0, step, 0);
+            out.line("CASE", 0, step);
             if (subject != null) {
                 out.add(" ").add(subject.printer);
             }
             for (int i = 1; i < results.size(); i++) {
                 Term when = term(node.branches().get(i - 1).when());
-                out.line("WHEN ", 0, 0, 0)
+                out.add(" ")
+                        .line("WHEN ", 0, 0)
                         .add((subject == null
                                         ? convert(when, BOOLEAN)
                                         : when.isUnknown()
@@ -1057,7 +1013,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         .add(" THEN ")
                         .add(results.get(i).printer);
             }
-            out.line("ELSE ", 0, 0, 0).add(results.get(0).printer).line("END", -step, 0, 0);
+            out.add(" ")
+                    .line("ELSE ", 0, 0)
+                    .add(results.get(0).printer)
+                    .add(" ")
+                    .line("END", -step, 0);
         });
     }
 
@@ -1096,39 +1056,29 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private Term subscripts(Expression last) {
-        Deque<Expression> steps = new ArrayDeque<>();
-        Expression node = last;
-        for (boolean chained = true; chained; ) {
-            steps.push(node);
-            chained = node instanceof Slice slice ? slice.chained() : ((Subscript) node).chained();
-            node = node instanceof Slice slice ? slice.operand() : ((Subscript) node).operand();
-        }
+        List<Expression> steps = Subscript.chain(last);
+        Expression node = Subscript.operandOf(steps.get(0));
         Term container = term(node);
-        boolean bare = queries.joins.shown(node) instanceof ColumnReference column
-                ? queries.isColumn(column) && !queries.isVariable(column.name())
+        boolean bare = out.joins.shown(node) instanceof ColumnReference column
+                ? out.isColumn(column) && !out.isVariable(column.name())
                 : node instanceof FieldSelection;
         boolean sliced = steps.stream().anyMatch(Slice.class::isInstance);
         return make(Form.SIMPLE, last, () -> {
             out.add(bare ? "" : "(").add(container.printer).add(bare ? "" : ")");
-            steps.forEach(step -> subscript(step, sliced));
+            // Beside a slice, a subscript is an upper bound.
+            steps.forEach(step -> {
+                if (sliced && step instanceof Subscript upper) {
+                    out.add("[1:").expression(upper.index()).add("]");
+                } else {
+                    out.subscript(step);
+                }
+            });
         });
-    }
-
-    /** Prints the brackets of a subscript or slice. Beside a slice, a subscript is an upper bound. */
-    void subscript(Expression step, boolean sliced) {
-        out.add(sliced && step instanceof Subscript ? "[1:" : "[")
-                .list(
-                        step instanceof Slice slice
-                                ? Arrays.asList(slice.lower(), slice.upper())
-                                : List.of(((Subscript) step).index()),
-                        ":",
-                        bound -> Stream.ofNullable(bound).forEach(value -> out.add(assigned(value))))
-                .add("]");
     }
 
     @Override
     public Term visitFieldSelection(FieldSelection node) {
-        String column = queries.columnOf(node, false);
+        String column = out.columnOf(node, false);
         if (column != null) {
             return make(Form.SIMPLE, node, () -> out.add(column));
         }
@@ -1148,7 +1098,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     public Term visitJsonExpression(JsonExpression node) {
         if (node instanceof JsonExpression.IsJson test) {
             Term operand = term(test.operand());
-            String kind = test.type() == JsonExpression.ItemType.VALUE ? "" : " " + test.type();
+
             return negate(
                     test.negated(),
                     is(
@@ -1156,15 +1106,15 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                                     ? convert(operand, TEXT)
                                     : operand,
                             false,
-                            "JSON" + kind + (test.uniqueKeys() ? " WITH UNIQUE KEYS" : "")));
+                            JsonPrinter.predicate(test)));
         }
-        JsonDeparser json = new JsonDeparser(context, out, queries, this);
-        if (node instanceof JsonExpression.PathQuery query) {
-            return make(Form.SIMPLE, node, () -> json.query(query, typeOf(node)));
-        }
-        JsonExpression.Constructor constructor = (JsonExpression.Constructor) node;
-        boolean isSubquery = constructor.function() == JsonExpression.ConstructorFunction.JSON_ARRAY_QUERY;
-        return make(isSubquery ? Form.PREDICATE : Form.CALL, node, () -> json.constructor(constructor, typeOf(node)));
+        Enum<?> function = node instanceof JsonExpression.PathQuery query
+                ? query.function()
+                : ((JsonExpression.Constructor) node).function();
+        Form form = function == JsonExpression.ConstructorFunction.JSON_ARRAY_QUERY
+                ? Form.PREDICATE
+                : node instanceof JsonExpression.PathQuery ? Form.SIMPLE : Form.CALL;
+        return make(form, node, () -> new JsonDeparser(out, function, typeOf(node)).call(node));
     }
 
     @Override
@@ -1352,8 +1302,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 out.add((node.distinct() ? resolve(argument) : argument).printer);
             }
             out.add(variadic >= 0 && variadic < arguments.size() ? "]" : "");
-            List<SortItem> order = queries.distinct(node.orderBy(), SortItem::expression);
-            out.add(order.isEmpty() ? "" : " ORDER BY ").list(order, ", ", item -> {
+            List<SortItem> order = out.distinct(node.orderBy(), SortItem::expression);
+            out.clause(" ORDER BY ", order, item -> {
                 // A key that is also an argument has the argument's cast.
                 int position = node.arguments().stream()
                         .map(SqlPrinter::print)
@@ -1369,33 +1319,18 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 }
                 direction(item);
             });
-            out.add(node.withinGroup().isEmpty() ? "" : ") WITHIN GROUP (ORDER BY ")
-                    .list(node.withinGroup(), ", ", item -> {
-                        Term key = term(item.expression());
-                        Term converted = converted(item.expression(), key);
-                        if (converted != key) {
-                            key(item.expression(), converted);
-                        } else {
-                            sortKey(item.expression());
-                        }
-                        direction(item);
-                    });
-            endCall(node);
+            out.clause(") WITHIN GROUP (ORDER BY ", node.withinGroup(), item -> {
+                Term key = term(item.expression());
+                Term converted = converted(item.expression(), key);
+                if (converted != key) {
+                    key(item.expression(), converted);
+                } else {
+                    sortKey(item.expression());
+                }
+                direction(item);
+            });
+            out.add(")").aggregateClauses(node);
         });
-    }
-
-    /** Closes the argument list of a call, and prints the clauses that follow it. */
-    void endCall(FunctionCall node) {
-        if (node.filter() != null) {
-            out.add(") FILTER (WHERE ").add(assigned(node.filter(), BOOLEAN));
-        }
-        out.add(node.nullTreatment() == FunctionCall.NullTreatment.IGNORE ? ") IGNORE NULLS" : ")");
-        if (node.over() instanceof Window.WindowName window) {
-            out.add(" OVER " + names.quote(window.name().text()));
-        } else if (node.over() instanceof Window.WindowSpecification window) {
-            out.add(" OVER ");
-            window(window);
-        }
     }
 
     private List<Term> arguments(FunctionCall node, List<Term> given) {

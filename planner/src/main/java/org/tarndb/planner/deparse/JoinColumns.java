@@ -183,6 +183,6 @@ final class JoinColumns {
     }
 
     private static void visit(Expression root, Consumer<Expression> action) {
-        SqlPrinter.nodes(root).forEach(action);
+        SqlPrinter.find(Expression.class, root).forEach(action);
     }
 }

@@ -1,106 +1,87 @@
 package org.tarndb.planner.deparse;
 
-import java.util.List;
-import java.util.function.Consumer;
+import org.tarndb.parser.print.SqlPrinter;
 
-/** A text buffer with PostgreSQL's indentation of clauses. */
-final class Output {
-    static final int STEP = 8;
+/** A printer with PostgreSQL's line breaks and indentation. */
+abstract class Output extends SqlPrinter {
     /** The level beyond which indentation grows more slowly and wraps around. */
     private static final int LIMIT = 40;
 
+    /**
+     * The options of a printed definition.
+     *
+     * @param pretty whether to omit the parentheses that precedence makes unnecessary
+     * @param indents whether to print several lines
+     * @param wrap the width at which select and FROM lists wrap. 0 puts each item on its own line, and a negative one never wraps.
+     */
+    record Layout(boolean pretty, boolean indents, int wrap) {}
+
     final boolean pretty;
-
-    /**
-     * The width at which select and FROM lists wrap. 0 puts each item on its own line, and a negative one never wraps.
-     */
-    int wrap;
-
+    private final Layout layout;
     private boolean lastItemHadLines;
-
-    private final boolean indents;
     int level;
-    private StringBuilder text = new StringBuilder();
 
-    Output(boolean pretty, boolean indents) {
-        this.indents = indents;
-        this.pretty = pretty;
+    Output(Layout layout) {
+        this.layout = layout;
+        this.pretty = layout.pretty;
     }
 
-    Output add(String sql) {
-        text.append(
-                !indents && sql.matches(" (SELECT|WITH|VALUES).*")
-                        ? sql.strip() + (sql.endsWith(" ") ? " " : "")
-                        : sql);
-        return this;
+    /** Appends something in parentheses that the pretty form omits. */
+    SqlPrinter strict(Runnable printer) {
+        return addIf(!pretty, "(").add(printer).addIf(!pretty, ")");
     }
 
-    Output add(Runnable printer) {
-        printer.run();
-        return this;
+    @Override
+    public SqlPrinter start(String keywords) {
+        level += STEP;
+        return addIf(layout.indents, " ").add(keywords);
     }
 
-    /** Appends a parenthesis that the pretty form omits. */
-    Output strict(String parenthesis) {
-        return pretty ? this : add(parenthesis);
+    @Override
+    public SqlPrinter line(String keywords, int indent) {
+        lastItemHadLines = false;
+        return line(keywords, -STEP, STEP, indent);
     }
 
-    <T> Output list(List<T> items, String separator, Consumer<T> printer) {
-        for (int i = 0; i < items.size(); i++) {
-            add(i == 0 ? "" : separator);
-            printer.accept(items.get(i));
-        }
-        return this;
+    @Override
+    public SqlPrinter line(String keywords, int before, int after) {
+        return line(keywords, before, after, 0);
     }
 
-    /**
-     * Starts a line. The level changes by {@code before} and {@code after}; {@code extra} applies to this line only.
-     */
-    Output line(String keyword, int before, int after, int extra) {
-        if (!indents) {
-            boolean separate = keyword.matches("WHEN |ELSE |END") || (keyword.isEmpty() && after == 0 && before < 0);
-            return add((separate ? " " : "") + keyword);
+    private SqlPrinter line(String keywords, int before, int after, int extra) {
+        if (!layout.indents) {
+            return add(keywords);
         }
         level += before;
         int indent = level < LIMIT ? Math.max(level, 0) : (LIMIT + (level - LIMIT) / (STEP / 2)) % LIMIT;
         level = Math.max(0, level + after);
-        return trim().add("\n" + " ".repeat(indent + extra) + keyword);
-    }
-
-    /** Starts a line one step to the left of the current level. */
-    Output clause(String keyword, int extra) {
-        lastItemHadLines = false;
-        return line(keyword, -STEP, STEP, extra);
+        return trim().add("\n" + " ".repeat(indent + extra) + keywords);
     }
 
     /** Appends an item of a select or FROM list. An item after the first may start a line. */
     void item(boolean first, Runnable printer) {
+        add(first ? " " : ", ");
         boolean afterLines = lastItemHadLines;
         StringBuilder outer = text;
         text = new StringBuilder();
         printer.run();
         String item = text.toString();
         text = outer;
-        if (item.startsWith("\n") && wrap >= 0) {
+        if (item.startsWith("\n") && layout.wrap >= 0) {
             trim();
         } else if (!first
-                && wrap >= 0
-                && (afterLines || text.length() - text.lastIndexOf("\n") - 1 + item.length() > wrap)) {
-            clause("", STEP / 2);
+                && layout.wrap >= 0
+                && (afterLines || text.length() - text.lastIndexOf("\n") - 1 + item.length() > layout.wrap)) {
+            line("", STEP / 2);
         }
         lastItemHadLines = item.indexOf('\n', 1) > 0;
         add(item);
     }
 
-    private Output trim() {
+    private SqlPrinter trim() {
         while (!text.isEmpty() && text.charAt(text.length() - 1) == ' ') {
             text.setLength(text.length() - 1);
         }
         return this;
-    }
-
-    @Override
-    public String toString() {
-        return text.toString();
     }
 }

@@ -1,7 +1,5 @@
 package org.tarndb.planner.deparse;
 
-import static org.tarndb.planner.deparse.Output.STEP;
-
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +30,7 @@ import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.FunctionCall.NullTreatment;
 import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.WholeRow;
@@ -61,7 +60,6 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.OutputColumn;
@@ -80,8 +78,8 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.type.SqlType;
 
-/** The printer of queries and column names. */
-final class QueryDeparser {
+/** The differences in PostgreSQL's form of queries, and the names of columns. Expressions go to {@link #expressions}. */
+final class QueryDeparser extends Output {
     /**
      * A FROM item with a name that is unique among the enclosing queries.
      *
@@ -100,12 +98,26 @@ final class QueryDeparser {
     /** An item of a select list. */
     private record Target(Expression value, String label) {}
 
+    /**
+     * The query or DML statement that is being printed.
+     *
+     * @param body null for a DML statement
+     * @param targets the outputs, which are empty for a set operation
+     * @param results the columns to whose types the untyped outputs are converted
+     * @param namesMatter whether anything can refer to the names of the outputs
+     */
+    private record Block(
+            @Nullable Query body,
+            List<SortItem> order,
+            List<Target> targets,
+            List<OutputColumn> results,
+            boolean namesMatter) {}
+
     final ExpressionDeparser expressions;
     final JoinColumns joins;
-    private final PgNames names;
-    private final BindContext context;
+    final PgNames names;
+    final BindContext context;
     private final ResolvedTree tree;
-    private final Output out;
     private final @Nullable SchemaObject owner;
     /** The FROM items of the current query and the enclosing ones, outermost first. */
     private final List<Alias> aliases = new ArrayList<>();
@@ -132,22 +144,45 @@ final class QueryDeparser {
 
     private boolean omitsQualifiers;
 
-    /** The outputs of the current query, with the labels that it prints. */
-    private List<Target> outputs = List.of();
-
-    private List<Select.NamedWindow> windows = List.of();
+    private Block block = new Block(null, List.of(), List.of(), List.of(), false);
 
     /** The target of the current DML statement, whose columns EXCLUDED, OLD, NEW and the conflict target also have. */
     private @Nullable Alias modified;
 
-    QueryDeparser(Deparser deparser, BindContext context, Output out, @Nullable SchemaObject owner) {
+    QueryDeparser(Deparser deparser, BindContext context, Layout layout, @Nullable SchemaObject owner) {
+        super(layout);
         this.names = deparser.names();
         this.context = context;
         this.tree = context.tree();
-        this.out = out;
+
         this.owner = owner;
         this.joins = new JoinColumns(tree);
-        this.expressions = new ExpressionDeparser(deparser, context, out, this);
+        this.expressions = new ExpressionDeparser(deparser, context, this);
+    }
+
+    @Override
+    public SqlPrinter name(Identifier name) {
+        return add(names.quote(name.text()));
+    }
+
+    @Override
+    public SqlPrinter type(TypeName type) {
+        return add(expressions.typeName(context.declare(type)));
+    }
+
+    @Override
+    public SqlPrinter expression(Expression node) {
+        return add(expressions.assigned(node));
+    }
+
+    @Override
+    public SqlPrinter condition(Expression node) {
+        return add(expressions.assigned(node, ExpressionDeparser.of(SqlType.BOOLEAN)));
+    }
+
+    @Override
+    protected SqlPrinter nullTreatment(NullTreatment treatment) {
+        return treatment == NullTreatment.IGNORE ? super.nullTreatment(treatment) : this;
     }
 
     /** Returns the name of a column, which is qualified unless the whole query has a single FROM item. */
@@ -167,7 +202,7 @@ final class QueryDeparser {
             List<String> parts = all.subList(
                     all.size() > 1 && all.get(0).equals(routine.name().name()) ? 1 : 0, all.size());
             if (routine.inputs().stream().noneMatch(input -> input.name().equals(parts.get(0)))) {
-                return SqlPrinter.print(new ColumnReference(name, name.position())); // A system column, OLD or NEW
+                return print(new ColumnReference(name, name.position())); // A system column, OLD or NEW
             }
             return parts.size() == 1 ? parameter(parts.get(0)) : "(" + parameter(parts.get(0)) + ")." + column;
         }
@@ -228,13 +263,12 @@ final class QueryDeparser {
 
     /** Prints a statement of a routine. */
     void statement(Statement statement, boolean atomic) {
-        out.level = 1;
+        level = 1;
         if (statement instanceof Select select && (!atomic || CreateRoutine.Body.isReturn(select))) {
-            out.add(atomic ? " RETURN " : "RETURN ");
-            out.level += STEP;
-            out.add(expressions.assigned(((SelectExpression) select.items().get(0)).expression(), null));
+            start("RETURN ")
+                    .add(expressions.assigned(((SelectExpression) select.items().get(0)).expression(), null));
         } else if (statement instanceof Query query) {
-            query(query, List.of(), List.of(), false);
+            query(query);
         } else if (statement instanceof WithStatement with) {
             modify(with.with(), (DmlStatement) with.body(), false);
         } else {
@@ -243,7 +277,7 @@ final class QueryDeparser {
     }
 
     private void modify(QueryExpression.@Nullable With with, DmlStatement statement, boolean namesMatter) {
-        NamedTable target = (NamedTable) Objects.requireNonNull(tree.of(statement).source);
+        TableReference target = Objects.requireNonNull(tree.of(statement).source);
         nested(() -> {
             declare(target);
             declare(DmlDeparser.sources(statement));
@@ -252,57 +286,50 @@ final class QueryDeparser {
             insertedRows = statement instanceof Insert insert && insert.source() != null
                     ? clausesOf(insert.source()).body()
                     : null;
-            out.level += STEP;
-            new DmlDeparser(out, this, expressions, target).print(statement);
-            if (!statement.returning().isEmpty()) {
-                out.clause(" RETURNING", 1);
-                selectList(
-                        targets(statement.returning(), columnsOf(statement)), List.of(), List.of(), false, namesMatter);
-            }
+            block = new Block(
+                    null, List.of(), targets(statement.returning(), labelsOf(statement)), List.of(), namesMatter);
+            new DmlDeparser(this).print(statement);
             modified = null;
         });
     }
 
     /** Prints the table that a statement modifies, and its alias after a prefix. */
-    void target(NamedTable table, String prefix) {
-        String printed = Objects.requireNonNull(aliasFor(table)).printed;
+    void target(String prefix) {
+        NamedTable table = (NamedTable) Objects.requireNonNull(Objects.requireNonNull(modified).item);
         List<String> parts = table.name().texts();
-        out.add(names.printRelation(new ObjectName(parts.get(0), parts.get(1))))
-                .add(
-                        (table.alias() != null && table.alias().written() > 0) || !printed.equals(parts.get(1))
-                                ? prefix + names.quote(printed)
-                                : "");
+        add(names.printRelation(new ObjectName(parts.get(0), parts.get(1))))
+                .addIf(
+                        writtenNames(table) > 0 || !modified.printed.equals(parts.get(1)),
+                        prefix + names.quote(modified.printed));
     }
 
     private void nested(Runnable printer) {
-        int level = out.level;
+        int outerLevel = level;
         int outerAliases = aliases.size();
         int outerTables = commonTables.size();
-        List<Target> outerOutputs = outputs;
-        List<Select.NamedWindow> outerWindows = windows;
-        outputs = List.of();
+        Block outer = block;
         depth++;
         printer.run();
-        outputs = outerOutputs;
-        windows = outerWindows;
+        block = outer;
         aliases.subList(outerAliases, aliases.size()).clear();
         commonTables.subList(outerTables, commonTables.size()).clear();
         depth--;
-        out.level = level;
+        level = outerLevel;
     }
 
     /** Runs a printer in a subquery that has one FROM item, and passes it a unique name for that item. */
-    void withAlias(String name, Consumer<String> printer) {
-        nested(() -> printer.accept(add(null, name, List.of(), List.of()).printed));
+    SqlPrinter withAlias(String name, Consumer<String> printer) {
+        nested(() -> printer.accept(names.quote(add(null, name, List.of(), List.of()).printed)));
+        return this;
     }
 
-    private List<Target> targets(List<SelectItem> items, List<OutputColumn> columns) {
+    private List<Target> targets(List<SelectItem> items, List<String> labels) {
         List<Target> targets = new ArrayList<>();
         for (SelectItem item : items) {
             for (Expression value : item instanceof SelectExpression selected
                     ? List.of(selected.expression())
                     : expand((SelectItem.AllColumns) item)) {
-                targets.add(new Target(value, columns.get(targets.size()).label()));
+                targets.add(new Target(value, labels.get(targets.size())));
             }
         }
         return targets;
@@ -365,10 +392,14 @@ final class QueryDeparser {
         return tree.of(node).columns;
     }
 
-    void subquery(Query query, boolean namesMatter) {
-        out.add("(");
-        query(query, List.of(), List.of(), namesMatter);
-        out.add(")");
+    @Override
+    public SqlPrinter query(Query query) {
+        return query(query, List.of(), List.of(), false);
+    }
+
+    SqlPrinter subquery(Query query, boolean namesMatter) {
+        add("(");
+        return query(query, List.of(), List.of(), namesMatter).add(")");
     }
 
     /**
@@ -378,57 +409,50 @@ final class QueryDeparser {
      * @param results the columns of the enclosing set operation, or an empty list
      * @param namesMatter whether anything can refer to the names of the outputs
      */
-    void query(Query query, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
+    SqlPrinter query(Query query, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
         if (query instanceof ModifyingQuery modifying) {
             modify(modifying.with(), modifying.statement(), namesMatter);
         } else {
-            nested(() -> clauses(query, labels, results, namesMatter));
+            nested(() -> clauses(query, labels, results.isEmpty() ? columnsOf(query) : results, namesMatter));
         }
+        return this;
     }
 
     private void clauses(Query query, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
         int outerAliases = aliases.size();
         QueryExpression clauses = clausesOf(query);
-        List<OutputColumn> columns = columnsOf(query);
-        List<Target> targets = new ArrayList<>();
-        if (clauses.body() instanceof Select select) {
+        Query body = clauses.body();
+        List<String> shown = labels.isEmpty() ? labelsOf(query) : labels;
+        if (body instanceof Select select) {
             declare(select.from());
         }
         with(clauses.with());
-        if (clauses.body() instanceof Select select) {
-            targets.addAll(targets(select.items(), columns));
-            outputs = IntStream.range(0, targets.size())
-                    .mapToObj(i -> labels.isEmpty() ? targets.get(i) : new Target(targets.get(i).value, labels.get(i)))
-                    .toList();
-            windows = select.windows();
-            group(select, clauses.orderBy(), targets);
-            out.level += STEP;
-            out.add(select.distinct() ? " SELECT DISTINCT" : " SELECT");
-            distinctOn(select.distinctOn(), clauses.orderBy(), targets);
-            select(select, targets, labels, results.isEmpty() ? columns : results, namesMatter);
-        } else if (clauses.body() instanceof SetOperation operation) {
-            setOperation(operation, labels, results.isEmpty() ? columns : results, namesMatter);
+        if (body instanceof Select select) {
+            block = new Block(body, clauses.orderBy(), targets(select.items(), shown), results, namesMatter);
+            group(select);
+            visitSelect(select);
+        } else if (body instanceof Values values) {
+            block = new Block(
+                    body, clauses.orderBy(), declareValues(clauses, columnsOf(query), shown), columnsOf(query), true);
+            valuesList(values, !shown.equals(labelsOf(query)));
         } else {
-            targets.addAll(declareValues(clauses, columns));
-            boolean sortsByExpression =
-                    clauses.orderBy().stream().anyMatch(item -> !isColumn(resolve(item.expression(), targets)));
-            values((Values) clauses.body(), targets, labels, columns, sortsByExpression);
+            block = new Block(body, clauses.orderBy(), List.of(), results, namesMatter);
+            setOperation(body, labels, results, namesMatter);
         }
-        if (!clauses.orderBy().isEmpty()) {
+        if (!block.order.isEmpty()) {
             Set<Integer> sorted = new HashSet<>();
-            List<SortItem> keys =
-                    distinct(clauses.orderBy(), item -> resolve(item.expression(), targets), targets).stream()
-                            .filter(item -> {
-                                int position = tree.of(item.expression()).output;
-                                return position < 0 || sorted.add(position);
-                            })
-                            .toList();
-            out.clause(" ORDER BY ", 1).list(keys, ", ", item -> {
+            List<SortItem> keys = distinctKeys(block.order, SortItem::expression).stream()
+                    .filter(item -> {
+                        int position = tree.of(item.expression()).output;
+                        return position < 0 || sorted.add(position);
+                    })
+                    .toList();
+            line(" ORDER BY ", 1).list(keys, item -> {
                 int position = tree.of(item.expression()).output;
-                if (position >= 0 && targets.isEmpty()) {
-                    out.add(Integer.toString(position + 1));
+                if (position >= 0 && block.targets.isEmpty()) {
+                    add(Integer.toString(position + 1));
                 } else {
-                    expressions.sortKey(resolve(item.expression(), targets));
+                    expressions.sortKey(resolve(item.expression()));
                 }
                 expressions.direction(item);
             });
@@ -444,15 +468,15 @@ final class QueryDeparser {
     }
 
     /** Passes the clauses of a grouped query to {@link JoinColumns#group}. */
-    private void group(Select select, List<SortItem> order, List<Target> targets) {
+    private void group(Select select) {
         List<FunctionCall> aggregates = tree.of(select).aggregates;
         if (aggregates == null) {
             return;
         }
         List<Expression> results = new ArrayList<>(select.distinctOn());
-        targets.forEach(target -> results.add(target.value));
+        block.targets.forEach(target -> results.add(target.value));
         Stream.ofNullable(select.having()).forEach(results::add);
-        order.forEach(item -> results.add(item.expression()));
+        block.order.forEach(item -> results.add(item.expression()));
         for (Select.NamedWindow window : select.windows()) {
             results.addAll(window.specification().partitionBy());
             window.specification().orderBy().forEach(item -> results.add(item.expression()));
@@ -462,7 +486,7 @@ final class QueryDeparser {
                 .flatMap(QueryDeparser::flatten)
                 .flatMap(element -> setsOf(element).stream())
                 .flatMap(set -> set.expressions().stream())
-                .map(key -> resolve(key, targets))
+                .map(this::resolve)
                 .toList();
         joins.group(select, aggregates, keys, results);
     }
@@ -533,10 +557,8 @@ final class QueryDeparser {
             return;
         }
         Map<String, String> using = mergedNames.getOrDefault(item, Map.of());
-        TableReference.TableAlias alias = aliasOf(item);
-        String stored = storedName(item);
-        int written = alias == null ? 0 : alias.written();
-        List<String> labels = new ArrayList<>(labelsOf(item).toList());
+        int written = writtenNames(item);
+        List<String> labels = new ArrayList<>(labelsOf(item));
         Join join = joinOf(item);
         if (join != null) {
             int first = aliases.size();
@@ -561,11 +583,15 @@ final class QueryDeparser {
             }
         }
         makeUnique(columns, labels, using, reservedNames.getOrDefault(item, Set.of()));
-        add(item, written > 0 || item instanceof TableFunction ? stored : ownName(item), labels, columns);
+        add(item, written > 0 || item instanceof TableFunction ? storedName(item) : ownName(item), labels, columns);
     }
 
-    private String storedName(TableReference item) {
-        TableReference.TableAlias alias = aliasOf(item);
+    private static int writtenNames(TableReference item) {
+        return item.alias() == null ? 0 : item.alias().written();
+    }
+
+    private static String storedName(TableReference item) {
+        TableReference.TableAlias alias = item.alias();
         return alias != null ? alias.name().text() : ownName(item);
     }
 
@@ -617,7 +643,7 @@ final class QueryDeparser {
         }
         return isRelation(item)
                 ? columnsOf(item).stream().map(column -> column.column().name()).toList()
-                : labelsOf(item).toList();
+                : labelsOf(item);
     }
 
     /** Returns the stored or printed column names of a declared FROM item, in the order of {@code *}. */
@@ -672,40 +698,28 @@ final class QueryDeparser {
         return unique;
     }
 
-    private static TableReference.@Nullable TableAlias aliasOf(TableReference item) {
-        return item instanceof NamedTable table
-                ? table.alias()
-                : item instanceof DerivedTable derived
-                        ? derived.alias()
-                        : item instanceof JsonTable json ? json.alias() : ((TableFunction) item).alias();
-    }
-
     private static String ownName(TableReference item) {
         return item instanceof NamedTable table
                 ? table.name().last().text()
                 : item instanceof TableFunction function
-                        ? ColumnLabels.of(
-                                Objects.requireNonNullElseGet(function.expression(), function::call), Map.of())
+                        ? ColumnLabels.of(function.value(), Map.of())
                         : item instanceof JsonTable ? "json_table" : "unnamed_subquery";
     }
 
-    private void with(QueryExpression.@Nullable With with) {
+    @Override
+    protected SqlPrinter with(QueryExpression.@Nullable With with) {
         if (with == null) {
-            return;
+            return this;
         }
         with.tables().forEach(table -> commonTables.add(table.name().text()));
-        out.level += STEP;
-        out.add(with.recursive() ? " WITH RECURSIVE " : " WITH ").list(ordered(with), ", ", table -> {
-            out.add(names.quote(table.name().text()) + (table.columns().isEmpty() ? "" : identifiers(table.columns())))
-                    .add(
-                            table.materialized() == null
-                                    ? " AS ("
-                                    : table.materialized() ? " AS MATERIALIZED (" : " AS NOT MATERIALIZED (")
-                    .line("", 0, 0, 0);
-            query(table.query(), List.of(), List.of(), true);
-            out.line(")", 0, 0, 0);
+        start(with.recursive() ? "WITH RECURSIVE " : "WITH ").list(ordered(with), table -> {
+            name(table.name())
+                    .enclosed("(", table.columns(), this::name)
+                    .add(materialization(table) + "(")
+                    .line("", 0, 0);
+            query(table.query(), List.of(), List.of(), true).line(")", 0, 0);
         });
-        out.line("", -STEP, 0, 0);
+        return add(" ").line("", -STEP, 0);
     }
 
     /** Sorts a recursive WITH list by dependency, in the same order as PostgreSQL. */
@@ -722,68 +736,61 @@ final class QueryDeparser {
     }
 
     private boolean reads(CommonTable reader, CommonTable other) {
-        boolean[] found = {false};
-        SqlPrinter.rewrite(reader.query(), new SqlRewriter() {
-            @Override
-            public NamedTable table(NamedTable table) {
-                found[0] |= tree.of(table).commonTable == other;
-                return table;
-            }
-        });
-        return found[0];
-    }
-
-    private String identifiers(List<Identifier> list) {
-        return list.stream().map(name -> names.quote(name.text())).collect(Collectors.joining(", ", "(", ")"));
+        return find(NamedTable.class, reader.query()).stream().anyMatch(table -> tree.of(table).commonTable == other);
     }
 
     /** Declares a VALUES list as a FROM item, which is how PostgreSQL stores it, and returns its columns. */
-    private List<Target> declareValues(QueryExpression clauses, List<OutputColumn> columns) {
+    private List<Target> declareValues(QueryExpression clauses, List<OutputColumn> columns, List<String> shown) {
         List<String> labels = columns.stream().map(OutputColumn::label).toList();
         DerivedTable item = new DerivedTable(false, clauses.body(), null, null, clauses.position());
         add(item, "*VALUES*", labels, labels);
-        clauses.orderBy()
-                .forEach(key -> SqlPrinter.rewrite(key.expression(), new SqlRewriter() {
-                    @Override
-                    public QualifiedName column(QualifiedName name) {
-                        if (name.isSimple() && labels.contains(name.last().text()) && tree.of(name).source == null) {
-                            tree.of(name).isColumn = true;
-                            tree.of(name).source = item;
-                        }
-                        return name;
-                    }
-                }));
-        return columns.stream()
-                .map(column -> new Target(reference(item, column.label(), column, item), column.label()))
+        for (SortItem key : clauses.orderBy()) {
+            for (ColumnReference column : find(ColumnReference.class, key.expression())) {
+                ResolvedNode name = tree.of(column.name());
+                if (column.name().isSimple()
+                        && labels.contains(column.name().last().text())
+                        && name.source == null) {
+                    name.isColumn = true;
+                    name.source = item;
+                }
+            }
+        }
+        return IntStream.range(0, columns.size())
+                .mapToObj(i -> new Target(reference(item, labels.get(i), columns.get(i), item), shown.get(i)))
                 .toList();
     }
 
-    private void values(
-            Values values,
-            List<Target> targets,
-            List<String> labels,
-            List<OutputColumn> columns,
-            boolean sortsByExpression) {
-        out.level += STEP;
-        boolean selects = sortsByExpression
-                || (!labels.isEmpty()
-                        && !labels.equals(targets.stream().map(Target::label).toList()));
+    private void valuesList(Values values, boolean renamed) {
+        boolean selects = renamed || block.order.stream().anyMatch(item -> !isColumn(resolve(item.expression())));
         String name = aliases.get(aliases.size() - 1).printed;
         if (selects) {
-            out.add(" SELECT");
-            selectList(targets, labels, columns, false, true);
-            out.clause(" FROM ", 2);
+            start("SELECT");
+            selectItems(List.of()).line(" FROM ", 2).add("(VALUES ");
+        } else {
+            start("VALUES ");
         }
-        out.add(selects ? "(VALUES " : " VALUES ").list(values.rows(), ", ", row -> {
-            out.add("(");
-            for (int i = 0; i < row.values().size(); i++) {
-                Expression value = row.values().get(i);
-                out.add(i == 0 ? "" : ",")
-                        .add(expressions.selected(value, expressions.assigned(value, typeOf(columns, i))));
-            }
-            out.add(")");
-        });
-        out.add(selects ? ") " + names.quote(name) : "");
+        list(
+                values.rows(),
+                row -> values(row.values(), ",", (value, i) -> expressions.assigned(value, typeOf(block.results, i))));
+        addIf(selects, ") " + names.quote(name));
+    }
+
+    @Override
+    public SqlPrinter values(List<Expression> row) {
+        return values(row, ", ");
+    }
+
+    SqlPrinter values(List<Expression> row, String separator) {
+        return values(row, separator, (value, i) -> expressions.assigned(value));
+    }
+
+    private SqlPrinter values(
+            List<Expression> row, String separator, BiFunction<Expression, Integer, Runnable> printers) {
+        add("(");
+        for (int i = 0; i < row.size(); i++) {
+            addIf(i > 0, separator).add(expressions.selected(row.get(i), printers.apply(row.get(i), i)));
+        }
+        return add(")");
     }
 
     private static @Nullable ColumnDef typeOf(List<OutputColumn> columns, int position) {
@@ -796,88 +803,79 @@ final class QueryDeparser {
     }
 
     /** Prints the keys of DISTINCT ON in the order in which the query sorts by them. */
-    private void distinctOn(List<Expression> written, List<SortItem> order, List<Target> targets) {
-        List<String> sorted = order.stream()
-                .map(item -> keyText(resolve(item.expression(), targets)))
+    @Override
+    protected SqlPrinter distinctOn(List<Expression> written) {
+        List<String> sorted = block.order.stream()
+                .map(item -> keyText(resolve(item.expression())))
                 .toList();
-        List<Expression> keys = distinct(written, key -> resolve(key, targets), targets).stream()
-                .map(key -> resolve(key, targets))
+        List<Expression> keys = distinctKeys(written, key -> key).stream()
+                .map(this::resolve)
                 .sorted(Comparator.comparing(
                         key -> sorted.contains(keyText(key)) ? sorted.indexOf(keyText(key)) : sorted.size()))
                 .toList();
-        if (!keys.isEmpty()) {
-            out.add(" DISTINCT ON (").list(keys, ", ", expressions::sortKey).add(")");
-        }
+        return enclosed(" DISTINCT ON (", keys, expressions::sortKey);
     }
 
-    private void select(
-            Select select, List<Target> targets, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
-        selectList(targets, labels, results, select == insertedRows, namesMatter);
-        from(" FROM ", select.from());
-        condition(" WHERE ", 1, select.where());
-        if (select.groupBy() != null) {
-            out.clause(select.groupBy().distinct() ? " GROUP BY DISTINCT " : " GROUP BY ", 1)
-                    .list(
-                            groupingElements(select.groupBy().elements(), targets),
-                            ", ",
-                            element -> grouping(element, targets, true));
-        }
-        condition(" HAVING ", 0, select.having());
-        if (!select.windows().isEmpty()) {
-            out.clause(" WINDOW ", 1).list(select.windows(), ", ", window -> {
-                out.add(names.quote(window.name().text()) + " AS ");
-                expressions.window(window.specification());
-            });
-        }
-        condition(" QUALIFY ", 0, select.qualify());
-    }
-
-    private void selectList(
-            List<Target> targets,
-            List<String> labels,
-            List<OutputColumn> results,
-            boolean untyped,
-            boolean namesMatter) {
-        for (int i = 0; i < targets.size(); i++) {
-            Expression value = joins.shown(targets.get(i).value);
-            String label = labels.isEmpty() ? targets.get(i).label : labels.get(i);
+    /** Prints the targets of the current block, in which each {@code *} has been expanded. */
+    @Override
+    protected SqlPrinter selectItems(List<SelectItem> written) {
+        boolean untyped = block.body != null && block.body == insertedRows;
+        for (int i = 0; i < block.targets.size(); i++) {
+            Expression value = joins.shown(block.targets.get(i).value);
+            String label = block.targets.get(i).label;
             String implied =
                     value instanceof ColumnReference column && isColumn(value) && tree.of(column.name()).isColumn
                             ? columnName(column.name())
-                            : namesMatter ? null : "?column?";
+                            : block.namesMatter ? null : "?column?";
             String printed = value instanceof FieldSelection field ? columnOf(field, false) : null;
             boolean isBare =
                     label.equals(implied) || (printed != null && ("." + printed).endsWith("." + names.quote(label)));
             Runnable printer = expressions.selected(
                     value,
-                    expressions.typed(value, untyped ? ExpressionDeparser.of(SqlType.UNKNOWN) : typeOf(results, i)));
-            out.add(i == 0 ? " " : ", ")
-                    .item(i == 0, () -> out.add(printer).add(isBare ? "" : " AS " + names.quote(label)));
+                    expressions.typed(
+                            value, untyped ? ExpressionDeparser.of(SqlType.UNKNOWN) : typeOf(block.results, i)));
+            item(i == 0, () -> add(printer).addIf(!isBare, " AS " + names.quote(label)));
         }
+        return this;
     }
 
-    void from(String keyword, List<TableReference> items) {
-        for (int i = 0; i < items.size(); i++) {
-            TableReference item = items.get(i);
-            if (i == 0) {
-                out.clause(keyword, 2);
-                from(item);
-            } else {
-                out.add(", ").item(false, () -> from(item));
-            }
+    @Override
+    protected SqlPrinter from(String keyword, List<TableReference> items) {
+        if (!items.isEmpty()) {
+            line(keyword, 2).table(items.get(0));
+            items.stream().skip(1).forEach(next -> item(false, () -> table(next)));
         }
+        return this;
     }
 
-    void condition(String keyword, int extra, @Nullable Expression condition) {
-        if (condition != null) {
-            out.clause(keyword, extra).add(expressions.assigned(condition, ExpressionDeparser.of(SqlType.BOOLEAN)));
-        }
+    @Override
+    public SqlPrinter orderBy(String keywords, List<SortItem> items) {
+        return clause(keywords, distinct(items, SortItem::expression), item -> {
+            expressions.sortKey(item.expression());
+            expressions.direction(item);
+        });
+    }
+
+    @Override
+    protected SqlPrinter partitionBy(String keywords, List<Expression> keys) {
+        return clause(keywords, distinct(keys, key -> key), expressions::sortKey);
+    }
+
+    @Override
+    protected SqlPrinter frameOffset(Window.WindowSpecification window, Expression offset) {
+        return add(
+                expressions.frameOffset(Objects.requireNonNull(window.frame()).unit(), offset, orderOf(window)));
     }
 
     /** Returns the select list expression that a key refers to by name or position, or else the key itself. */
-    private Expression resolve(Expression key, List<Target> targets) {
+    private Expression resolve(Expression key) {
         int position = tree.of(key).output;
-        return position < 0 || position >= targets.size() ? key : targets.get(position).value;
+        return position < 0 || position >= block.targets.size() ? key : block.targets.get(position).value;
+    }
+
+    /** Removes the repeated keys of a clause that can refer to the select list. */
+    private <T> List<T> distinctKeys(List<T> items, Function<T, Expression> keys) {
+        return distinct(items, keys.andThen(this::resolve), block.targets);
     }
 
     /** Removes the items whose key repeats an earlier one. */
@@ -907,7 +905,7 @@ final class QueryDeparser {
 
     private String keyText(Expression key) {
         Expression shown = joins.shown(key);
-        return isColumn(shown) ? columnText(shown, true) : SqlPrinter.print(shown);
+        return isColumn(shown) ? columnText(shown, true) : print(shown);
     }
 
     private String columnText(Expression node, boolean qualified) {
@@ -921,20 +919,20 @@ final class QueryDeparser {
         String text = keyText(key);
         return columnText(
                 key,
-                outputs.stream()
+                block.targets.stream()
                         .anyMatch(output ->
                                 text.endsWith("." + names.quote(output.label)) && !text.equals(keyText(output.value))));
     }
 
     /** Returns the sort keys of a window, which may be those of the named window that it extends. */
-    List<SortItem> orderOf(Window.WindowSpecification window) {
+    private List<SortItem> orderOf(Window.WindowSpecification window) {
         Identifier base = window.base();
-        return base == null || !window.orderBy().isEmpty()
-                ? window.orderBy()
-                : windows.stream()
-                        .filter(named -> named.name().text().equals(base.text()))
+        return base != null && window.orderBy().isEmpty() && block.body instanceof Select select
+                ? select.windows().stream()
+                        .filter(named -> named.name().sameName(base))
                         .flatMap(named -> orderOf(named.specification()).stream())
-                        .toList();
+                        .toList()
+                : window.orderBy();
     }
 
     /** Returns the column that a field of a FROM item's whole row denotes, or null for a field of another value. */
@@ -981,8 +979,13 @@ final class QueryDeparser {
                 : "";
     }
 
+    @Override
+    protected SqlPrinter groupBy(List<GroupingElement> elements) {
+        return list(groupingElements(elements), element -> grouping(element, true));
+    }
+
     /** Removes repeated GROUP BY keys, and flattens the clause if it has a single grouping set. */
-    private List<GroupingElement> groupingElements(List<GroupingElement> elements, List<Target> targets) {
+    private List<GroupingElement> groupingElements(List<GroupingElement> elements) {
         List<Expression> keys = new ArrayList<>();
         for (GroupingElement element : elements) {
             List<GroupingElement> sets = flatten(element).toList();
@@ -993,12 +996,12 @@ final class QueryDeparser {
                 return elements.stream()
                         .filter(other -> !(other instanceof GroupingElement.GroupingSet key)
                                 || key.expressions().size() != 1
-                                || seen.add(keyText(resolve(key.expressions().get(0), targets))))
+                                || seen.add(keyText(resolve(key.expressions().get(0)))))
                         .toList();
             }
             keys.addAll(set.expressions());
         }
-        return distinct(keys, key -> resolve(key, targets), targets).stream()
+        return distinctKeys(keys, key -> key).stream()
                 .<GroupingElement>map(key -> new GroupingElement.GroupingSet(List.of(key), key.position()))
                 .toList();
     }
@@ -1009,108 +1012,106 @@ final class QueryDeparser {
                 : Stream.of(element);
     }
 
-    private void grouping(GroupingElement element, List<Target> targets, boolean mayOmitParentheses) {
+    private void grouping(GroupingElement element, boolean mayOmitParentheses) {
         if (element instanceof GroupingElement.GroupingSet set) {
-            List<Expression> keys = distinct(set.expressions(), key -> resolve(key, targets), targets);
+            List<Expression> keys = distinctKeys(set.expressions(), key -> key);
             boolean bare = mayOmitParentheses && keys.size() == 1;
-            out.add(bare ? "" : "(")
-                    .list(keys, ", ", key -> expressions.key(resolve(key, targets)))
-                    .add(bare ? "" : ")");
+            addIf(!bare, "(").list(keys, key -> expressions.key(resolve(key))).addIf(!bare, ")");
         } else if (element instanceof GroupingElement.GroupingSets sets) {
-            out.add("GROUPING SETS (")
-                    .list(flatten(sets).toList(), ", ", inner -> grouping(inner, targets, false))
-                    .add(")");
+            enclosed("GROUPING SETS (", flatten(sets).toList(), inner -> grouping(inner, false));
         } else {
-            out.add(element instanceof GroupingElement.Rollup ? "ROLLUP(" : "CUBE(")
-                    .list(setsOf(element), ", ", set -> grouping(set, targets, true))
-                    .add(")");
+            enclosed(
+                    element instanceof GroupingElement.Rollup ? "ROLLUP(" : "CUBE(",
+                    setsOf(element),
+                    set -> grouping(set, true));
         }
     }
 
-    private void from(TableReference item) {
-        if (item instanceof Join join) {
-            join(join);
-            return;
-        }
-        Alias declared = Objects.requireNonNull(aliasFor(item));
-        TableReference.TableAlias alias = aliasOf(item);
-        Join aliased = joinOf(item);
-        List<TypeName> types = List.of();
-        if (item instanceof NamedTable table) {
-            List<String> parts = table.name().texts();
-            out.add(table.only() ? "ONLY " : "")
-                    .add(
-                            parts.size() == 1
-                                    ? names.quote(parts.get(0))
-                                    : commonTables.contains(parts.get(1))
-                                            ? names.quote(parts.get(0)) + "." + names.quote(parts.get(1))
-                                            : names.printRelation(new ObjectName(parts.get(0), parts.get(1))));
-        } else if (aliased != null) {
+    @Override
+    protected SqlPrinter relation(QualifiedName name) {
+        List<String> parts = name.texts();
+        return name.isSimple() || commonTables.contains(parts.get(1))
+                ? name(name)
+                : add(names.printRelation(new ObjectName(parts.get(0), parts.get(1))));
+    }
+
+    @Override
+    public SqlPrinter visitDerivedTable(DerivedTable item) {
+        Join join = joinOf(item);
+        if (join == null) {
+            addIf(item.lateral(), "LATERAL ");
+            subquery(item.query(), true);
+        } else {
             int size = aliases.size();
-            aliases.addAll(Objects.requireNonNull(hidden.get(aliased)));
-            out.add(out.pretty ? "(" : "").add(() -> join(aliased)).add(out.pretty ? ")" : "");
+            aliases.addAll(Objects.requireNonNull(hidden.get(join)));
+            addIf(pretty, "(").table(join).addIf(pretty, ")");
             aliases.subList(size, aliases.size()).clear();
-        } else if (item instanceof DerivedTable derived) {
-            out.add(derived.lateral() ? "LATERAL " : "");
-            subquery(derived.query(), true);
-        } else if (item instanceof JsonTable json) {
-            Stream<Expression> arguments = Stream.concat(
-                            Stream.of(json.document()), json.passing().stream().map(JsonExpression.Variable::input))
-                    .map(JsonExpression.Input::value);
-            out.add(arguments.anyMatch(this::isLateral) ? "LATERAL " : "");
-            new JsonDeparser(context, out, this, expressions).table(json);
-        } else if (item instanceof TableFunction function) {
-            List<TableFunction> calls = calls(function);
-            boolean rowsFrom = calls.size() > 1 || (function.rowsFrom().size() == 1);
-            boolean lateral = function.lateral()
-                    || calls.stream().flatMap(call -> call.arguments().stream()).anyMatch(this::isLateral);
-            out.add(lateral ? "LATERAL " : "")
-                    .add(rowsFrom ? "ROWS FROM(" : "")
-                    .list(calls, ", ", call -> {
-                        expressions.tableFunction(call);
-                        TableReference.TableAlias columns = call.alias();
-                        if (columns != null && rowsFrom) {
-                            Iterator<TypeName> type = call.columnTypes().iterator();
-                            out.add(" AS (")
-                                    .list(
-                                            columns.columns(),
-                                            ", ",
-                                            column -> out.add(names.quote(column.text()) + " "
-                                                    + expressions.typeName(context.declare(type.next()))))
-                                    .add(")");
-                        }
-                    })
-                    .add(rowsFrom ? ")" : "")
-                    .add(function.withOrdinality() ? " WITH ORDINALITY" : "");
-            types = function.columnTypes();
         }
+        return alias(item);
+    }
+
+    @Override
+    public SqlPrinter visitJsonTable(JsonTable item) {
+        Stream<JsonExpression.Input> arguments = Stream.concat(
+                Stream.of(item.document()), item.passing().stream().map(JsonExpression.Variable::input));
+        addIf(arguments.anyMatch(argument -> isLateral(argument.value())), "LATERAL ");
+        new JsonDeparser(this, null, ExpressionDeparser.of(SqlType.UNKNOWN)).table(item);
+        return alias(item);
+    }
+
+    @Override
+    public SqlPrinter visitTableFunction(TableFunction item) {
+        List<TableFunction> calls = calls(item);
+        addIf(
+                item.lateral()
+                        || calls.stream()
+                                .flatMap(call -> call.arguments().stream())
+                                .anyMatch(this::isLateral),
+                "LATERAL ");
+        if (calls.size() > 1 || item.rowsFrom().size() == 1) {
+            enclosed("ROWS FROM(", calls, call -> {
+                expressions.tableFunction(call);
+                columnDefinitions(call, false);
+            });
+        } else {
+            expressions.tableFunction(calls.get(0));
+        }
+        addIf(item.withOrdinality(), " WITH ORDINALITY");
+        return alias(item);
+    }
+
+    @Override
+    protected SqlPrinter alias(TableReference item) {
+        Alias declared = Objects.requireNonNull(aliasFor(item));
         boolean listsColumns = !declared.columns.equals(ownColumns(item))
                 || item instanceof TableFunction
                 || (!isRelation(item)
-                        && aliased == null
-                        && alias != null
-                        && !alias.columns().isEmpty());
+                        && joinOf(item) == null
+                        && item.alias() != null
+                        && !item.alias().columns().isEmpty());
         if (listsColumns
-                || (alias != null && alias.written() > 0)
+                || writtenNames(item) > 0
                 || item instanceof DerivedTable
                 || !declared.printed.equals(ownName(item))) {
-            out.add(" " + names.quote(declared.printed));
+            add(" " + names.quote(declared.printed));
         }
-        if (listsColumns) {
-            Iterator<TypeName> type = types.iterator();
-            out.add("(")
-                    .list(
-                            declared.columns,
-                            ", ",
-                            column -> out.add(names.quote(column)
-                                    + (type.hasNext() ? " " + expressions.typeName(context.declare(type.next())) : "")))
-                    .add(")");
-        }
+        Iterator<TypeName> types = item instanceof TableFunction function
+                ? function.columnTypes().iterator()
+                : Collections.emptyIterator();
+        return !listsColumns
+                ? this
+                : add("(").list(declared.columns, column -> {
+                            add(names.quote(column));
+                            if (types.hasNext()) {
+                                add(" ").type(types.next());
+                            }
+                        })
+                        .add(")");
     }
 
     /** Returns whether an expression uses another FROM item of the current query. */
     private boolean isLateral(Expression argument) {
-        return SqlPrinter.nodes(argument).stream().anyMatch(node -> {
+        return find(Expression.class, argument).stream().anyMatch(node -> {
             TableReference source = node instanceof ColumnReference column
                     ? tree.of(column.name()).source
                     : node instanceof WholeRow row ? tree.of(row.table()).source : null;
@@ -1145,38 +1146,34 @@ final class QueryDeparser {
                         .toList();
     }
 
-    private void join(Join join) {
-        boolean nested = out.pretty && join.right() instanceof Join;
-        List<Identifier> using = Objects.requireNonNull(usingNames.get(join)).stream()
-                .map(Identifiers::of)
-                .toList();
-        boolean cross = join.on() == null
-                && using.isEmpty()
-                && (join.type() == Join.Type.INNER || join.type() == Join.Type.CROSS);
-        out.strict("(").add(() -> from(join.left()));
-        out.clause(
-                cross ? " CROSS JOIN " : join.type() == Join.Type.INNER ? " JOIN " : " " + join.type() + " JOIN ",
-                STEP / 2);
-        out.add(nested ? "(" : "").add(() -> from(join.right())).add(nested ? ")" : "");
-        if (join.on() != null) {
-            out.add(" ON ")
-                    .strict("(")
-                    .add(expressions.assigned(join.on(), ExpressionDeparser.of(SqlType.BOOLEAN)))
-                    .strict(")");
-        } else if (!cross) {
-            out.add(using.isEmpty() ? " ON TRUE" : " USING " + identifiers(using));
-        }
-        out.strict(")");
+    @Override
+    public SqlPrinter visitJoin(Join join) {
+        boolean nested = pretty && join.right() instanceof Join;
+        List<String> using = Objects.requireNonNull(usingNames.get(join));
+        boolean inner = join.type() == Join.Type.INNER || join.type() == Join.Type.CROSS;
+        boolean cross = inner && join.on() == null && using.isEmpty();
+        return strict(() -> {
+            table(join.left()).line(cross ? " CROSS JOIN " : inner ? " JOIN " : " " + join.type() + " JOIN ", STEP / 2);
+            addIf(nested, "(").table(join.right()).addIf(nested, ")");
+            Expression on = join.on();
+            if (on != null) {
+                add(" ON ");
+                strict(() -> condition(on));
+            } else {
+                addIf(!cross && using.isEmpty(), " ON TRUE")
+                        .enclosed(" USING (", using, name -> add(names.quote(name)));
+            }
+        });
     }
 
-    private Stream<String> labelsOf(TableReference item) {
-        return columnsOf(item).stream().map(OutputColumn::label);
+    private List<String> labelsOf(Node node) {
+        return columnsOf(node).stream().map(OutputColumn::label).toList();
     }
 
     private void setOperation(Query query, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
         if (!(query instanceof SetOperation last)) {
             boolean hasClauses = query instanceof QueryExpression;
-            out.add(hasClauses ? "(" : "")
+            add(hasClauses ? "(" : "")
                     .add(() -> query(query, labels, results, namesMatter))
                     .add(hasClauses ? ")" : "");
             return;
@@ -1190,16 +1187,18 @@ final class QueryDeparser {
         }
         int indent = first instanceof SetOperation ? STEP : 0;
         if (indent > 0) {
-            out.add("(").line("", indent, 0, 0);
+            add("(").line("", indent, 0);
         }
         setOperation(first, labels, results, namesMatter);
         for (Query right : rights) {
-            out.line(indent > 0 ? ") " : "", -indent, 0, 0).add(last.operator() + (last.all() ? " ALL " : " "));
+            addIf(indent == 0, " ")
+                    .line(indent > 0 ? ") " : "", -indent, 0)
+                    .add(last.operator() + (last.all() ? " ALL " : " "));
             indent = right instanceof SetOperation ? STEP : 0;
-            out.add(indent > 0 ? "(" : "").line("", indent, 0, 0);
+            add(indent > 0 ? "(" : "").line("", indent, 0);
             setOperation(right, labels, results, false);
             if (indent > 0) {
-                out.line(")", -indent, 0, 0);
+                line(")", -indent, 0);
             }
             indent = 0;
         }
@@ -1211,12 +1210,12 @@ final class QueryDeparser {
         }
         ColumnDef type = ExpressionDeparser.of(SqlType.BIGINT);
         if (limit.offset() != null) {
-            out.clause(" OFFSET ", 0).add(expressions.assigned(limit.offset(), type));
+            line(" OFFSET ", 0).add(expressions.assigned(limit.offset(), type));
         }
         if (limit.count() != null && !limit.withTies() && expressions.isUnlimited(limit.count())) {
-            out.clause(" LIMIT ALL", 0);
+            line(" LIMIT ALL", 0);
         } else if (limit.count() != null) {
-            out.clause(limit.withTies() ? " FETCH FIRST (" : " LIMIT ", 0)
+            line(limit.withTies() ? " FETCH FIRST (" : " LIMIT ", 0)
                     .add(expressions.assigned(limit.count(), type))
                     .add(limit.withTies() ? ") ROWS WITH TIES" : "");
         }
@@ -1244,7 +1243,7 @@ final class QueryDeparser {
         locked.forEach((alias, locks) -> {
             List<LockClause.WaitPolicy> policies =
                     locks.stream().map(LockClause::policy).toList();
-            out.clause(
+            line(
                             " FOR "
                                     + Collections.max(locks.stream()
                                             .map(LockClause::strength)

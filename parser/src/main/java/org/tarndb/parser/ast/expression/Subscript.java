@@ -1,5 +1,7 @@
 package org.tarndb.parser.ast.expression;
 
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 
@@ -12,6 +14,20 @@ public record Subscript(Expression operand, Expression index, boolean chained, P
         implements Expression {
     public Subscript(Expression operand, Expression index, Position position) {
         this(operand, index, false, position);
+    }
+
+    /** Returns the adjacent subscripts and slices that end with one, from left to right. */
+    public static List<Expression> chain(Expression last) {
+        List<Expression> steps = new ArrayList<>(List.of(last));
+        while (steps.get(0) instanceof Slice slice ? slice.chained() : ((Subscript) steps.get(0)).chained) {
+            steps.add(0, operandOf(steps.get(0)));
+        }
+        return steps;
+    }
+
+    /** Returns the operand of a subscript or a slice. */
+    public static Expression operandOf(Expression step) {
+        return step instanceof Slice slice ? slice.operand() : ((Subscript) step).operand;
     }
 
     @Override

@@ -1,6 +1,7 @@
 package org.tarndb.parser.ast.query;
 
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
@@ -39,6 +40,11 @@ public record TableFunction(
 
     public FunctionCall call() {
         return FunctionCall.of(name, arguments);
+    }
+
+    /** Returns the {@link #expression}, or else the call. */
+    public Expression value() {
+        return Objects.requireNonNullElseGet(expression(), this::call);
     }
 
     /** Returns the expression if this item is one with a special syntax, such as CAST, or else null. */

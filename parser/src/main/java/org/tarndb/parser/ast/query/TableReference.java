@@ -11,6 +11,11 @@ public sealed interface TableReference extends Node permits DerivedTable, Join, 
 
     <R extends @Nullable Object> R accept(TableReferenceVisitor<R> visitor);
 
+    /** Returns the alias, or null. A join has none, because one with an alias is a {@link DerivedTable}. */
+    default @Nullable TableAlias alias() {
+        return null;
+    }
+
     /**
      * A table alias with optional column aliases: {@code AS name [(columns)]}.
      *

@@ -29,9 +29,7 @@ public record ColumnTarget(Identifier column, List<Expression> steps) {
         Expression node = path;
         while (!(node instanceof ColumnReference reference)) {
             steps.add(0, node);
-            node = node instanceof Subscript subscript
-                    ? subscript.operand()
-                    : node instanceof Slice slice ? slice.operand() : ((FieldSelection) node).operand();
+            node = node instanceof FieldSelection field ? field.operand() : Subscript.operandOf(node);
         }
         return new ColumnTarget(reference.name().last(), steps);
     }

@@ -633,8 +633,9 @@ final class AlterTableExecutor {
             columns.bind(using, table, column, "transform expressions");
         }
         if (isUntyped(before, column)) { // The default or generation expression keeps the old type.
-            Expression typed =
-                    ColumnTypeDependents.cast(defaultOf(before), before.type().unconstrained());
+            Expression typed = new SqlParser()
+                    .parseExpression("CAST(" + before.defaultSql() + " AS "
+                            + DdlGenerator.type(before.type().unconstrained()) + ")");
             change(
                     before.isGenerated()
                             ? storedColumns.withExpression(before, typed, table)

@@ -198,7 +198,7 @@ final class ColumnTypeDependents {
         boolean sameOperands = operandType(column.type()).equals(operandType(newType))
                 && Collation.of(column.type()) == Collation.of(newType);
         return (integer || sameOperands)
-                && SqlPrinter.nodes(root).stream()
+                && SqlPrinter.find(Expression.class, root).stream()
                         .filter(node -> integer
                                 ? !ignoresIntegerSize(node)
                                 : node instanceof FunctionCall call
@@ -230,10 +230,5 @@ final class ColumnTypeDependents {
     /** Returns the type as which operators see a value. */
     private static SqlType operandType(SqlType type) {
         return type.kind() == TypeKind.VARCHAR ? SqlType.TEXT : type.unconstrained();
-    }
-
-    static Cast cast(Expression expression, SqlType type) {
-        Cast template = (Cast) new SqlParser().parseExpression("CAST(NULL AS " + DdlGenerator.type(type) + ")");
-        return new Cast(expression, template.type(), expression.position());
     }
 }

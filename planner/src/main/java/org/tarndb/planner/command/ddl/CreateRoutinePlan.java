@@ -12,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
-import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Query;
@@ -31,6 +31,7 @@ import org.tarndb.parser.ast.statement.RoutineParameter;
 import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.statement.WithStatement;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.AggregateBinder;
@@ -431,8 +432,10 @@ public record CreateRoutinePlan(
         }
 
         @Override
-        public List<SelectItem> selectItem(SelectItem item) {
-            return item.equals(result) ? List.of(item) : super.selectItem(item);
+        protected SqlPrinter selectItems(List<SelectItem> items) {
+            return result instanceof SelectItem.SelectExpression value && items.contains(value)
+                    ? add(" ").expression(value.expression())
+                    : super.selectItems(items);
         }
 
         /** Replaces a parameter that the routine's name qualifies with its number. */
@@ -446,17 +449,14 @@ public record CreateRoutinePlan(
         }
 
         @Override
-        public QualifiedName function(QualifiedName name) {
-            QualifiedName stored = super.function(name);
-            return stored.isSimple()
-                            && BuiltinFunctions.REGISTRY.contains(stored.last().text())
-                    ? Identifiers.qualified(
-                            List.of(Catalog.PG_CATALOG, stored.last().text()))
-                    : stored;
+        SqlPrinter builtIn(Identifier function) {
+            return BuiltinFunctions.REGISTRY.contains(function.text())
+                    ? name(Identifiers.qualified(List.of(Catalog.PG_CATALOG, function.text())))
+                    : name(function);
         }
 
         @Override
-        public List<ColumnTarget> insertedColumns(Node insert, List<ColumnTarget> listed) {
+        protected List<ColumnTarget> insertedColumns(Node insert, List<ColumnTarget> listed) {
             List<Expression> implied = tree.of(insert).expansion;
             return implied == null
                     ? listed

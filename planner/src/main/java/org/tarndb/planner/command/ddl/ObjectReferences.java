@@ -1,9 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,13 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Collate;
@@ -25,17 +22,16 @@ import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
-import org.tarndb.parser.ast.expression.Literal;
+import org.tarndb.parser.ast.expression.Literal.StringLiteral;
 import org.tarndb.parser.ast.expression.RowConstructor;
-import org.tarndb.parser.ast.expression.WholeRow;
-import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
-import org.tarndb.parser.print.SqlRewriter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.ResolvedNode;
 import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.TypeNames;
+import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
@@ -45,7 +41,6 @@ import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.builtin.OidCasts;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -54,6 +49,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SqlReference;
+import org.tarndb.storage.catalog.SqlReference.Name;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.SystemDomains;
 import org.tarndb.storage.catalog.TableDef;
@@ -68,19 +64,15 @@ import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
 
 /**
- * The converter from a bound expression to {@link StoredSql}. It prints a marker in place of each name that can change,
- * and collects the dependencies.
+ * The converter from one bound expression to {@link StoredSql}. It prints a placeholder for each name that can change, and
+ * collects the references and the dependencies.
  */
-class ObjectReferences implements SqlRewriter {
+class ObjectReferences extends SqlPrinter {
     private static final Set<String> SEQUENCE_FUNCTIONS = Set.of("nextval", "currval", "setval");
     private static final String OID_ALIASES = "reg(class|type|namespace|role|proc|procedure|oper|operator|collation)";
-    /** Captures a marker and any keyword before it, which an alias prints itself. */
-    private static final Pattern MARKER = Pattern.compile("( AS |)(\\x00\\d+\\x00)");
-
     final NameResolver names;
     final ResolvedTree tree;
-    private final Map<String, SqlReference> markers = new HashMap<>();
-    private final Set<Expression> resolved = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final List<SqlReference> references = new ArrayList<>();
     private final Map<RowConstructor, Integer> constructors = new IdentityHashMap<>();
     final List<ObjectAddress> uses = new ArrayList<>();
 
@@ -97,8 +89,8 @@ class ObjectReferences implements SqlRewriter {
     /** Returns the default of a serial or identity column. */
     static StoredSql nextValue(SequenceDef sequence, BindContext context) {
         ObjectReferences references = new ObjectReferences(context.names(), context.tree());
-        return references.store(
-                "nextval('" + references.use(sequence, sequence.name().name(), true) + "')");
+        references.add("nextval('" + references.use(sequence, sequence.name().name(), true) + "')");
+        return references.result();
     }
 
     /** Returns the stored form of an expression. Its columns lose their qualifiers, so that the table can be renamed. */
@@ -106,97 +98,89 @@ class ObjectReferences implements SqlRewriter {
             Expression expression, ObjectName table, @Nullable TableDef row, NameResolver names, ResolvedTree tree) {
         ObjectReferences references = new ObjectReferences(names, tree) {
             @Override
-            public QualifiedName column(QualifiedName name) {
-                int ordinal = row == null ? -1 : row.ordinalOf(name.last().text());
-                if (row != null && ordinal >= 0) {
-                    ObjectAddress column = ObjectAddress.of(ObjectKind.COLUMN, 0, row.columnNumber(ordinal));
-                    uses.add(column);
-                    return QualifiedName.of(name(column, name.last().text()));
-                }
-                return QualifiedName.of(Identifiers.of(name.last().text()));
+            protected SqlPrinter column(QualifiedName name) {
+                return row != null && row.ordinalOf(name.last().text()) >= 0
+                        ? columnOf(row, 0, name.last())
+                        : name(Identifiers.of(name.last().text()));
             }
         };
         references.container = table;
         return references.store(expression);
     }
 
-    StoredSql store(Expression expression) {
-        rejectPlaceholder(SqlPrinter.print(expression));
-        return store(SqlPrinter.rewrite(expression, this));
-    }
-
-    StoredSql store(Statement statement) {
-        rejectPlaceholder(SqlPrinter.print(statement));
-        return store(SqlPrinter.rewrite(statement, this));
-    }
-
-    private static void rejectPlaceholder(String sql) {
-        if (sql.contains(StoredSql.PLACEHOLDER)) {
+    StoredSql store(Node root) {
+        if (print(root).contains(StoredSql.PLACEHOLDER)) {
             throw new TarnException(
                     ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "a definition cannot contain the character U+0000");
         }
+        node(root);
+        return result();
     }
 
-    /** Converts text that has been printed with this rewriter. */
-    private StoredSql store(String printed) {
-        List<SqlReference> ordered = new ArrayList<>();
-        String template = MARKER.matcher(printed).replaceAll(match -> {
-            SqlReference reference = Objects.requireNonNull(markers.get(match.group(2)));
-            ordered.add(reference);
-            return (reference instanceof SqlReference.Alias ? "" : "$1") + StoredSql.PLACEHOLDER;
-        });
-        return new StoredSql(template, uses, ordered).resolve(names.catalog());
+    private StoredSql result() {
+        return new StoredSql(toString(), uses, references).resolve(names.catalog());
     }
 
-    /** Returns the identifier to print in place of a reference. */
-    Identifier marker(SqlReference reference) {
-        String text = StoredSql.PLACEHOLDER + markers.size() + StoredSql.PLACEHOLDER;
-        markers.put(text, reference);
-        return new Identifier(text, false, Position.NONE);
-    }
-
-    /** Returns the reference that a printed name stands for, or null if the name cannot change. */
-    SqlReference.@Nullable Name referenceOf(String printed) {
-        return (SqlReference.Name) markers.get(printed);
-    }
-
-    Identifier name(ObjectAddress address, String name) {
-        return marker(new SqlReference.Name(address, false, false, name));
+    /** Adds a reference. The caller must print the results in the order of the calls. */
+    String placeholder(SqlReference reference) {
+        references.add(reference);
+        return StoredSql.PLACEHOLDER;
     }
 
     /** Records the use of an object, and returns its name. {@code member} selects a type or function of an extension. */
-    QualifiedName use(SchemaObject object, String member, boolean inLiteral) {
+    String use(SchemaObject object, String member, boolean inLiteral) {
         uses.add(ObjectAddress.of(object));
         return qualified(ObjectAddress.of(object), new ObjectName(object.name().schema(), member), inLiteral);
     }
 
-    private QualifiedName qualified(ObjectAddress address, ObjectName name, boolean inLiteral) {
-        return new QualifiedName(
-                List.of(
-                        marker(new SqlReference.Name(address, true, inLiteral, name.schema())),
-                        address.kind() == ObjectKind.EXTENSION
-                                ? Identifiers.of(name.name())
-                                : marker(new SqlReference.Name(address, false, inLiteral, name.name()))),
-                Position.NONE);
+    private String qualified(ObjectAddress address, ObjectName name, boolean inLiteral) {
+        return placeholder(new Name(address, true, inLiteral, name.schema())) + "."
+                + (address.kind() == ObjectKind.EXTENSION
+                        ? Identifiers.quote(name.name())
+                        : placeholder(new Name(address, false, inLiteral, name.name())));
+    }
+
+    /** Appends a column of the relation that contains the expression, and records its use under the given ID. */
+    SqlPrinter columnOf(SchemaObject relation, long id, Identifier name) {
+        ObjectAddress column =
+                ObjectAddress.of(ObjectKind.COLUMN, id, relation.columnNumber(relation.ordinalOf(name.text())));
+        uses.add(column);
+        return add(placeholder(new Name(column, false, false, name.text())));
+    }
+
+    /** Returns the reference for an identifier or the name of a function or type, or null if the name cannot change. */
+    @Nullable
+    Name referenceTo(@Nullable Node name) {
+        SchemaObject owner = name instanceof QualifiedName function
+                ? ownerOf(function)
+                : name instanceof TypeName type ? ownerOf(TypeNames.expandArrayName(type, names)) : null;
+        if (owner != null) {
+            return owner.kind() == ObjectKind.EXTENSION || SystemDomains.contains(owner) ? null : referenceTo(owner);
+        }
+        ObjectAddress field = name instanceof Identifier ? tree.of(name).address : null;
+        return field == null ? null : new Name(field, false, false, ColumnLabels.text(name));
+    }
+
+    static Name referenceTo(SchemaObject object) {
+        return new Name(ObjectAddress.of(object), false, false, object.name().name());
     }
 
     @Override
-    public Identifier identifier(Identifier name) {
-        ObjectAddress field = tree.of(name).address;
-        return field == null ? name : name(field, name.text());
+    public SqlPrinter name(Identifier name) {
+        Name field = referenceTo(name);
+        return field == null ? super.name(name) : add(placeholder(field));
     }
 
     @Override
-    public String operatorSchema(String schema, String symbol) {
-        return names.catalog().extensions().stream()
+    protected SqlPrinter operatorSchema(String schema, String symbol) {
+        return add(names.catalog().extensions().stream()
                 .filter(extension -> schema.equals(extension.name().schema())
                         && (AvailableExtension.of(extension).declares(symbol)
                                 || (symbol.matches("=|<>|[<>]=?")
                                         && !extension.types().isEmpty())))
                 .min(Comparator.comparing(extension -> !uses.contains(ObjectAddress.of(extension))))
-                .map(extension -> marker(new SqlReference.Name(ObjectAddress.of(extension), true, false, schema))
-                        .text())
-                .orElse(Identifiers.alwaysQuote(schema));
+                .map(extension -> placeholder(new Name(ObjectAddress.of(extension), true, false, schema)))
+                .orElse(Identifiers.alwaysQuote(schema)));
     }
 
     /** Looks up a name. Stored SQL may name the temporary objects of any session. */
@@ -208,30 +192,29 @@ class ObjectReferences implements SqlRewriter {
     }
 
     @Override
-    public String string(String text) {
-        ColumnDef field = tree.literal(text).target; // An untyped field of an argument is first read as text.
-        SqlType type = field == null ? tree.literal(text).literalType : field.type();
+    protected SqlPrinter literal(String value) {
+        ResolvedNode node = tree.literal(value);
+        // An untyped field of an argument is first read as text.
+        SqlType type = node.target == null ? node.literalType : node.target.type();
         if (type == null) {
-            return text;
+            return super.literal(value);
         }
         uses.addAll(TypeDef.addressesOf(type));
-        String fixed = Objects.requireNonNullElse(tree.literal(text).fixedText, text);
-        return type.baseType().kind() != TypeKind.ENUM && type.baseType().compositeDef() == null
-                ? fixed
-                : marker(SqlReference.Constant.of(type, fixed)).text();
+        String fixed = Objects.requireNonNullElse(node.fixedText, value);
+        boolean changes =
+                type.baseType().kind() == TypeKind.ENUM || type.baseType().compositeDef() != null;
+        return super.literal(changes ? placeholder(SqlReference.Constant.of(type, fixed)) : fixed);
     }
 
     @Override
-    public String delimiter(RowConstructor row, int index) {
+    protected SqlPrinter delimiter(RowConstructor row, int index) {
         SqlType type = tree.of(row).literalType;
         CompositeDef fields = type == null ? null : type.compositeDef();
         if (type == null || fields == null) {
-            return SqlRewriter.super.delimiter(row, index);
-        } else if (row.values().stream()
-                .anyMatch(value ->
-                        value instanceof WholeRow || (value instanceof FieldSelection all && all.field() == null))) {
+            return super.delimiter(row, index);
+        } else if (row.values().stream().anyMatch(RowConstructor::isStar)) {
             uses.add(TypeDef.addressesOf(type).get(0).inColumnList());
-            return SqlRewriter.super.delimiter(row, index);
+            return super.delimiter(row, index);
         }
         boolean last = index == row.values().size();
         int number = fields.numberOf(index);
@@ -239,91 +222,104 @@ class ObjectReferences implements SqlRewriter {
             uses.add(ObjectAddress.of(ObjectKind.COLUMN, fields.id(), number).inColumnList());
         }
         int constructor = constructors.computeIfAbsent(row, unused -> constructors.size());
-        Identifier delimiter = marker(
-                new SqlReference.Delimiter(constructor, fields.id(), number, last, index == 0 || last ? "" : ", "));
-        return (index == 0 ? "ROW(" : "") + delimiter.text() + (last ? ")" : "");
+        return addIf(index == 0, "ROW(")
+                .add(placeholder(new SqlReference.Delimiter(
+                        constructor, fields.id(), number, last, index == 0 || last ? "" : ", ")))
+                .addIf(last, ")");
     }
 
-    /** Removes the schema of a built-in function, and qualifies the name of any other. */
-    @Override
-    public QualifiedName function(QualifiedName name) {
-        String last = name.last().text();
-        ResolvedCall call = tree.of(name).call;
+    /** Returns the routine or the extension of a function, or null for a built-in one. */
+    private @Nullable SchemaObject ownerOf(QualifiedName function) {
+        ResolvedCall call = tree.of(function).call;
         String extension = call == null ? null : call.definition().extension();
-        SchemaObject owner =
-                extension == null ? tree.routineOf(name) : names.catalog().extension(extension);
+        return extension == null ? tree.routineOf(function) : names.catalog().extension(extension);
+    }
+
+    /** Qualifies the name of a function, unless it is built in. */
+    @Override
+    protected SqlPrinter function(QualifiedName name) {
+        String last = name.last().text();
+        SchemaObject owner = ownerOf(name);
         if (owner != null) {
-            return use(owner, last, false);
+            return add(use(owner, last, false));
+        } else if (name.texts().equals(List.of(Catalog.PG_CATALOG, last))) {
+            return builtIn(new Identifier(last, name.last().quoted() || Identifiers.isKeyword(last), name.position()));
         }
-        return name.texts().equals(List.of(Catalog.PG_CATALOG, last))
-                ? QualifiedName.of(
-                        new Identifier(last, name.last().quoted() || Identifiers.isKeyword(last), name.position()))
-                : new QualifiedName(name.parts(), name.position()); // The user cannot supply a routine ID.
+        // The user cannot supply a routine ID.
+        return name.isSimple() ? builtIn(name.last()) : name(new QualifiedName(name.parts(), name.position()));
     }
 
-    @Override
-    public TypeName type(TypeName written) {
-        // Stored SQL has no names of array types.
-        TypeName type = TypeNames.expandArrayName(written, names);
+    SqlPrinter builtIn(Identifier function) {
+        return name(function);
+    }
+
+    /** Returns the object that defines a type, or null for a built-in one. */
+    private @Nullable SchemaObject ownerOf(TypeName type) {
         SchemaObject object = BuiltinTypes.hasName(type.builtinName()) ? null : find(type.name());
-        if (object == null) {
-            object = TypeNames.find(type, names);
-        }
-        if (object == null || !TypeNames.definesType(object)) {
-            return type;
-        }
-        String last = type.name().last().text();
-        return new TypeName(
-                SystemDomains.contains(object)
-                        ? Identifiers.qualified(List.of(object.name().schema(), last))
-                        : use(object, last, false),
-                type.modifiers(),
-                type.interval(),
-                type.array(),
-                type.position());
+        object = object == null ? TypeNames.find(type, names) : object;
+        return object != null && TypeNames.definesType(object) ? object : null;
+    }
+
+    /** Avoids the names of array types, which change with those of other objects. */
+    @Override
+    public SqlPrinter type(TypeName type) {
+        return super.type(TypeNames.expandArrayName(type, names));
     }
 
     @Override
-    public Expression expression(Expression expression) {
-        // A literal that is read as another type than a string has no collation.
-        if (expression instanceof Cast cast
-                && cast.operand() instanceof Collate
-                && Collate.strip(cast.operand()) instanceof Literal.StringLiteral literal
-                && Stream.ofNullable(tree.literal(literal.value()).literalType)
-                        .anyMatch(type -> !type.baseType().kind().isCharacter())) {
-            expression = new Cast(literal, cast.type(), cast.position());
+    protected SqlPrinter typeName(TypeName type) {
+        SchemaObject owner = ownerOf(type);
+        String last = type.name().last().text();
+        if (owner == null) {
+            return super.typeName(type);
         }
-        // After a rename, field(row) could denote a function.
-        if (expression instanceof FunctionCall && expand(expression) instanceof FieldSelection selection) {
-            return selection;
-        }
-        // A field of a table's whole row is stored as a column, so that it follows a rename and prevents a drop.
-        if ((expression instanceof FunctionCall
-                        || (expression instanceof FieldSelection field && field.field() != null))
-                && expand(expression) instanceof ColumnReference column) {
-            return column;
-        }
-        // A literal that names an object is stored with a cast, however it got its type.
-        if (expression instanceof Literal.StringLiteral literal) {
-            SqlType type = tree.literal(literal.value()).literalType;
-            if (type != null && type.baseType().kind() == TypeKind.OID_ALIAS && !resolved.contains(literal)) {
-                expression = ColumnTypeDependents.cast(literal, type);
+        return SystemDomains.contains(owner)
+                ? name(Identifiers.qualified(List.of(owner.name().schema(), last)))
+                : add(use(owner, last, false));
+    }
+
+    @Override
+    public SqlPrinter expression(Expression written) {
+        Expression node = written;
+        if (node instanceof FunctionCall || (node instanceof FieldSelection field && field.field() != null)) {
+            // After a rename, field(row) could denote a function. A field of a table's whole row is stored as a column,
+            // so that it follows a rename and prevents a drop.
+            Expression explicit = expand(node);
+            if (explicit instanceof FieldSelection || explicit instanceof ColumnReference) {
+                return super.expression(explicit);
             }
         }
-        if (expression instanceof FunctionCall call
-                && call.name().last().text().matches(OID_ALIASES)
-                && tree.routineOf(call.name()) == null
-                && call.arguments().get(0) instanceof Literal.StringLiteral literal) {
-            expression = new Cast(literal, TypeName.of(call.name().last().text(), call.position()), call.position());
+        // A literal that is read as another type than a string has no collation.
+        if (node instanceof Cast cast
+                && cast.operand() instanceof Collate
+                && Collate.strip(cast.operand()) instanceof StringLiteral literal
+                && Stream.ofNullable(tree.literal(literal.value()).literalType)
+                        .anyMatch(type -> !type.baseType().kind().isCharacter())) {
+            node = new Cast(literal, cast.type(), cast.position());
         }
-        if (expression instanceof Cast cast
+        // A literal that names an object is stored with a cast, however it got its type.
+        if (node instanceof StringLiteral literal) {
+            SqlType type = tree.literal(literal.value()).literalType;
+            if (type != null && type.baseType().kind() == TypeKind.OID_ALIAS) {
+                return objectLiteral(literal.value(), type.baseType().shortName(), type.kind() == TypeKind.ARRAY);
+            }
+        } else if (node instanceof Cast cast
                 && cast.type().builtinName().matches(OID_ALIASES)
-                && cast.operand() instanceof Literal.StringLiteral literal) {
-            Expression operand = new Literal.StringLiteral(objectNames(literal.value(), cast.type()), Position.NONE);
-            resolved.add(operand);
-            return new Cast(operand, cast.type(), cast.position());
+                && cast.operand() instanceof StringLiteral literal) {
+            return objectLiteral(
+                    literal.value(), cast.type().builtinName(), cast.type().array());
+        } else if (node instanceof FunctionCall call
+                && tree.routineOf(call.name()) == null
+                && !call.arguments().isEmpty()) {
+            String function = call.name().last().text();
+            Expression first = call.arguments().get(0);
+            if (function.matches(OID_ALIASES) && first instanceof StringLiteral literal) {
+                return objectLiteral(literal.value(), function, false);
+            } else if (SEQUENCE_FUNCTIONS.contains(function) && withoutCast(first) instanceof StringLiteral literal) {
+                return sequenceCall(call, NameResolver.parse(literal.value()));
+            }
         }
-        return expression instanceof FunctionCall call ? call(call) : expression;
+        return super.expression(node);
     }
 
     /** Returns an equivalent expression that names the columns that it takes from a FROM item. */
@@ -333,11 +329,12 @@ class ObjectReferences implements SqlRewriter {
                 : tree.expand(List.of(node)).get(0);
     }
 
-    /** Qualifies the names of users' objects in a literal of an OID alias type, or of an array of one. */
-    private String objectNames(String text, TypeName type) {
-        OidAlias alias = OidAlias.valueOf(type.builtinName().toUpperCase(Locale.ROOT));
-        UnaryOperator<String> store = name -> objectName(name, alias, type.array());
-        return type.array() ? OidCasts.mapElements(text, store) : store.apply(text);
+    /** Appends a literal of an OID alias type, or of an array of one, and qualifies the names of users' objects. */
+    private SqlPrinter objectLiteral(String value, String type, boolean array) {
+        OidAlias alias = OidAlias.valueOf(type.toUpperCase(Locale.ROOT));
+        UnaryOperator<String> store = name -> objectName(name, alias, array);
+        String stored = array ? OidCasts.mapElements(value, store) : store.apply(value);
+        return add("CAST(" + quoteLiteral(stored) + " AS " + type + (array ? "[])" : ")"));
     }
 
     /** Requires the object that a literal names to exist, and returns the text to print for it. */
@@ -359,10 +356,9 @@ class ObjectReferences implements SqlRewriter {
             ObjectName table = Objects.requireNonNull(container);
             SchemaObject existing = names.catalog().object(table);
             requireTrackable(!literal.endsWith("[]"), literal, alias);
-            return (existing == null
-                            ? qualified(ObjectAddress.table(0), table, true)
-                            : use(existing, table.name(), true))
-                    .toString();
+            return existing == null
+                    ? qualified(ObjectAddress.table(0), table, true)
+                    : use(existing, table.name(), true);
         }
         long oid = casts.require(literal).oid();
         // A name alone does not identify one of several overloads.
@@ -392,13 +388,14 @@ class ObjectReferences implements SqlRewriter {
                         .equals(container);
     }
 
-    // These methods record the use of an object, and return its marker. They return null if its name cannot change.
+    // These methods record the use of an object, and return its placeholders. They return null if its name cannot
+    // change.
 
     private @Nullable String relationName(@Nullable PgRelation relation) {
         if (relation == null || relation.object() == null) {
             return null;
         } else if (relation.index() == null) {
-            return use(relation.object(), relation.name().name(), true).toString();
+            return use(relation.object(), relation.name().name(), true);
         }
         // A dump creates the expressions of a table or domain before any index, and a failed build removes its index.
         requireTrackable(
@@ -406,8 +403,7 @@ class ObjectReferences implements SqlRewriter {
                 relation.name().name(),
                 OidAlias.REGCLASS);
         uses.add(ObjectAddress.index(relation.index()));
-        return qualified(ObjectAddress.index(relation.index()), relation.name(), true)
-                .toString();
+        return qualified(ObjectAddress.index(relation.index()), relation.name(), true);
     }
 
     private @Nullable String typeName(@Nullable PgType type) {
@@ -422,7 +418,7 @@ class ObjectReferences implements SqlRewriter {
         if (routine == null) {
             return null;
         }
-        String name = use(routine, routine.name().name(), true).toString();
+        String name = use(routine, routine.name().name(), true);
         return !withInputs
                 ? name
                 : routine.inputOids().stream()
@@ -438,7 +434,7 @@ class ObjectReferences implements SqlRewriter {
         requireTrackable(!SearchPath.isTemporary(schema), schema, OidAlias.REGNAMESPACE);
         ObjectAddress address = names.catalog().schemaLiteral(schema);
         uses.add(address);
-        return marker(new SqlReference.Name(address, false, true, schema)).text();
+        return placeholder(new Name(address, false, true, schema));
     }
 
     /** Rejects a literal whose stored text would not follow its object. */
@@ -451,22 +447,12 @@ class ObjectReferences implements SqlRewriter {
         }
     }
 
-    private FunctionCall call(FunctionCall call) {
-        if (!SEQUENCE_FUNCTIONS.contains(call.name().toString().replace(Catalog.PG_CATALOG + ".", ""))
-                || tree.routineOf(call.name()) != null
-                || call.arguments().isEmpty()
-                || !(withoutCast(call.arguments().get(0)) instanceof Literal.StringLiteral literal)) {
-            return call;
-        }
-        QualifiedName name = NameResolver.parse(literal.value());
+    private SqlPrinter sequenceCall(FunctionCall call, QualifiedName name) {
         SchemaObject sequence = find(name) instanceof SequenceDef found ? found : names.requireSequence(name);
-
-        List<Expression> arguments = new ArrayList<>(call.arguments());
-        arguments.set(
-                0,
-                new Literal.StringLiteral(
-                        use(sequence, sequence.name().name(), true).toString(), Position.NONE));
-        return FunctionCall.of(call.name(), arguments);
+        return function(call.name())
+                .add("('" + use(sequence, sequence.name().name(), true) + "'")
+                .clause(", ", call.arguments().subList(1, call.arguments().size()), this::expression)
+                .add(")");
     }
 
     private static Expression withoutCast(Expression argument) {

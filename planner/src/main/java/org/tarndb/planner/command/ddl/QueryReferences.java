@@ -3,29 +3,32 @@ package org.tarndb.planner.command.ddl;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.SelectItem.SelectExpression;
 import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.query.TableReference.TableAlias;
+import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.OutputColumn;
+import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SqlReference;
 import org.tarndb.storage.catalog.SqlReference.Alias;
+import org.tarndb.storage.catalog.SqlReference.Listed;
+import org.tarndb.storage.catalog.SqlReference.Name;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -56,35 +59,38 @@ class QueryReferences extends ObjectReferences {
         }
     }
 
-    @Override
-    public NamedTable table(NamedTable table) {
-        ObjectName name = tree.of(table.name()).relation;
-        if (name == null) {
-            return table;
-        }
-        SchemaObject relation = names.catalog().object(name);
-        TableAlias alias = table.alias();
-        if (relation == null) {
-            return table.with(Identifiers.qualified(List.of(name.schema(), name.name())), alias);
-        }
-        QualifiedName stored = use(relation, name.name(), false);
-        List<String> labels = alias == null
-                ? List.of()
-                : alias.columns().stream().map(Identifier::text).toList();
-        return table.with(
-                stored, alias(alias, name.name(), stored.last().text(), List.of(Alias.Columns.of(relation, labels))));
+    private @Nullable SchemaObject relationOf(QualifiedName name) {
+        ObjectName relation = tree.of(name).relation;
+        return relation == null ? null : names.catalog().object(relation);
     }
 
     @Override
-    public TableFunction tableFunction(TableFunction item) {
+    protected SqlPrinter relation(QualifiedName name) {
+        SchemaObject relation = relationOf(name);
+        ObjectName system = tree.of(name).relation;
+        return relation != null
+                ? add(use(relation, relation.name().name(), false))
+                : name(system == null ? name : Identifiers.qualified(List.of(system.schema(), system.name())));
+    }
+
+    @Override
+    protected SqlPrinter alias(TableReference item) {
+        TableAlias alias = item.alias();
+        SchemaObject relation = item instanceof NamedTable table ? relationOf(table.name()) : null;
+        if (relation == null) {
+            return item instanceof TableFunction function ? functionAlias(function) : super.alias(item);
+        }
+        List<String> labels = alias == null ? List.of() : ConstraintSpecs.texts(alias.columns());
+        return alias(alias, relation.name().name(), referenceTo(relation), List.of(Alias.Columns.of(relation, labels)));
+    }
+
+    private SqlPrinter functionAlias(TableFunction item) {
         TableAlias alias = item.alias();
         List<OutputColumn> outputs = tree.of(item).columns;
         List<String> labels = outputs.stream().map(OutputColumn::label).toList();
         // In ROWS FROM, a column can have the name of its function.
-        boolean namedByRoutines = item.items().size() > 1
-                && item.items().stream()
-                        .anyMatch(
-                                call -> referenceOf(function(call.name()).last().text()) != null);
+        boolean namedByRoutines =
+                item.items().size() > 1 && item.items().stream().anyMatch(call -> referenceTo(call.name()) != null);
         List<Alias.Columns> columns = new ArrayList<>();
         int end = 0;
         for (int i = 0; i < outputs.size(); i++) {
@@ -99,49 +105,36 @@ class QueryReferences extends ObjectReferences {
                 columns.add(Alias.Columns.of(type, labels.subList(i, end)));
             }
         }
-        TableFunction first = item.items().get(0);
-        Expression value = Objects.requireNonNullElseGet(first.expression(), first::call);
-        String printed = labelOf(value);
-        if (!item.columnTypes().isEmpty() || (columns.isEmpty() && !namedByRoutines && referenceOf(printed) == null)) {
-            return item;
+        Expression value = item.items().get(0).value();
+        Name implied = referenceTo(ColumnLabels.origin(value, this::equivalent));
+        if (columns.isEmpty() && !namedByRoutines && implied == null) {
+            return super.alias(item);
         }
         int fixed = namedByRoutines
                 ? labels.size()
                 : alias == null ? 0 : alias.columns().size();
         columns.add(new Alias.Columns(0, labels.subList(end, Math.max(end, fixed))));
-        return new TableFunction(
-                item.lateral(),
-                item.name(),
-                item.arguments(),
-                item.rowsFrom(),
-                item.withOrdinality(),
-                alias(alias, ColumnLabels.of(value, Map.of()), printed, columns),
-                List.of(),
-                item.position());
+        return alias(alias, ColumnLabels.of(value, Map.of()), implied, columns);
     }
 
-    /** Returns the stored alias of an item whose own name is {@code implied}, and is printed as {@code printed}. */
-    private TableAlias alias(
-            @Nullable TableAlias written, String implied, String printed, List<Alias.Columns> columns) {
-        Alias alias = new Alias(
-                referenceOf(printed),
-                written == null ? implied : written.name().text(),
+    /** Appends the alias of an item that is now called {@code name} without one, and later as {@code implied} says. */
+    private SqlPrinter alias(
+            @Nullable TableAlias written, String name, @Nullable Name implied, List<Alias.Columns> columns) {
+        return add(placeholder(new Alias(
+                implied,
+                written == null ? name : written.name().text(),
                 columns,
                 written == null ? 0 : written.written(),
                 hasNaturalJoin,
-                "");
-        return new TableAlias(marker(alias), List.of(), Position.NONE);
+                "")));
     }
 
     @Override
-    public Expression expression(Expression expression) {
-        ObjectAddress listed = tree.of(expression).address;
-        if (listed != null) {
-            String sql = SqlPrinter.print(expression);
-            return new ColumnReference(
-                    QualifiedName.of(marker(new SqlReference.Listed(listed, sql, sql))), Position.NONE);
-        }
-        return super.expression(equivalent(expression));
+    public SqlPrinter expression(Expression node) {
+        ObjectAddress listed = tree.of(node).address;
+        return listed == null
+                ? super.expression(equivalent(node))
+                : add(placeholder(new Listed(listed, print(node), "")));
     }
 
     /** Returns the form in which an expression is stored. */
@@ -149,48 +142,47 @@ class QueryReferences extends ObjectReferences {
         return expand(expression);
     }
 
-    private String labelOf(Expression expression) {
-        return ColumnLabels.rewritten(expression, this::equivalent, this);
+    @Override
+    public SqlPrinter values(List<Expression> row) {
+        return super.values(tree.expand(row));
     }
 
     @Override
-    public List<Expression> values(List<Expression> row) {
-        return tree.expand(row);
+    protected SqlPrinter selectItems(List<SelectItem> items) {
+        return super.selectItems(items.stream().flatMap(this::expandItem).toList());
     }
 
-    @Override
-    public List<SelectItem> selectItem(SelectItem item) {
-        SelectItem.SelectExpression selected = item instanceof SelectItem.SelectExpression one ? one : null;
+    private Stream<SelectItem> expandItem(SelectItem item) {
+        SelectExpression selected = item instanceof SelectExpression one ? one : null;
         List<Expression> values = tree.of(selected == null ? item : selected.expression()).expansion;
         return values == null
-                ? List.of(withFixedLabel(item))
+                ? Stream.of(item)
                 : values.stream()
-                        .map(value -> withFixedLabel(new SelectItem.SelectExpression(
-                                value, selected == null ? null : selected.alias(), item.position())))
-                        .toList();
+                        .map(value -> new SelectExpression(
+                                value, selected == null ? null : selected.alias(), item.position()));
     }
 
     /** Adds an alias to an output whose label is the name of a function, a type or a field. */
-    private SelectItem withFixedLabel(SelectItem item) {
-        if (!(item instanceof SelectItem.SelectExpression selected) || selected.alias() != null) {
-            return item;
+    @Override
+    protected SqlPrinter label(SelectExpression item) {
+        if (item.alias() != null) {
+            return super.label(item);
         }
-        String label = ColumnLabels.of(selected.expression(), Map.of());
-        String printed = labelOf(selected.expression());
-        return printed.isEmpty() || printed.equals(label)
-                ? item
-                : new SelectItem.SelectExpression(
-                        selected.expression(),
-                        referenceOf(printed) == null
-                                ? Identifiers.of(label)
-                                : alias(null, label, printed, List.of()).name(),
-                        item.position());
+        String label = ColumnLabels.of(item.expression(), Map.of());
+        Node origin = ColumnLabels.origin(item.expression(), this::equivalent);
+        Name implied = referenceTo(origin);
+        if (implied != null) {
+            return alias(null, label, implied, List.of());
+        }
+        String stored =
+                ColumnLabels.text(origin instanceof TypeName type ? TypeNames.expandArrayName(type, names) : origin);
+        return stored.equals(label) ? this : add(" AS ").name(Identifiers.of(label));
     }
 
     /** Removes the schema, which would no longer match once the table is moved or gets an alias. */
     @Override
-    public QualifiedName column(QualifiedName name) {
+    protected SqlPrinter column(QualifiedName name) {
         int size = name.parts().size();
-        return new QualifiedName(name.parts().subList(Math.max(0, size - 2), size), name.position());
+        return list(name.parts().subList(Math.max(0, size - 2), size), ".", this::name);
     }
 }

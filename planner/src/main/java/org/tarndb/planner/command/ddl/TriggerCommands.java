@@ -11,14 +11,13 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
-import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.CreateTrigger;
 import org.tarndb.parser.ast.statement.DropTrigger;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.RenameTrigger;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Routines;
@@ -207,21 +206,10 @@ public final class TriggerCommands {
         });
         ObjectReferences references = new ObjectReferences(context.names(), context.tree()) {
             @Override
-            public QualifiedName column(QualifiedName name) {
-                ObjectAddress column =
-                        ObjectAddress.column(relation, name.last().text());
-                uses.add(column);
-                return new QualifiedName(
-                        List.of(name.parts().get(0), name(column, name.last().text())), name.position());
-            }
-
-            /** Writes {@code old} as {@code old.*}, which no later column can hide. */
-            @Override
-            public Expression expression(Expression expression) {
-                return expression instanceof ColumnReference column
-                                && column.name().isSimple()
-                        ? new WholeRow(column.name(), column.position())
-                        : super.expression(expression);
+            protected SqlPrinter column(QualifiedName name) {
+                name(name.parts().get(0)).add(".");
+                // A whole row is written as old.*, which no later column can hide.
+                return name.isSimple() ? add("*") : columnOf(relation, relation.id(), name.last());
             }
         };
         StoredSql sql = references.store(condition);
