@@ -65,3 +65,37 @@ CREATE VIEW namesakes AS SELECT b, z FROM public.covered, other.covered;
 ALTER TABLE other.covered RENAME z TO b;
 SELECT * FROM namesakes;
 --> 2|9
+
+-- A row constructor in an expression of a table lists its values when it is stored.
+CREATE TYPE starred_pair AS (x int, y int);
+CREATE FUNCTION starred_sum(p starred_pair) RETURNS int IMMUTABLE RETURN p.x + p.y;
+CREATE TABLE starred (a int, r starred_pair, CONSTRAINT star_1 CHECK (ROW(starred.*) IS DISTINCT FROM NULL),
+    CONSTRAINT star_2 CHECK (ROW((r).*) <> ROW(0, 0)), CONSTRAINT star_3 CHECK ((r).starred_sum < 9));
+CREATE INDEX starred_index ON starred (((starred).a + 1)) WHERE ROW(starred.*) IS NOT NULL;
+CREATE FUNCTION starred_skip() RETURNS trigger LANGUAGE plpgsql AS 'BEGIN RETURN NULL; END';
+CREATE TRIGGER starred_same BEFORE UPDATE ON starred FOR EACH ROW WHEN (ROW(new.*) = ROW(old.*))
+    EXECUTE FUNCTION starred_skip();
+ALTER TABLE starred ADD g bool GENERATED ALWAYS AS (starred.* IS NULL) STORED;
+--> ERROR 42P17
+ALTER TABLE starred RENAME TO unstarred;
+ALTER TABLE unstarred ADD n int;
+ALTER TYPE starred_pair RENAME ATTRIBUTE x TO w;
+ALTER FUNCTION starred_sum RENAME TO starred_total;
+INSERT INTO unstarred VALUES (1, '(1,2)');
+--> COUNT 1
+INSERT INTO unstarred VALUES (1, '(8,2)');
+--> ERROR 23514
+UPDATE unstarred SET n = 1 RETURNING n;
+SELECT pg_get_constraintdef(oid), conkey FROM pg_constraint WHERE conname LIKE 'star\_%';
+--> CHECK ((((r).w <> 0) OR ((r).y <> 0)))|{2}
+--> CHECK ((ROW(a, r) IS DISTINCT FROM NULL))|{1,2}
+--> CHECK ((starred_total(r) < 9))|{2}
+SELECT pg_get_indexdef('starred_index'::regclass);
+--> CREATE INDEX starred_index ON public.unstarred USING btree (((a + 1))) WHERE (ROW(a, r) IS NOT NULL)
+SELECT pg_get_triggerdef(oid) FROM pg_trigger WHERE tgname = 'starred_same';
+--> CREATE TRIGGER starred_same BEFORE UPDATE ON public.unstarred FOR EACH ROW WHEN (((new.a = old.a) AND (new.r = old.r))) EXECUTE FUNCTION starred_skip()
+CREATE TYPE counted_pair AS (x int, y int);
+CREATE VIEW counted_rows AS SELECT ROW(count(*), 1)::counted_pair AS c FROM unstarred;
+ALTER TYPE counted_pair DROP ATTRIBUTE y;
+TABLE counted_rows;
+--> (1)

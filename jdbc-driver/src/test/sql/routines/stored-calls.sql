@@ -35,3 +35,4 @@ TABLE commented;
 CREATE FUNCTION one_line(p jsonb) RETURNS jsonb RETURN (SELECT JSON_QUERY(p, '$.a') FROM unnest(ARRAY[1]) WITH ORDINALITY u
     UNION SELECT k FROM JSON_TABLE(p, '$[*]' PASSING 1 AS v COLUMNS (k jsonb PATH '$', NESTED '$.b' COLUMNS (o FOR ORDINALITY))) j);
 SELECT pg_get_function_sqlbody('one_line'::regproc);
+--> RETURN (SELECT JSON_QUERY(one_line.p, '$."a"' RETURNING jsonb WITHOUT WRAPPER KEEP QUOTES) AS "json_query" FROM unnest(ARRAY[1]) WITH ORDINALITY u(u, ordinality) UNION SELECT j.k FROM JSON_TABLE(one_line.p, '$[*]' AS json_table_path_0 PASSING 1 AS v COLUMNS (k jsonb PATH '$' WITHOUT WRAPPER KEEP QUOTES, NESTED PATH '$."b"' AS json_table_path_1 COLUMNS (o FOR ORDINALITY))) j)

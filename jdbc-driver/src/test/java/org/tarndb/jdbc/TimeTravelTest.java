@@ -63,6 +63,35 @@ class TimeTravelTest {
     }
 
     @Test
+    void viewFollowsRenamesAndCanBeRestored() throws SQLException {
+        run(connection, "CREATE TABLE u (spare int, a int, b int)");
+        run(connection, "INSERT INTO u VALUES (1, 2, 3)");
+        run(connection, "CREATE FUNCTION f(numeric) RETURNS text RETURN $1::text");
+        run(connection, "CREATE VIEW old AS SELECT f(a) FROM u AS OF CSN " + csn());
+        run(connection, "CREATE VIEW present AS SELECT f(1) FROM u FOR SYSTEM_TIME AS OF now() RIGHT JOIN t ON false");
+        for (String sql : List.of(
+                "CREATE FUNCTION f(int) RETURNS text RETURN 'newer'",
+                "DELETE FROM u",
+                "ALTER TABLE u DROP spare",
+                "ALTER TABLE u RENAME a TO c",
+                "ALTER TABLE u RENAME b TO a",
+                "ALTER TABLE u RENAME TO w",
+                "CREATE TABLE u (a int)")) {
+            run(connection, sql);
+            assertEquals("2", queryValue("TABLE old"), sql);
+        }
+        try (Connection copy = connect()) {
+            for (Object sql : column(connection, "SHOW CREATE DATABASE")) {
+                if (!sql.toString().startsWith("COPY")) {
+                    run(copy, sql.toString());
+                }
+            }
+            run(copy, "INSERT INTO t VALUES (1)");
+            assertEquals(List.of("1"), column(copy, "TABLE present"));
+        }
+    }
+
+    @Test
     void readsAsOfTimestamp() throws SQLException {
         OffsetDateTime time;
         try (PreparedStatement now = connection.prepareStatement("SELECT CURRENT_TIMESTAMP FROM t AS OF CSN " + csn());

@@ -48,7 +48,7 @@ public final class Identifiers {
         return new Identifier(name, !plain, Position.NONE);
     }
 
-    /** Returns the reserved or the non-reserved keywords in upper case. */
+    /** Returns the reserved or the non-reserved keywords in upper case and alphabetical order. */
     public static Set<String> keywords(boolean reserved) {
         return reserved ? Keywords.reserved() : Keywords.nonReserved();
     }
@@ -100,10 +100,5 @@ public final class Identifiers {
             }
         }
         return text.isBlank() ? names : null;
-    }
-
-    /** Returns the keywords that must be quoted, in upper case and alphabetical order. */
-    public static Set<String> reservedWords() {
-        return Keywords.reserved();
     }
 }

@@ -131,6 +131,7 @@ public final class BindContext {
     private int sideEffects;
     private boolean locksRows;
     private boolean stateful;
+    private boolean isDefinition;
     private final Map<NamedTable, Expr> cursors = new IdentityHashMap<>(0);
     private @Nullable Select cursorQuery;
 
@@ -187,7 +188,13 @@ public final class BindContext {
     /** Makes the {@link #tree} complete, so that the SQL that is bound next can be stored or printed. */
     public BindContext withCompleteTree() {
         tree = new ResolvedTree(names.catalog());
+        isDefinition = true;
         return this;
+    }
+
+    /** Returns whether the SQL, or that which uses it, has a complete tree. Its queries then never run. */
+    public boolean isDefinition() {
+        return isDefinition;
     }
 
     /** Treats the whole statement as stored SQL. Unlike {@link #inStoredSql}, it keeps the tree. */
@@ -363,7 +370,7 @@ public final class BindContext {
     }
 
     /** Returns whether stored SQL is being analyzed, in which an unqualified function is always built in. */
-    boolean isStoredSql() {
+    public boolean isStoredSql() {
         return storedUses != null;
     }
 

@@ -271,8 +271,8 @@ public final class ExpressionBinder {
     /** Binds the values of a row constructor. An untyped one takes the type of its target, if there is one. */
     private List<OutputColumn> values(RowConstructor row, List<SqlType.Field> targets) {
         List<OutputColumn> values = new ArrayList<>();
-        int calls = context.tree().nonScalarCalls;
         for (Expression value : row.values()) {
+            int calls = context.tree().nonScalarCalls;
             if (value instanceof WholeRow all) {
                 List<OutputColumn> columns = expand(all.table(), all);
                 context.tree().addColumns(all, all.table(), columns);
@@ -289,8 +289,12 @@ public final class ExpressionBinder {
                 values.add(OutputColumn.of("", bindOperand(value))
                         .withDomain(context.tree().domainOf(value)));
             }
+            if (context.tree().nonScalarCalls > calls && context.tree().isComplete()) {
+                context.tree()
+                        .expand(List.of(value))
+                        .forEach(part -> context.tree().of(part).hasNonScalarCall = true);
+            }
         }
-        context.tree().record(row).hasNonScalarCall = context.tree().nonScalarCalls > calls;
         return values;
     }
 

@@ -65,7 +65,7 @@ public final class ResolvedNode {
     /** Whether a select item only lists columns of an aliased join, which does not count as using them. */
     public boolean isListed;
 
-    /** Whether a row constructor contains a call on which the number of the query's rows may depend. */
+    /** Whether a value of a row constructor contains a call on which the number of the query's rows may depend. */
     public boolean hasNonScalarCall;
 
     /** The index of the output that a sort or grouping key denotes by name or position, or -1. */

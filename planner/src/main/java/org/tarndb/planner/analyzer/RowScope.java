@@ -156,8 +156,11 @@ public final class RowScope implements Scope {
 
     /** Creates the scope of a base table in FROM, including its hidden columns. */
     public static RowScope of(NamedTable source, TableDef table) {
+        return of(source, source.alias(), table);
+    }
+
+    public static RowScope of(NamedTable source, @Nullable TableAlias alias, TableDef table) {
         int count = table.columns().size();
-        TableAlias alias = source.alias();
         return new RowScope()
                 .add(
                         new Relation(

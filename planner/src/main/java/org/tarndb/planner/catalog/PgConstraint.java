@@ -10,7 +10,6 @@ import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SystemDomains;
@@ -51,9 +50,9 @@ public record PgConstraint(
     /** Returns the ordinals of the constrained columns. */
     public List<Integer> columns() {
         if (check != null) {
-            return check.condition().uses().stream()
-                    .filter(used -> used.kind() == ObjectKind.COLUMN)
-                    .map(column -> table.ordinalOfNumber(column.part()))
+            return check.condition()
+                    .columns(table)
+                    .map(column -> table.ordinalOf(column.name()))
                     .toList();
         }
         return trigger != null
@@ -117,11 +116,7 @@ public record PgConstraint(
             return (index.isPrimaryKey() ? "PRIMARY KEY " : "UNIQUE ")
                     + (index.requireIndex().shape().nullsDistinct() ? "" : "NULLS NOT DISTINCT ")
                     + columns
-                    + (index.requireIndex().shape().included().isEmpty()
-                            ? ""
-                            : " INCLUDE "
-                                    + PgRelation.columnList(
-                                            table, index.requireIndex().shape().included(), definitions));
+                    + PgRelation.included(table, index.requireIndex().shape(), definitions);
         }
         return "FOREIGN KEY " + columns + " REFERENCES "
                 + names.printRelation(index.table().name())
@@ -133,7 +128,8 @@ public record PgConstraint(
                         : " " + PgRelation.columnList(table, foreignKey.onDeleteColumns(), definitions));
     }
 
-    private static String action(String event, ReferentialAction action) {
+    /** Returns the clause for a referential action after a space, or an empty string for the default. */
+    public static String action(String event, ReferentialAction action) {
         return action == ReferentialAction.NO_ACTION ? "" : " ON " + event + " " + action.sql();
     }
 }

@@ -185,20 +185,26 @@ public record PgRelation(
                 + IntStream.range(0, shape.columns().size())
                         .mapToObj(i -> indexColumn(i, definitions, pretty) + keyOptions(i, definitions))
                         .collect(Collectors.joining(", ", "(", ")"))
-                + (shape.included().isEmpty() ? "" : " INCLUDE " + columnList(table(), shape.included(), definitions))
-                + (shape.nullsDistinct() ? "" : " NULLS NOT DISTINCT")
+                + included(table(), shape, definitions) + indexOptions(table(), shape, definitions, pretty);
+    }
+
+    /** Returns the INCLUDE clause of an index or key after a space, or an empty string. */
+    public static String included(TableDef table, IndexShape shape, Definitions definitions) {
+        return shape.included().isEmpty() ? "" : " INCLUDE " + columnList(table, shape.included(), definitions);
+    }
+
+    /** Returns the clauses of CREATE INDEX that follow INCLUDE. */
+    public static String indexOptions(TableDef table, IndexShape shape, Definitions definitions, boolean pretty) {
+        return (shape.nullsDistinct() ? "" : " NULLS NOT DISTINCT")
                 + (shape.parameters().isEmpty() ? "" : " WITH (" + parameters(shape.parameters(), definitions) + ")")
                 + (shape.predicate() == null
                         ? ""
-                        : " WHERE " + definitions.expression(shape.predicate(), object, null, pretty));
+                        : " WHERE " + definitions.expression(shape.predicate(), table, null, pretty));
     }
 
     private String keyOptions(int position, Definitions definitions) {
         IndexColumn part = requireIndex().columns().get(position);
-        String nulls = part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST";
-        return collationAndClass(hasOwnCollation(position) ? part : part.withCollation(null), definitions)
-                + (part.descending() ? " DESC" : "")
-                + (part.nullsFirst() == part.descending() ? "" : nulls);
+        return keyOptions(hasOwnCollation(position) ? part : part.withCollation(null), definitions);
     }
 
     /** Returns whether a key part has another collation than its column or expression, whose type may have changed. */
@@ -208,17 +214,17 @@ public record PgRelation(
                 && !name.equals(Collation.of(columns().get(position).type()).sqlName());
     }
 
-    /** Returns the collation and the operator class of a key part, each after a space unless it is the default. */
-    public static String collationAndClass(IndexColumn part, Definitions definitions) {
+    /** Returns the collation, operator class and order of a key part, each after a space unless it is the default. */
+    public static String keyOptions(IndexColumn part, Definitions definitions) {
         return (part.collation() == null ? "" : " COLLATE " + definitions.quote(part.collation()))
                 + (part.operatorClass() == null ? "" : " " + definitions.operatorClass(part.operatorClass()))
-                + (part.classParameters().isEmpty()
-                        ? ""
-                        : " (" + parameters(part.classParameters(), definitions) + ")");
+                + (part.classParameters().isEmpty() ? "" : " (" + parameters(part.classParameters(), definitions) + ")")
+                + (part.descending() ? " DESC" : "")
+                + (part.nullsFirst() == part.descending() ? "" : part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST");
     }
 
     /** Formats a list of {@code name=value} as SQL. The values have been validated, so they contain no quotes. */
-    public static String parameters(List<String> parameters, Definitions definitions) {
+    private static String parameters(List<String> parameters, Definitions definitions) {
         return parameters.stream()
                 .map(parameter -> parameter.split("=", 2))
                 .map(sides -> definitions.quote(sides[0]) + "="
@@ -226,7 +232,7 @@ public record PgRelation(
                 .collect(Collectors.joining(", "));
     }
 
-    static String columnList(TableDef table, List<Integer> ordinals, Definitions definitions) {
+    public static String columnList(TableDef table, List<Integer> ordinals, Definitions definitions) {
         return ordinals.stream()
                 .map(ordinal -> definitions.quote(table.columns().get(ordinal).name()))
                 .collect(Collectors.joining(", ", "(", ")"));

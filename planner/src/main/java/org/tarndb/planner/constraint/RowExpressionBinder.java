@@ -52,10 +52,6 @@ public final class RowExpressionBinder {
                 .toList());
     }
 
-    public Coercer coercer() {
-        return context.coercer();
-    }
-
     private Expr bindWith(BiFunction<ExpressionBinder, Expression, Expr> method) {
         try {
             return method.apply(new ExpressionBinder(context, RowScope.of(table, null), description), node);

@@ -62,8 +62,7 @@ final class JsonDeparser extends JsonPrinter {
         // PostgreSQL stores this form as an aggregate over the query.
         return out.withAlias("q", table -> {
             String column = out.names.quote("a");
-            out.level += SqlPrinter.STEP;
-            out.add("( SELECT JSON_ARRAYAGG(" + table + "." + column);
+            out.add("(").start("SELECT JSON_ARRAYAGG(" + table + "." + column);
             returning("", node.returning());
             out.add(") AS \"json_arrayagg\"").line(" FROM ", 2);
             out.subquery(((ArraySubquery) node.arguments().get(0).value()).query(), true)

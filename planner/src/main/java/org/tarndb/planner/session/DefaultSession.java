@@ -657,7 +657,7 @@ public final class DefaultSession implements Session {
 
     @Override
     public Set<String> reservedWords() {
-        return Identifiers.reservedWords();
+        return Identifiers.keywords(true);
     }
 
     @Override

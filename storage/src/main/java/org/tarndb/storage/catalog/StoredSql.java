@@ -116,6 +116,13 @@ public final class StoredSql {
         return template.uses;
     }
 
+    /** Returns the columns that an expression of a table reads. */
+    public Stream<ColumnDef> columns(TableDef table) {
+        return uses().stream()
+                .filter(used -> used.kind() == ObjectKind.COLUMN && used.id() == 0)
+                .map(used -> table.columns().get(table.ordinalOfNumber(used.part())));
+    }
+
     public boolean callsRoutines() {
         return uses().stream().anyMatch(used -> used.kind().isRoutine());
     }

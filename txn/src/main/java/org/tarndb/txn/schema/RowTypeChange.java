@@ -41,7 +41,7 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
                 dropped = true;
                 requireUnused(
                         ObjectAddress.column(before, i).inColumnList(),
-                        "lists column \"" + old.name() + "\" in nested aliased joins or beside an aggregate");
+                        "lists column \"" + old.name() + "\" in nested aliased joins, or gives it an aggregate");
             }
             converted |= !column.type().equals(old.type()) || column.typeOid() != old.typeOid();
             if (!column.type().equals(old.type())) {

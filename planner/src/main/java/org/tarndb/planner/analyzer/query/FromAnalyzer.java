@@ -66,6 +66,7 @@ import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
@@ -138,6 +139,12 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         QueryCompilation compilation = environment.compilation();
         AsOfVersion version = node.asOf() == null ? null : compilation.version(node.asOf());
         NameResolver current = environment.context().names();
+        if (version != null
+                && environment.context().isStoredSql()
+                && !environment.context().isDefinition()
+                && current.find(node.name()) instanceof TableDef table) {
+            return earlierVersion(table, node, version);
+        }
         NameResolver names =
                 version == null ? current : new NameResolver(version.view().catalog(), current.path());
         ObjectName name = names.resolve(node.name());
@@ -208,6 +215,26 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                 null,
                 environment);
         return withLocks(item, query, inner);
+    }
+
+    /** Reads a table for stored SQL, which has its current names. A column that has changed its type has no name. */
+    private FromItem earlierVersion(TableDef current, NamedTable node, AsOfVersion version) {
+        TableDef table = version.view().catalog().table(current.id());
+        if (table == null || !table.isPopulated()) {
+            throw errorAt(node, ErrorCode.UNDEFINED_TABLE, current.describe() + " did not exist at that point");
+        }
+        RowScope.Relation named = RowScope.of(node, current).relations().get(0);
+        List<Identifier> labels = new ArrayList<>();
+        for (ColumnDef column : table.columns()) {
+            int ordinal = current.ordinalOfNumber(table.columnNumber(labels.size()));
+            boolean kept = ordinal >= 0 && current.columns().get(ordinal).type().equals(column.type());
+            labels.add(Identifiers.of(kept ? named.columns().get(ordinal).label() : "\0" + labels.size()));
+        }
+        RowScope row = RowScope.of(
+                node, new TableAlias(FromItem.alias(node.alias(), node.name()).name(), labels, node.position()), table);
+        environment.context().privileges().add(table, Privilege.SELECT);
+        locks.lockTable(row, environment.context());
+        return new FromItem(environment.compilation().scan(new CatalogTable(table, version)), row, false);
     }
 
     private static FromItem withLocks(FromItem item, AnalyzedQuery query, LockClauses inner) {

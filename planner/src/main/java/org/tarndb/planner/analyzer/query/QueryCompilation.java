@@ -262,7 +262,9 @@ public final class QueryCompilation implements QueryPlanner {
                 uses.subList(firstUse, uses.size()),
                 text,
                 context.privileges().result()::check);
-        ReadView view = sources.versions().at(point, sources.view());
+        // A definition must not depend on the history that happens to be retained when it is created or restored.
+        ReadView view =
+                context.isDefinition() ? sources.view() : sources.versions().at(point, sources.view());
         asOfViews.add(view);
         return new AsOfVersion(point, view);
     }

@@ -363,8 +363,8 @@ final class AlterTableExecutor {
             BindContext names = origin.newBindContext();
             ColumnConversion conversion = ColumnConversion.bind(current, source, column, names, context);
             names.tree().setUnprintable(null);
-            Set<String> sequences = lockSequences(
-                    ObjectReferences.inRowExpression(source, table.name(), current, names.names(), names.tree()));
+            Set<String> sequences =
+                    lockSequences(ObjectReferences.inRowExpression(source, table.name(), current, names));
             boolean fill = conversion.isFill(sequences)
                     && !context.session().services().isSeeded();
             using = new TableAlteration.Using(

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
@@ -234,16 +233,18 @@ final class ColumnDefinitions {
         Expr bound = new ExpressionBinder(context, RowScope.of(row, null), "column generation expressions")
                 .bindAssigned(value, column);
         StoredSql sql = ddl.store(value, table, row, context);
-        // In the stored form, (t).a has been replaced by a.
-        for (String name : RowExpressionService.columnNames(new SqlParser().parseExpression(sql.text()))) {
-            if (row.ordinalOf(name) < 0
-                    || row.columns().get(row.ordinalOf(name)).isGenerated()) {
-                throw errorAt(
-                        value,
-                        ErrorCode.INVALID_OBJECT_DEFINITION,
-                        "cannot use generated column \"" + name + "\" in column generation expression");
-            }
+        if (ObjectReferences.hasWholeRow(sql, row, context.tree())) {
+            throw errorAt(
+                    value,
+                    ErrorCode.INVALID_OBJECT_DEFINITION,
+                    "cannot use whole-row variable in column generation expression");
         }
+        sql.columns(row).filter(ColumnDef::isGenerated).forEach(used -> {
+            throw errorAt(
+                    value,
+                    ErrorCode.INVALID_OBJECT_DEFINITION,
+                    "cannot use generated column \"" + used.name() + "\" in column generation expression");
+        });
         if (Exprs.dependsOnSession(withoutDomainChecks(bound))) {
             throw errorAt(value, ErrorCode.INVALID_OBJECT_DEFINITION, "generation expression is not immutable");
         }

@@ -109,11 +109,12 @@ final class ColumnTypeDependents {
             return context.inStoredSql(sql, () -> {
                 new ExpressionBinder(context.withCompleteTree(), RowScope.of(table, null), "stored expressions")
                         .bindOperand(node);
-                return ObjectReferences.inRowExpression(node, table.name(), table, context.names(), context.tree());
+                return ObjectReferences.inRowExpression(node, table.name(), table, context);
             });
         };
         List<CheckDef> checks = table.checks().stream()
-                .filter(check -> !check.notNull() && countColumns(check.sql(), columns) > 0)
+                .filter(check -> !check.notNull()
+                        && check.condition().columns(table).map(ColumnDef::name).anyMatch(columns::contains))
                 .map(check -> check.withCondition(print.apply(check.condition())))
                 .toList();
         SortedMap<Long, IndexShape> shapes = new TreeMap<>();

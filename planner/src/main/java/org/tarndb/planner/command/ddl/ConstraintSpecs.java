@@ -11,9 +11,7 @@ import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.TableConstraint.Deferrability;
 import org.tarndb.parser.ast.statement.TableConstraint.MatchType;
@@ -24,7 +22,6 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.CheckCondition;
-import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
@@ -139,16 +136,10 @@ final class ConstraintSpecs {
             DomainBinder.checkConstants(bound, ddl.session().context());
         }
         StoredSql sql = ddl.store(node.condition(), table.name(), table, context);
-        // The stored form has plain columns instead of the fields of the table's row.
-        Expression stored = new SqlParser().parseExpression(sql.text());
-        if (context.tree().usesWholeRow()) {
-            BindContext again = ddl.newBindContext();
-            new ExpressionBinder(again, RowScope.of(table, null), "check constraint").bindCondition(stored);
-            if (again.tree().usesWholeRow()) { // Its name would not follow a rename of the table.
-                throw StatementErrors.unsupported("a whole-row reference in a check constraint", node);
-            }
+        if (ObjectReferences.hasWholeRow(sql, table, context.tree())) { // Schema changes track only columns.
+            throw StatementErrors.unsupported("a whole-row reference in a check constraint", node);
         }
-        List<String> columns = RowExpressionService.columnNames(stored);
+        List<String> columns = sql.columns(table).map(ColumnDef::name).toList();
         return new CheckDef(name(node.name(), columns.size() == 1 ? columns : List.of(), "check"), sql);
     }
 

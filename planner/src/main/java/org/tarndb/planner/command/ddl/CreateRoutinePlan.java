@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -396,25 +395,20 @@ public record CreateRoutinePlan(
                     : analysis.get();
             SelectItem result =
                     body.atomic() ? null : ((Select) statement).items().get(0);
-            StoredSql stored = new BodyReferences(ddl, context, result).store(statement);
+            StoredSql stored = new BodyReferences(context, result).store(statement);
             if (!isAggregate()) {
                 QueryReferences.requireUnambiguous("body", () -> bindAgain(ddl, routine, stored));
             }
             statements.add(stored);
         }
         checkResult(routine, columns);
-        StoredSql sql = StoredSql.join(statements);
-        sql.uses().stream()
-                .flatMap(used -> Stream.ofNullable(ddl.names().catalog().object(used.id())))
-                .distinct()
-                .forEach(used -> ddl.lockUsed(used, routine.name()));
-        ddl.lockNames(sql.uses());
-        return sql;
+        return ddl.lockUses(
+                StoredSql.join(statements), routine.name(), ddl.names().catalog());
     }
 
     private void bindAgain(DdlContext ddl, RoutineDef routine, StoredSql statement) {
         QueryPlanner planner = planner(ddl, routine);
-        planner.context().inStoredSql(statement, () -> {
+        planner.context().withCompleteTree().inStoredSql(statement, () -> {
             planner.context().setVariables(Variables.ofArguments(Routine.of(routine.withBody(statement))));
             analyze(new SqlParser().parse(statement.text()), planner);
             return statement;
@@ -426,8 +420,8 @@ public record CreateRoutinePlan(
         /** The item that stands for the expression of RETURN, which cannot have an alias. */
         private final @Nullable SelectItem result;
 
-        BodyReferences(DdlContext ddl, BindContext bound, @Nullable SelectItem result) {
-            super(ddl, bound);
+        BodyReferences(BindContext bound, @Nullable SelectItem result) {
+            super(bound);
             this.result = result;
         }
 

@@ -64,9 +64,10 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
         tree.find(QualifiedName.class).stream()
                 .flatMap(name -> Stream.ofNullable(tree.of(name).relation))
                 .forEach(table -> ddl.session().authorizer().requireOnSchema(table.schema(), Privilege.USAGE));
-        StoredSql stored = new QueryReferences(ddl, planner.context()).store(query);
-        QueryReferences.requireUnambiguous(
-                "view", () -> planner(ddl).plan((Query) new SqlParser().parse(stored.text())));
+        StoredSql stored = new QueryReferences(planner.context()).store(query);
+        QueryPlanner again = planner(ddl);
+        again.context().withCompleteTree();
+        QueryReferences.requireUnambiguous("view", () -> again.plan((Query) new SqlParser().parse(stored.text())));
         Set<SchemaObject> used = new HashSet<>();
         lockTransitively(ddl, stored, used);
         ddl.lockNames(stored.uses());

@@ -241,12 +241,18 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
      * @param bound the context in which the expression has been bound
      */
     StoredSql store(Expression expression, ObjectName table, @Nullable TableDef row, BindContext bound) {
-        StoredSql sql = ObjectReferences.inRowExpression(expression, table, row, bound.names(), bound.tree());
-        for (SchemaObject object : sql.uses().stream()
-                .flatMap(used -> Stream.ofNullable(bound.names().catalog().object(used.id())))
-                .toList()) {
-            lockUsed(object, table);
-        }
+        return lockUses(
+                ObjectReferences.inRowExpression(expression, table, row, bound),
+                table,
+                bound.names().catalog());
+    }
+
+    /** Locks what the SQL of an object uses, as it was in the catalog in which the SQL was bound. Returns the SQL. */
+    StoredSql lockUses(StoredSql sql, ObjectName user, Catalog bound) {
+        sql.uses().stream()
+                .flatMap(used -> Stream.ofNullable(bound.object(used.id())))
+                .distinct()
+                .forEach(used -> lockUsed(used, user));
         lockNames(sql.uses());
         return sql;
     }

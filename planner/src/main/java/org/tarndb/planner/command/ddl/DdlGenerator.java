@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.planner.catalog.Definitions;
+import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgRoutines;
@@ -32,7 +33,6 @@ import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PublicationDef;
-import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -192,9 +192,12 @@ public final class DdlGenerator {
         IndexShape shape = index.shape();
         String build = index.isActive() ? "" : " ONLINE NOWAIT" + options(" WITH ", index.options());
         if (index.isUniqueConstraint()) {
-            return addConstraint(table, index.name()) + (shape.primary() ? "PRIMARY KEY" : "UNIQUE")
-                    + nullTreatment(shape) + " " + indexColumns(table, shape)
-                    + index.deferral().sql() + build;
+            return addConstraint(table, index.name())
+                    + (shape.primary() ? "PRIMARY KEY" : "UNIQUE")
+                    + (shape.nullsDistinct() ? " " : " NULLS NOT DISTINCT ")
+                    + indexColumns(table, shape)
+                    + index.deferral().sql()
+                    + build;
         }
         return "CREATE " + (index.unique() ? "UNIQUE " : "") + "INDEX " + quote(index.name()) + " ON " + name(table)
                 + " "
@@ -216,33 +219,19 @@ public final class DdlGenerator {
                         ? ""
                         : "USING " + shape.method().sqlName() + " ")
                 + indexColumns(table, shape)
-                + nullTreatment(shape)
-                + (shape.parameters().isEmpty()
-                        ? ""
-                        : " WITH (" + PgRelation.parameters(shape.parameters(), definitions) + ")")
-                + (shape.predicate() == null
-                        ? ""
-                        : " WHERE " + definitions.expression(shape.predicate(), table, null, false));
-    }
-
-    private static String nullTreatment(IndexShape shape) {
-        return shape.nullsDistinct() ? "" : " NULLS NOT DISTINCT";
+                + PgRelation.indexOptions(table, shape, definitions, false);
     }
 
     private String indexColumns(TableDef table, IndexShape shape) {
         return list(shape.columns().stream().map(part -> keyPart(table, part)))
-                + (shape.included().isEmpty() ? "" : " INCLUDE " + columns(table, shape.included()));
+                + PgRelation.included(table, shape, definitions);
     }
 
     private String keyPart(TableDef table, IndexColumn part) {
         String key = part.expression() != null
                 ? "(" + definitions.expression(part.expression(), table, null, false) + ")"
                 : quote(table.columns().get(part.ordinal()).name());
-        String nulls = part.nullsFirst() ? " NULLS FIRST" : " NULLS LAST";
-        return key
-                + PgRelation.collationAndClass(part, definitions)
-                + (part.descending() ? " DESC" : "")
-                + (part.nullsFirst() == part.descending() ? "" : nulls);
+        return key + PgRelation.keyOptions(part, definitions);
     }
 
     String addForeignKey(TableDef table, ForeignKeyDef key) {
@@ -253,15 +242,11 @@ public final class DdlGenerator {
                 + columns(table, listSelectsOtherKey ? key.columns() : key.inDeclaredOrder(key.columns()))
                 + " REFERENCES " + name(parent)
                 + (listSelectsOtherKey ? "" : " " + columns(parent, key.inDeclaredOrder(parent.referencedColumns(key))))
-                + (key.matchFull() ? " MATCH FULL" : "") + action("DELETE", key.onDelete())
+                + (key.matchFull() ? " MATCH FULL" : "") + PgConstraint.action("DELETE", key.onDelete())
                 + (key.onDeleteColumns().isEmpty() ? "" : " " + columns(table, key.onDeleteColumns()))
-                + action("UPDATE", key.onUpdate())
+                + PgConstraint.action("UPDATE", key.onUpdate())
                 + key.deferral().sql()
                 + (key.isValidated() ? "" : key.isActive() ? " NOT VALID" : " ONLINE NOWAIT");
-    }
-
-    private static String action(String event, ReferentialAction action) {
-        return action == ReferentialAction.NO_ACTION ? "" : " ON " + event + " " + action.sql();
     }
 
     static String addConstraint(TableDef table, String name) {
@@ -327,8 +312,8 @@ public final class DdlGenerator {
         return options.isEmpty() ? "" : prefix + list(items);
     }
 
-    private static String columns(TableDef table, List<Integer> ordinals) {
-        return columnNames(ordinals.stream().map(table.columns()::get));
+    private String columns(TableDef table, List<Integer> ordinals) {
+        return PgRelation.columnList(table, ordinals, definitions);
     }
 
     /** Returns a column list after a space, or an empty string if there are no columns. */

@@ -255,24 +255,19 @@ final class IndexShapeBuilder {
         whole.coercer().fixLiterals(statement);
         DomainBinder.checkConstants(
                 new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node), statement);
-        if (whole.tree().usesWholeRow()) {
+        StoredSql sql = ObjectReferences.inRowExpression(node, table.name(), table, whole);
+        if (ObjectReferences.hasWholeRow(sql, table, whole.tree())) {
             throw StatementErrors.unsupported("a whole-row reference in an " + description, node);
         }
-        StoredSql sql;
-        if (whole.coercer().routines().isEmpty() && catalog.extensions().isEmpty()) {
-            RowExpressionBinder binder = new RowExpressionBinder(table, description, node);
-            binder.coercer().fixLiterals(statement);
-            check.accept(binder);
-            sql = ObjectReferences.inRowExpression(
-                    node, table.name(), table, NameResolver.ofTypes(table.columns()), whole.tree());
-        } else {
-            sql = ObjectReferences.inRowExpression(node, table.name(), table, whole.names(), whole.tree());
+        try {
             Expression stored = new SqlParser().parseExpression(sql.text());
             if (sql.callsRoutines()) {
                 checkCalls(description, sql, stored, check);
             } else {
                 check.accept(new RowExpressionBinder(table, description, stored));
             }
+        } catch (TarnException e) {
+            throw e.withPosition(node.position().line(), node.position().column()); // Instead of one in the stored text
         }
         StoredExpressions.rejectStyledCasts(newContext(), table, description, node);
         if (!sql.callsRoutines()) {

@@ -13,6 +13,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
@@ -20,10 +21,10 @@ import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Literal.StringLiteral;
 import org.tarndb.parser.ast.expression.RowConstructor;
+import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
@@ -79,24 +80,33 @@ class ObjectReferences extends SqlPrinter {
     /** The table that contains the expression. It is not yet in the catalog during CREATE TABLE. */
     private @Nullable ObjectName container;
 
-    ObjectReferences(NameResolver names, ResolvedTree tree) {
-        this.names = names;
-        this.tree = tree;
+    ObjectReferences(BindContext bound) {
+        this.names = bound.names();
+        this.tree = bound.tree();
         tree.requirePrintable();
         uses.addAll(tree.uses());
     }
 
     /** Returns the default of a serial or identity column. */
     static StoredSql nextValue(SequenceDef sequence, BindContext context) {
-        ObjectReferences references = new ObjectReferences(context.names(), context.tree());
+        ObjectReferences references = new ObjectReferences(context);
         references.add("nextval('" + references.use(sequence, sequence.name().name(), true) + "')");
         return references.result();
     }
 
+    /** Returns whether the stored form of an expression of a table has a whole row, and not only some of its fields. */
+    static boolean hasWholeRow(StoredSql sql, TableDef table, ResolvedTree tree) {
+        return tree.usesWholeRow()
+                && find(Expression.class, new SqlParser().parseExpression(sql.text())).stream()
+                        .anyMatch(node -> node instanceof WholeRow
+                                || (node instanceof ColumnReference column
+                                        && table.ordinalOf(column.name().last().text()) < 0));
+    }
+
     /** Returns the stored form of an expression. Its columns lose their qualifiers, so that the table can be renamed. */
     static StoredSql inRowExpression(
-            Expression expression, ObjectName table, @Nullable TableDef row, NameResolver names, ResolvedTree tree) {
-        ObjectReferences references = new ObjectReferences(names, tree) {
+            Expression expression, ObjectName table, @Nullable TableDef row, BindContext bound) {
+        ObjectReferences references = new ObjectReferences(bound) {
             @Override
             protected SqlPrinter column(QualifiedName name) {
                 return row != null && row.ordinalOf(name.last().text()) >= 0
@@ -212,13 +222,10 @@ class ObjectReferences extends SqlPrinter {
         CompositeDef fields = type == null ? null : type.compositeDef();
         if (type == null || fields == null) {
             return super.delimiter(row, index);
-        } else if (row.values().stream().anyMatch(RowConstructor::isStar)) {
-            uses.add(TypeDef.addressesOf(type).get(0).inColumnList());
-            return super.delimiter(row, index);
         }
         boolean last = index == row.values().size();
         int number = fields.numberOf(index);
-        if (!last && tree.of(row).hasNonScalarCall) {
+        if (!last && tree.of(row.values().get(index)).hasNonScalarCall) {
             uses.add(ObjectAddress.of(ObjectKind.COLUMN, fields.id(), number).inColumnList());
         }
         int constructor = constructors.computeIfAbsent(row, unused -> constructors.size());
@@ -280,15 +287,7 @@ class ObjectReferences extends SqlPrinter {
 
     @Override
     public SqlPrinter expression(Expression written) {
-        Expression node = written;
-        if (node instanceof FunctionCall || (node instanceof FieldSelection field && field.field() != null)) {
-            // After a rename, field(row) could denote a function. A field of a table's whole row is stored as a column,
-            // so that it follows a rename and prevents a drop.
-            Expression explicit = expand(node);
-            if (explicit instanceof FieldSelection || explicit instanceof ColumnReference) {
-                return super.expression(explicit);
-            }
-        }
+        Expression node = equivalent(written);
         // A literal that is read as another type than a string has no collation.
         if (node instanceof Cast cast
                 && cast.operand() instanceof Collate
@@ -322,8 +321,11 @@ class ObjectReferences extends SqlPrinter {
         return super.expression(node);
     }
 
-    /** Returns an equivalent expression that names the columns that it takes from a FROM item. */
-    Expression expand(Expression node) {
+    /**
+     * Returns the form in which an expression is stored. A row constructor lists its values, and a field of a whole row
+     * becomes a column. Calls and fields use their own notation, because the other could change its meaning.
+     */
+    Expression equivalent(Expression node) {
         return node instanceof RowConstructor row
                 ? tree.share(row, new RowConstructor(tree.expand(row.values()), row.position()))
                 : tree.expand(List.of(node)).get(0);

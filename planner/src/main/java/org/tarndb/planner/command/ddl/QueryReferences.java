@@ -41,8 +41,8 @@ import org.tarndb.storage.type.CompositeDef;
 class QueryReferences extends ObjectReferences {
     private final boolean hasNaturalJoin;
 
-    QueryReferences(DdlContext ddl, BindContext bound) {
-        super(ddl.names(), bound.tree());
+    QueryReferences(BindContext bound) {
+        super(bound);
         this.hasNaturalJoin = tree.find(Join.class).stream().anyMatch(Join::natural);
     }
 
@@ -132,14 +132,7 @@ class QueryReferences extends ObjectReferences {
     @Override
     public SqlPrinter expression(Expression node) {
         ObjectAddress listed = tree.of(node).address;
-        return listed == null
-                ? super.expression(equivalent(node))
-                : add(placeholder(new Listed(listed, print(node), "")));
-    }
-
-    /** Returns the form in which an expression is stored. */
-    Expression equivalent(Expression expression) {
-        return expand(expression);
+        return listed == null ? super.expression(node) : add(placeholder(new Listed(listed, print(node), "")));
     }
 
     @Override

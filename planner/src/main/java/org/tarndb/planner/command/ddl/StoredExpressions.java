@@ -120,19 +120,12 @@ final class StoredExpressions {
 
     private static void validateExpressions(TableDef changed, IndexDef index) {
         try {
-            for (IndexColumn part : index.columns()) {
-                if (part.expression() != null) {
-                    new RowExpressionService().compile(changed, part.expression());
-                }
-            }
-            String predicate = index.shape().predicate();
-            if (predicate != null) {
-                new RowExpressionBinder(changed, "index predicate", new SqlParser().parseExpression(predicate))
-                        .bindCondition();
-                new RowExpressionService().compile(changed, predicate);
-            }
             for (String sql : index.shape().expressions()) {
                 Expression node = new SqlParser().parseExpression(sql);
+                if (sql.equals(index.shape().predicate())) {
+                    new RowExpressionBinder(changed, "index predicate", node).bindCondition();
+                }
+                new RowExpressionService().compile(changed, sql);
                 rejectStyledCasts(
                         new RowExpressionBinder(changed, "index expression", node)
                                 .bind()

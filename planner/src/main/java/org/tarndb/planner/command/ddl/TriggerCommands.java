@@ -204,7 +204,7 @@ public final class TriggerCommands {
                     invalid,
                     "the WHEN condition of a BEFORE trigger cannot read the generated columns of NEW");
         });
-        ObjectReferences references = new ObjectReferences(context.names(), context.tree()) {
+        ObjectReferences references = new ObjectReferences(context) {
             @Override
             protected SqlPrinter column(QualifiedName name) {
                 name(name.parts().get(0)).add(".");
@@ -212,12 +212,8 @@ public final class TriggerCommands {
                 return name.isSimple() ? add("*") : columnOf(relation, relation.id(), name.last());
             }
         };
-        StoredSql sql = references.store(condition);
-        ddl.lockNames(sql.uses());
-        sql.uses().stream()
-                .filter(address -> address.id() != relation.id())
-                .forEach(address -> ddl.lockUsed(ddl.catalog().containerOf(address), relation.name()));
-        return sql;
+        return ddl.lockUses(
+                references.store(condition), relation.name(), context.names().catalog());
     }
 
     private TriggerDef.@Nullable BuiltIn builtIn() {
