@@ -194,6 +194,7 @@ class ClusterTest {
         cluster.run(third, "ALTER JOB t RESUME");
         cluster.run(third, "ALTER JOB t WAIT");
         cluster.start(second, "abc", PATIENT);
+        cluster.assertReads("5001", second, "SELECT sum(n) FROM t"); // A transfer fails until the node has rejoined.
         cluster.run(third, "SELECT tarn_cluster_transfer('" + second + "')");
         assertEquals(second, cluster.leader());
         for (String node : List.of("a", "b", "c")) {
@@ -292,7 +293,12 @@ class ClusterTest {
         assertEquals(cluster.run(leader, "SELECT sum(drawn) FROM g"), cluster.run(follower, drawn));
         cluster.run(leader, "INSERT INTO g SELECT generate_series(3, 200); UPDATE shift SET amount = 1000");
         cluster.run(leader, "UPDATE g SET n = 500 WHERE n = 2");
-        assertEquals("501", cluster.run(follower, "SELECT sum(n) FROM g WHERE shifted(n) IN (1, 2, 1500)"));
+        // A table scan would call the function again, and return 500.
+        String shifted = "SELECT sum(n) FROM g WHERE shifted(n) IN (1, 2, 1500)";
+        for (String node : List.of("a", "b", "c")) {
+            cluster.awaitIndexes(node);
+            assertEquals("501", cluster.run(node, shifted), cluster.run(node, "EXPLAIN " + shifted));
+        }
         assertEquals(cluster.run(leader, "CHECK TABLE g"), cluster.run(follower, "CHECK TABLE g"));
         cluster.run(leader, """
                 CREATE EXTENSION citext; CREATE EXTENSION hstore; CREATE EXTENSION pg_trgm;
@@ -303,6 +309,7 @@ class ClusterTest {
         cluster.run(
                 leader, "ALTER INDEX pairs_idx SET (fastupdate = off); UPDATE doc SET h = 'k=>x' WHERE name = 'n7'");
         String search = "SELECT name FROM doc WHERE h @> 'k=>x' AND body LIKE '%ceea167%'";
+        cluster.awaitIndexes(follower);
         assertTrue(cluster.run(follower, "EXPLAIN " + search).contains("InvertedScan"));
         assertEquals("N7", cluster.run(follower, search));
         assertFails("25006", cluster.address(leader), () -> cluster.run(follower, "CREATE EXTENSION unaccent"));
@@ -321,7 +328,7 @@ class ClusterTest {
         cluster.run(leader, "COMMIT");
         cluster.run(leader, "CREATE TABLE big AS SELECT n FROM generate_series(1, 5000) n");
         cluster.run(leader, "CREATE UNIQUE INDEX slow ON big (n) ONLINE NOWAIT WITH (max_rows_per_second = 1)");
-        awaitBuildOnAllNodes(follower, "rows_done < rows_total AND is_built = 'NO'");
+        awaitBuildOnAllNodes(follower, "name = 'slow' AND rows_done < rows_total AND is_built = 'NO'");
         cluster.run(
                 leader,
                 "CREATE MATERIALIZED VIEW mv AS SELECT random() AS r, n FROM big; CREATE UNIQUE INDEX ON mv (n)");
@@ -416,6 +423,7 @@ class ClusterTest {
             cluster.assertReads("2999", node, "SELECT count(*) FROM t WHERE n < 0");
             cluster.await(() -> cluster.run(node, "SELECT 1 FROM information_schema.tarn_jobs WHERE ended IS NULL")
                     .isEmpty());
+            cluster.awaitIndexes(node);
             cluster.assertReads("OK,OK", node, "CHECK TABLE t");
         }
     }
@@ -680,6 +688,7 @@ class ClusterTest {
         }
         cluster.run(leader, "CREATE INDEX ON t USING gin (to_tsvector('simple', s)) ONLINE");
         cluster.run(leader, "UPDATE t SET s = s || ' x' WHERE s LIKE 'A1_'");
+        cluster.awaitIndexes(follower);
         assertEquals("10", cluster.run(follower, "SELECT count(*) FROM t WHERE to_tsvector('simple', s) @@ 'x'"));
         assertEquals("A2", cluster.run(follower, "SELECT s FROM t WHERE ARRAY[s, fold(s)] @> '{a2}'"));
         assertEquals(cluster.run(leader, "CHECK TABLE t"), cluster.run(follower, "CHECK TABLE t"));

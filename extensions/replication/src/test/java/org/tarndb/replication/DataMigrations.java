@@ -141,6 +141,7 @@ final class DataMigrations implements AutoCloseable {
     /** Compares every node with the model, and waits until none has a job or a lock. */
     void verify() throws Exception {
         leader = cluster.leader();
+        cluster.awaitIndexes(leader); // A valid index shows that a migration has committed.
         for (Migration migration : migrations) {
             migration.resolveOutcomes();
         }

@@ -177,6 +177,14 @@ final class TestCluster {
         return run(node, "SELECT " + expression + " FROM information_schema.tarn_cluster WHERE is_local = 'YES'");
     }
 
+    /**
+     * Waits until a node has applied all acknowledged commits and completed its copy of every index. Before that, it
+     * may plan a query without an index or for an earlier table size, and {@code CHECK TABLE} may omit indexes.
+     */
+    void awaitIndexes(String node) throws Exception {
+        await(() -> "0".equals(tryRun(node, "SELECT count(*) FROM pg_index WHERE NOT indisvalid")));
+    }
+
     void awaitLocal(String node, String condition) throws Exception {
         await(() -> local(node, "(" + condition + ")::int").equals("1"));
     }
