@@ -35,6 +35,7 @@ public final class PostgresServer {
                             "--listen_addresses=127.0.0.1",
                             "--unix_socket_directories=",
                             "--dynamic_shared_memory_type=mmap",
+                            "--autovacuum=off", // It would change statistics, plans and locks at any time.
                             "--fsync=off"),
                     directory,
                     () -> DriverManager.getConnection(url).close());
