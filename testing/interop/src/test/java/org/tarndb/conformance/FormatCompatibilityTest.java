@@ -5,11 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -29,6 +29,7 @@ import org.junit.jupiter.params.BeforeParameterizedClassInvocation;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.server.InProcessDataSource;
+import org.tarndb.storage.testkit.ExternalPrograms;
 import org.tarndb.storage.testkit.PostgresServer;
 
 /**
@@ -112,7 +113,16 @@ class FormatCompatibilityTest {
         @Test
         @Tag("slow")
         void replaysClusterLog() throws Exception {
+            String jobs = "SELECT name, kind, phase = 'PAUSED' FROM information_schema.tarn_jobs WHERE ended IS NULL";
+            List<String> unfinished;
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + files.resolve("closed"))) {
+                unfinished = query(connection, jobs);
+            }
             try (Connection connection = openNode(files.resolve("node"))) {
+                // A node starts the jobs of the log in the background, and has others that complete its indexes.
+                while (!query(connection, jobs).equals(unfinished)) {
+                    Thread.sleep(10);
+                }
                 check(connection);
             }
         }
@@ -160,13 +170,13 @@ class FormatCompatibilityTest {
             run(connection, release.resolve("journaled.sql"), "tarn");
             addServerObjects(connection, closed, files.resolve("lake"));
             await(connection, "SELECT archived_csn = confirmed_csn FROM information_schema.tarn_database");
-            copy(closed, files.resolve("crashed"));
+            copyWhileOpen(closed, files.resolve("crashed"));
             query(connection, "CHECKPOINT");
         }
         try (Connection connection = openNode(files.resolve("running"))) {
             run(connection, release.resolve("checkpointed.sql"), "tarn");
             run(connection, release.resolve("journaled.sql"), "tarn");
-            copy(files.resolve("running"), files.resolve("node"));
+            copyWhileOpen(files.resolve("running"), files.resolve("node"));
         }
         Path target = (version == null ? files : release).resolve("databases.zip");
         assertFalse(Files.exists(target), "the files of a release must not change");
@@ -202,10 +212,7 @@ class FormatCompatibilityTest {
 
     /** Opens the only node of a cluster. No other node dials its stored address, so it can listen on any port. */
     private static Connection openNode(Path directory) throws Exception {
-        int port;
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            port = socket.getLocalPort();
-        }
+        int port = ExternalPrograms.freePort();
         Connection connection = DriverManager.getConnection(
                 "jdbc:tarn:" + directory + ";node=a;peers=a=127.0.0.1:1;peer_bind=127.0.0.1:" + port);
         await(connection, "SELECT role = 'LEADER' FROM information_schema.tarn_cluster");
@@ -270,13 +277,37 @@ class FormatCompatibilityTest {
         rows.forEach(row -> assertTrue(List.of(row.split("\\|")).contains("OK"), row));
     }
 
+    /** Copies the files of an open database, and starts over if a job's checkpoint replaces some of them meanwhile. */
+    private static void copyWhileOpen(Path source, Path target) throws IOException {
+        while (!Files.exists(target)) {
+            Path attempt =
+                    Files.createTempDirectory(target.getParent(), "attempt").resolve("copy");
+            try {
+                List<Path> before = list(source);
+                copy(source, attempt);
+                if (list(source).equals(before)) {
+                    Files.move(attempt, target);
+                }
+            } catch (NoSuchFileException e) {
+                // The checkpoint has deleted a file.
+            }
+        }
+    }
+
     /** Copies a directory without its lock files, which name the host and whose lock a reader would release. */
     private static void copy(Path source, Path target) throws IOException {
-        try (Stream<Path> paths = Files.walk(source)) {
-            for (Path path :
-                    paths.filter(file -> !file.toString().endsWith(".lock")).toList()) {
+        for (Path path : list(source)) {
+            if (!path.toString().endsWith(".lock")) {
                 Files.copy(path, target.resolve(source.relativize(path).toString()));
             }
+        }
+    }
+
+    private static List<Path> list(Path directory) throws IOException {
+        try (Stream<Path> paths = Files.walk(directory)) {
+            return paths.sorted().toList();
+        } catch (UncheckedIOException e) {
+            throw e.getCause();
         }
     }
 }
