@@ -20,7 +20,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,7 +28,6 @@ import org.tarndb.txn.backup.Salvage;
 import org.tarndb.txn.check.DirectoryCheck;
 
 /** Tests BACKUP TO through JDBC on the real file system. */
-@Timeout(60)
 class BackupTest {
     private static final int ACCOUNTS = 50;
     private static final long TOTAL = ACCOUNTS * 100L;

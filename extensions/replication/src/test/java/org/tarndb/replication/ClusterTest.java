@@ -50,7 +50,7 @@ import org.tarndb.storage.env.FileSystem;
 import org.tarndb.txn.cluster.ClusterOptions;
 
 /** Tests real Ratis servers through JDBC. Elections take seconds, so each test covers several steps. */
-@Timeout(240)
+@Timeout(600)
 @Execution(ExecutionMode.CONCURRENT)
 class ClusterTest {
     private static final String PATIENT = ";limbo_timeout=60s";

@@ -41,6 +41,7 @@ class MigrationSessionsTest {
                 Connection migration = connect(server, address, protocol);
                 Connection writer = connect(server, address, protocol)) {
             TestServer.run(migration, "SET online_ddl = " + setting);
+            TestServer.run(writer, "SET lock_timeout = 0"); // It may wait for several statements in a cold JVM.
             CompletableFuture<?> write = CompletableFuture.completedFuture("");
             boolean rejected = false;
             for (String line : script.lines().skip(1).toList()) {
