@@ -123,7 +123,12 @@ class FaultToleranceTest {
                 Stream.concat(Bank.TABLES.stream(), ListAppend.TABLES.stream()).toList()) {
             List<List<String>> fingerprints = new ArrayList<>();
             for (LocalNode node : cluster.nodes()) {
-                cluster.await(table + " on node " + node, () -> fingerprints.add(node.fingerprint(table)));
+                // CHECK TABLE omits an index of which the node has no complete copy yet.
+                cluster.await(
+                        table + " on node " + node,
+                        () -> node.run("SELECT 1 FROM pg_index WHERE NOT indisvalid")
+                                        .isEmpty()
+                                && fingerprints.add(node.fingerprint(table)));
             }
             assertEquals(1, Set.copyOf(fingerprints).size(), fingerprints::toString);
         }
