@@ -38,6 +38,22 @@ class BatchInsertTest {
     }
 
     @Test
+    void keepsParameterTypesOfEachEntry() throws SQLException {
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                Statement statement = connection.createStatement()) {
+            statement.execute("CREATE TABLE t (a numeric)");
+            PreparedStatement insert = connection.prepareStatement("INSERT INTO t VALUES (?)");
+            for (Object value : List.<Object>of(1, 2, 0.5, 4L, 0.25)) {
+                insert.setObject(1, value);
+                insert.addBatch();
+            }
+            insert.clearParameters();
+            insert.executeBatch();
+            assertEquals(5, statement.executeUpdate("DELETE FROM t WHERE a IN (1, 2, 0.5, 4, 0.25)"));
+        }
+    }
+
+    @Test
     void holdsNoLocksForEntriesAfterFailure() throws SQLException {
         try (Connection first = DriverManager.getConnection("jdbc:tarn:mem:batch-locks");
                 Connection second = DriverManager.getConnection("jdbc:tarn:mem:batch-locks");

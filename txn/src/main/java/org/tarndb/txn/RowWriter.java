@@ -120,7 +120,12 @@ public final class RowWriter {
         return insertedKey;
     }
 
-    /** Returns a copy of a row with the stamp that the running statement writes. Does not store the row. */
+    /** Returns the room that a new row should have for its stamp, so that storing it needs no copy. */
+    public int stampBytes() {
+        return transaction.stampBytes();
+    }
+
+    /** Returns a row with the stamp that the running statement writes. Does not store the row. */
     public byte[] stamp(TableDef table, byte[] row) {
         return transaction.stamp(table, LargeValue.detachAll(row));
     }

@@ -9,14 +9,21 @@ import org.tarndb.storage.type.SqlType;
 /** The values of a statement's parameters, indexed from 0. Reusable and not thread-safe. */
 public final class Parameters {
     private final @Nullable Object[] values;
-    private final @Nullable SqlType[] types;
+    private @Nullable SqlType[] types;
+
+    /** Whether a copy uses the same array of types, as the entries of a batch usually do. */
+    private boolean sharesTypes;
 
     private List<Parameters> batch = List.of();
     private List<ColumnDef> checked = List.of();
 
     public Parameters(int count) {
-        this.values = new @Nullable Object[count];
-        this.types = new @Nullable SqlType[count];
+        this(new @Nullable Object[count], new @Nullable SqlType[count]);
+    }
+
+    private Parameters(@Nullable Object[] values, @Nullable SqlType[] types) {
+        this.values = values;
+        this.types = types;
     }
 
     /** Returns parameters that represent a non-empty batch and hold the values of its first entry. */
@@ -34,7 +41,9 @@ public final class Parameters {
     public void forEachEntry(Runnable action) {
         for (Parameters entry : batch) {
             System.arraycopy(entry.values, 0, values, 0, values.length);
-            System.arraycopy(entry.types, 0, types, 0, types.length);
+            types = entry.types;
+            entry.sharesTypes = true;
+            sharesTypes = true;
             action.run();
         }
     }
@@ -45,7 +54,11 @@ public final class Parameters {
 
     /** Sets a parameter to a value in the type's internal representation, or to null for SQL NULL. */
     public void set(int index, SqlType type, @Nullable Object value) {
-        types[index] = type;
+        if (types[index] != type) {
+            types = sharesTypes ? types.clone() : types;
+            sharesTypes = false;
+            types[index] = type;
+        }
         values[index] = value;
         checked = List.of();
     }
@@ -85,11 +98,16 @@ public final class Parameters {
 
     public void clear() {
         Arrays.fill(values, null);
+        types = sharesTypes ? types.clone() : types;
+        sharesTypes = false;
         Arrays.fill(types, null);
     }
 
     public Parameters copy() {
-        return slice(0, values.length);
+        Parameters copy = new Parameters(values.clone(), types);
+        copy.sharesTypes = true;
+        sharesTypes = true;
+        return copy;
     }
 
     /** Returns a copy of up to {@code count} parameters, starting at {@code offset}. */

@@ -453,6 +453,11 @@ public sealed class IndexEntries permits TaskEntries {
         return !hasValues() || Arrays.equals(value(before, rowKey), value(after, rowKey));
     }
 
+    /** Returns whether deriving an entry only copies columns, and so neither keeps a row nor depends on its length. */
+    public boolean readsOnlyColumns() {
+        return columnCodec != null && !isComputed && !isInverted && !isTask() && fillId == 0;
+    }
+
     /** Returns whether this is a hidden index of a {@linkplain JobDef job}. */
     public boolean isTask() {
         return false;

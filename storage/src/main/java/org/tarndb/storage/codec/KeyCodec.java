@@ -3,6 +3,7 @@ package org.tarndb.storage.codec;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.format.ByteSearch;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
 
@@ -191,10 +192,10 @@ public final class KeyCodec {
             return offset + width;
         }
         int mask = part.descending() ? -1 : 0;
-        int escape = KeyWriter.ESCAPE ^ mask;
-        for (; offset < bytes.length - 1; offset++) {
-            if (bytes[offset] == escape && bytes[++offset] == (KeyWriter.END ^ mask)) {
-                return offset + 1;
+        int last = bytes.length - 1;
+        for (; (offset = ByteSearch.indexOf(bytes, offset, last, KeyWriter.ESCAPE ^ mask)) < last; offset += 2) {
+            if (bytes[offset + 1] == (KeyWriter.END ^ mask)) {
+                return offset + 2;
             }
         }
         return bytes.length + 1; // The part is truncated.

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.ByteSearch;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -142,7 +143,7 @@ public final class KeyWriter {
 
     private void putEscaped(byte[] bytes, int from, int to) {
         ensureRemaining(2 * (to - from) + 2);
-        if (containsEscape(bytes, from, to)) {
+        if (ByteSearch.indexOf(bytes, from, to, ESCAPE) < to) {
             for (int i = from; i < to; i++) {
                 buffer[length++] = bytes[i];
                 if (bytes[i] == ESCAPE) {
@@ -155,14 +156,6 @@ public final class KeyWriter {
         }
         buffer[length++] = ESCAPE;
         buffer[length++] = END;
-    }
-
-    private static boolean containsEscape(byte[] bytes, int from, int to) {
-        int signs = 0;
-        for (int i = from; i < to; i++) {
-            signs |= (bytes[i] & 0xFF) - 1; // Negative only for a zero byte.
-        }
-        return signs < 0;
     }
 
     private void putInt(int value) {

@@ -339,7 +339,7 @@ final class RowFormat implements RowReader {
     }
 
     /** Encodes a row. See {@link RowLayout#encode}. */
-    byte[] encode(int schemaId, @Nullable Object[] values) {
+    byte[] encode(int schemaId, @Nullable Object[] values, int stampBytes) {
         byte[][] variable = new byte[variableColumns][];
         long variableBytes = 0;
         long largeBytes = 0;
@@ -365,7 +365,7 @@ final class RowFormat implements RowReader {
                     "row is too big: size " + (variableBytes + largeBytes) + ", maximum size " + SqlType.MAX_LENGTH);
         }
         int width = largeBytes > 0 || variableBytes >= 1 << 16 ? 4 : variableBytes >= 1 << 8 ? 2 : 1;
-        byte[] row = new byte[fixedEnd + width * variable.length + (int) variableBytes];
+        byte[] row = new byte[fixedEnd + width * variable.length + (int) variableBytes + stampBytes];
         row[WIDTH_OFFSET] = (byte) width;
         SHORT.set(row, SCHEMA_OFFSET, (short) schemaId);
         for (int i = 0; i < types.length; i++) {
@@ -380,16 +380,17 @@ final class RowFormat implements RowReader {
         return largeBytes == 0 ? row : markReferences(row, values);
     }
 
-    /** See {@link RowLayout#update}. */
-    byte[] update(byte[] row, @Nullable Object[] values) {
-        byte[] updated = Arrays.copyOf(row, valuesEnd(row));
+    /** Encodes the changed {@link RowLayout#valuesToUpdate} of a row. */
+    byte[] update(byte[] row, @Nullable Object[] values, int stampBytes) {
+        byte[] updated = new byte[valuesEnd(row) + stampBytes];
+        System.arraycopy(row, 0, updated, 0, updated.length - stampBytes);
         for (int i = 0; i < types.length; i++) {
             Object value = values[i];
             if (value == RowLayout.UNCHANGED || (value == null && isNull(row, i))) {
                 continue;
             }
             if (value == null || positions[i] < 0) {
-                return encode(RowLayout.schemaId(row), withUnchanged(row, values));
+                return encode(RowLayout.schemaId(row), withUnchanged(row, values), stampBytes);
             }
             updated[NULLS_OFFSET + (i >> 3)] &= (byte) ~(1 << (i & 7));
             putFixed(updated, i, value);

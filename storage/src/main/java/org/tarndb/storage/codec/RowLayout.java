@@ -23,7 +23,7 @@ import org.tarndb.storage.type.SqlType;
  * rows. Reading a row with an unknown schema throws SCHEMA_CHANGED. {@link RowFormat} describes the bytes. Immutable.
  */
 public final class RowLayout implements RowReader {
-    /** The placeholder for a value that an {@link #update} keeps. */
+    /** The placeholder for a value that an update keeps. */
     public static final Object UNCHANGED = new Object();
 
     private static final OldSchemaReader[] NONE = {};
@@ -75,7 +75,18 @@ public final class RowLayout implements RowReader {
      *     Unicode
      */
     public byte[] encode(@Nullable Object[] values) {
-        return current.encode(schemaId, values);
+        return current.encode(schemaId, values, 0);
+    }
+
+    /**
+     * Encodes a row for a writer, with room in which {@link #stamp} can write a stamp of the specified size.
+     *
+     * @param oldRow the row of which the values are the changed {@link #valuesToUpdate}, or null
+     */
+    public byte[] encode(@Nullable Object[] values, byte @Nullable [] oldRow, int stampBytes) {
+        return oldRow != null && isUpdatable(oldRow)
+                ? current.update(oldRow, values, stampBytes)
+                : current.encode(schemaId, values, stampBytes);
     }
 
     /** Returns the values of a row like {@link #decodeInline}, but with {@link #UNCHANGED} where that saves decoding. */
@@ -90,29 +101,29 @@ public final class RowLayout implements RowReader {
         return values;
     }
 
-    /** Encodes the result of {@link #valuesToUpdate}, in which the caller has replaced some values. */
-    public byte[] update(byte[] row, @Nullable Object[] values) {
-        return isUpdatable(row) ? current.update(row, values) : encode(values);
-    }
-
     private boolean isUpdatable(byte[] row) {
         return schemaId(row) == schemaId && !LargeValue.isReferencedBy(row);
     }
 
     /**
-     * Returns a copy of a row without attachments that ends with the transaction ID and the number of its statement.
+     * Returns a row without attachments that ends with the transaction ID and the number of its statement.
      * Like PostgreSQL's {@code xmin} and {@code cmin}, the stamp distinguishes versions of a row that have the same
-     * values.
+     * values. The result is a copy, unless the row was encoded with room for this stamp and has none yet.
      */
     public byte[] stamp(byte[] row, long epoch, long number, long statement) {
         int end = valuesEnd(row);
-        byte[] stamped = Arrays.copyOf(
-                row, end + Varint.size(epoch) + Varint.size(number) + (statement == 0 ? 0 : Varint.size(statement)));
+        int length = end + stampBytes(epoch, number, statement);
+        // No stamp starts with zero, because epochs are positive.
+        byte[] stamped = row.length == length && row[end] == 0 ? row : Arrays.copyOf(row, length);
         int position = Varint.put(stamped, Varint.put(stamped, end, epoch), number);
         if (statement != 0) {
             Varint.put(stamped, position, statement);
         }
         return stamped;
+    }
+
+    public static int stampBytes(long epoch, long number, long statement) {
+        return Varint.size(epoch) + Varint.size(number) + (statement == 0 ? 0 : Varint.size(statement));
     }
 
     /**

@@ -1,6 +1,5 @@
 package org.tarndb.storage.run;
 
-import java.util.Arrays;
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Varint;
@@ -44,20 +43,28 @@ final class Block extends Page {
         BitSet deleted = null;
         int position = start;
         for (int i = 0; i < size; i++) {
-            int shared = Varint.getInt(bytes, position);
-            position = Varint.end(bytes, position);
-            int suffix = Varint.getInt(bytes, position);
-            position = Varint.end(bytes, position);
-            int valueLength = Varint.getInt(bytes, position) - 1;
-            position = Varint.end(bytes, position);
+            int shared = bytes[position];
+            int suffix = bytes[position + 1];
+            int valueLength = bytes[position + 2];
+            if ((shared | suffix | valueLength) >= 0) { // Three varints of one byte.
+                position += 3;
+            } else {
+                shared = Varint.getInt(bytes, position);
+                position = Varint.end(bytes, position);
+                suffix = Varint.getInt(bytes, position);
+                position = Varint.end(bytes, position);
+                valueLength = Varint.getInt(bytes, position);
+                position = Varint.end(bytes, position);
+            }
             if (shared > 0) {
                 System.arraycopy(keys, keyOffsets[i - 1], keys, keyOffsets[i], shared);
             }
             System.arraycopy(bytes, position, keys, keyOffsets[i] + shared, suffix);
             position += suffix;
             keyOffsets[i + 1] = keyOffsets[i] + shared + suffix;
-            valueOffsets[i + 1] = valueOffsets[i] + Math.max(0, valueLength);
-            if (valueLength < 0) {
+            valueOffsets[i + 1] = valueOffsets[i] + valueLength - 1;
+            if (valueLength == 0) {
+                valueOffsets[i + 1]++;
                 deleted = deleted == null ? new BitSet(size) : deleted;
                 deleted.set(i);
             }
@@ -70,14 +77,37 @@ final class Block extends Page {
     }
 
     byte[] key(int index) {
-        return Arrays.copyOfRange(keys, keyOffsets[index], keyOffsets[index + 1]);
+        return copy(keys, keyOffsets[index], keyOffsets[index + 1]);
+    }
+
+    /** Does less than {@code Arrays.copyOfRange} until the caller is optimized. */
+    private static byte[] copy(byte[] bytes, int start, int end) {
+        byte[] copy = new byte[end - start];
+        System.arraycopy(bytes, start, copy, 0, copy.length);
+        return copy;
     }
 
     byte[] value(int index) {
         if (valueOffsets[index] == valueOffsets[index + 1]) {
             return tombstones != null && tombstones.get(index) ? Run.TOMBSTONE : Run.NO_VALUE;
         }
-        return Arrays.copyOfRange(values, valueOffsets[index], valueOffsets[index + 1]);
+        return copy(values, valueOffsets[index], valueOffsets[index + 1]);
+    }
+
+    /** Copies entries into the arrays of two lists, replacing those for keys of another length or for longer values. */
+    void copyTo(int first, int count, byte[][] keyBuffers, byte[][] valueBuffers) {
+        for (int i = 0, index = first; i < count; i++, index++) {
+            int keyLength = keyOffsets[index + 1] - keyOffsets[index];
+            int valueLength = valueOffsets[index + 1] - valueOffsets[index];
+            if (keyBuffers[i].length != keyLength) {
+                keyBuffers[i] = new byte[keyLength];
+            }
+            if (valueBuffers[i].length < valueLength) {
+                valueBuffers[i] = new byte[valueLength];
+            }
+            System.arraycopy(keys, keyOffsets[index], keyBuffers[i], 0, keyLength);
+            System.arraycopy(values, valueOffsets[index], valueBuffers[i], 0, valueLength);
+        }
     }
 
     int entriesBefore(int index) {

@@ -32,10 +32,8 @@ final class BlockBuilder {
         position = Varint.put(keys, position, value == Run.TOMBSTONE ? 0 : value.length + 1L);
         System.arraycopy(key, start + shared, keys, position, length - shared);
         keysLength = position + length - shared;
-        if (value.length > 0) {
-            System.arraycopy(value, 0, values, valuesLength, value.length);
-            valuesLength += value.length;
-        }
+        System.arraycopy(value, 0, values, valuesLength, value.length);
+        valuesLength += value.length;
         System.arraycopy(key, start + common, lastKey, common, length - common);
         lastKeyLength = length;
         expandedKeyBytes += length;

@@ -12,6 +12,22 @@ public final class RunCursor implements Cursor<byte[]> {
     /** A scan stops adding to the cache after filling this fraction of it, so that it cannot evict the working set. */
     private static final int CACHE_SHARE_DIVISOR = 4;
 
+    /** The reusable arrays for the entries of one block. */
+    public static final class Buffers {
+        private static final int ENTRIES = 256;
+
+        private final byte[][] keys = new byte[ENTRIES][0];
+        private final byte[][] values = new byte[ENTRIES][0];
+
+        private int fill(Block block, int first, int max, byte[][] outKeys, Object[] outValues, int offset) {
+            int count = Math.min(max, ENTRIES);
+            block.copyTo(first, count, keys, values);
+            System.arraycopy(keys, 0, outKeys, offset, count);
+            System.arraycopy(values, 0, outValues, offset, count);
+            return count;
+        }
+    }
+
     private final List<Run> runs;
     private final KeyRange range;
     private final boolean descending;
@@ -74,9 +90,15 @@ public final class RunCursor implements Cursor<byte[]> {
      * Reads like {@link #read}, but only from the current block, and nothing if that block has tombstones.
      *
      * @param limit the key before which to stop, or null
+     * @param buffers the arrays to {@linkplain #reuseArrays reuse}, or null
      */
     public int readWithinBlock(
-            byte @Nullable [] limit, byte @Nullable [][] keys, Object[] values, int offset, int max) {
+            byte @Nullable [] limit,
+            byte @Nullable [][] keys,
+            Object[] values,
+            int offset,
+            int max,
+            @Nullable Buffers buffers) {
         Block current = block();
         int available = high - low;
         if (limit != null) {
@@ -84,6 +106,12 @@ public final class RunCursor implements Cursor<byte[]> {
             available = Math.min(available, descending ? high - below : below - low);
         }
         int count = current.hasTombstones() ? 0 : Math.min(available, max);
+        if (buffers != null && keys != null && !descending && count > 0) {
+            count = buffers.fill(current, low, count, keys, values, offset);
+            low += count;
+            moveTo(low - 1);
+            return count;
+        }
         int position = entry;
         for (int i = 0; i < count; i++) {
             position = descending ? --high : low++;

@@ -28,12 +28,16 @@ final class RunFileWriter {
     private final BlockBuilder data = new BlockBuilder();
     private final BlockBuilder index = new BlockBuilder();
     private final BlockBuilder root = new BlockBuilder();
-    private final PageCompressor compressor = new PageCompressor();
+    private final PageCompressor compressor;
     private final byte[] buffer = new byte[BUFFER_BYTES];
     private int buffered;
     private @Nullable FileHandle handle;
     private long[] hashes = new long[64];
     private int hashCount;
+
+    /** The length of the prefix that each of the latest entries shares with its predecessor. */
+    private int[] sharedLengths = new int[64];
+
     private int filterKeyLength = Integer.MAX_VALUE;
     private byte[] firstKey = Run.NO_VALUE;
     private int entries;
@@ -43,8 +47,9 @@ final class RunFileWriter {
     private int writtenTo;
     private int forcedTo;
 
-    RunFileWriter(RunDirectory directory, @Nullable KeyCodec indexKey) {
+    RunFileWriter(RunDirectory directory, @Nullable KeyCodec indexKey, PageCompressor compressor) {
         this.directory = directory;
+        this.compressor = compressor;
         this.indexKey = indexKey;
         this.file = directory.newFile();
         byte[] header = FileSection.encode(Run.HEADER, Run.NO_VALUE);
@@ -67,28 +72,46 @@ final class RunFileWriter {
         if (hashes.length < hashCount + maxEntries) {
             hashes = Arrays.copyOf(hashes, 2 * hashCount + maxEntries);
         }
+        if (sharedLengths.length < maxEntries) {
+            sharedLengths = new int[Math.min(2 * maxEntries, BLOCK_BYTES + 1)];
+        }
         int next = fillBlock(batch, from, (int) Math.min(BLOCK_BYTES, Math.max(0, targetBytes - sizeBytes())));
+        if (indexKey == null) {
+            hashKeys(batch, from, next);
+        } else {
+            hashIndexKeys(batch, from, next, indexKey);
+        }
         entries += next - from;
         return next;
     }
 
+    // Tables and indexes take the same branches here, so an index build can use the code compiled during the load.
     private int fillBlock(EntryBatch batch, int from, int limitBytes) {
-        byte[] keys = batch.keys;
         int next = from;
         do {
-            int start = batch.keyOffsets[next];
-            int end = batch.keyOffsets[next + 1];
-            byte[] value = batch.values[next++];
-            int shared = data.add(keys, start, end, value);
-            // Index keys delimit themselves, so an entry that starts with the previous index key has that key.
-            if (shared < filterKeyLength) {
-                int filterEnd = indexKey == null ? end : indexKey.end(keys, start);
-                filterKeyLength = indexKey == null ? Integer.MAX_VALUE : filterEnd - start;
-                hashes[hashCount++] = BloomFilter.hash(keys, start, filterEnd);
-            }
+            byte[] value = batch.values[next];
+            sharedLengths[next - from] =
+                    data.add(batch.keys, batch.keyOffsets[next], batch.keyOffsets[next + 1], value);
             tombstones += value == Run.TOMBSTONE ? 1 : 0;
-        } while (next < batch.size && data.contentBytes() < limitBytes && batch.values[next].length < BLOCK_BYTES);
+        } while (++next < batch.size && data.contentBytes() < limitBytes && batch.values[next].length < BLOCK_BYTES);
         return next;
+    }
+
+    private void hashKeys(EntryBatch batch, int from, int to) {
+        for (int i = from; i < to; i++) {
+            hashes[hashCount++] = BloomFilter.hash(batch.keys, batch.keyOffsets[i], batch.keyOffsets[i + 1]);
+        }
+    }
+
+    private void hashIndexKeys(EntryBatch batch, int from, int to, KeyCodec codec) {
+        for (int i = from; i < to; i++) {
+            // Index keys delimit themselves, so an entry that starts with the previous index key has that key.
+            if (sharedLengths[i - from] < filterKeyLength) {
+                int start = batch.keyOffsets[i];
+                filterKeyLength = codec.end(batch.keys, start) - start;
+                hashes[hashCount++] = BloomFilter.hash(batch.keys, start, start + filterKeyLength);
+            }
+        }
     }
 
     int sizeBytes() {

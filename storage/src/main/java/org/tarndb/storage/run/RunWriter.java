@@ -30,6 +30,7 @@ public final class RunWriter implements AutoCloseable {
 
     // These belong to the helper while it has a task.
     private EntryBatch submitted = new EntryBatch();
+    private final PageCompressor compressor = new PageCompressor();
     private final List<Run> finished = new ArrayList<>();
     private @Nullable RunFileWriter current;
     private long currentTargetBytes;
@@ -94,7 +95,7 @@ public final class RunWriter implements AutoCloseable {
             }
             if (current == null) {
                 currentTargetBytes = nextTargetBytes;
-                current = new RunFileWriter(directory, indexKey);
+                current = new RunFileWriter(directory, indexKey, compressor);
             }
             next = current.add(entries, next, currentTargetBytes);
         }

@@ -144,24 +144,12 @@ public final class EntrySorter implements AutoCloseable {
             if (next == buffer.count()) {
                 return false;
             } else if (slot == 0) {
-                locateBatch();
+                buffer.locate(next, Math.min(BATCH, buffer.count() - next), starts, ends);
             }
             start = starts[slot];
             end = ends[slot];
             address = buffer.addresses()[next++];
             return true;
-        }
-
-        private void locateBatch() {
-            int[] addresses = buffer.addresses();
-            int count = Math.min(BATCH, buffer.count() - next);
-            for (int i = 0; i < count; i++) {
-                ends[i] = buffer.length(addresses[next + i]);
-            }
-            for (int i = 0; i < count; i++) {
-                starts[i] = buffer.start(addresses[next + i]);
-                ends[i] += starts[i];
-            }
         }
 
         @Override

@@ -1,19 +1,20 @@
 package org.tarndb.storage.sort;
 
 import java.util.Arrays;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An in-place MSD radix sort of the entry addresses in a {@link SortBuffer} ("American flag sort": McIlroy, Bostic and
  * McIlroy, <i>Engineering Radix Sort</i>, 1993).
  *
  * <p>Each round caches an 8-byte prefix of every entry and sorts by it. Entries with equal prefixes go through another
- * round that starts where they first differ. Small buckets use insertion sort. Not thread-safe.
+ * round that starts where they first differ. Small buckets use insertion sort. The loops over entries handle
+ * one chunk per call, so the JIT compiler optimizes them early and only once. Not thread-safe.
  */
 final class PrefixSort {
     private static final int INSERTION_LIMIT = 24;
-    private static final int RADIX = 256;
-    private static final int HIGHEST_SHIFT = Long.SIZE - Byte.SIZE;
+    private static final int MAX_DIGIT_BITS = 11;
+    private static final int CHUNK = 256;
+
     /** The recursion limit, beyond which the sort falls back to heapsort. */
     private static final int MAX_ROUNDS = 16;
     /** The work between cancellation checks, which takes well under 50 milliseconds. */
@@ -25,7 +26,7 @@ final class PrefixSort {
     private final int[] addresses;
     private final long[] prefixes;
     private final Runnable cancellationCheck;
-    private final int[][] bucketEnds = new int[MAX_ROUNDS * Long.BYTES][];
+
     private int moves;
 
     private PrefixSort(SortBuffer buffer, Runnable cancellationCheck) {
@@ -45,45 +46,66 @@ final class PrefixSort {
 
     /** Sorts a range of entries whose first {@code offset} bytes are equal. */
     private void sortFrom(int offset, int from, int to, int round) {
-        for (int i = from; i < to; i++) {
-            int address = addresses[i];
-            byte[] bytes = buffer.bytes(address);
-            int start = buffer.start(address);
-            prefixes[i] = prefix(bytes, start + offset, start + buffer.length(address));
-            countMove();
+        long varyingBits = 0;
+        for (int i = from; i < to; i += CHUNK) {
+            varyingBits |= loadPrefixes(offset, from, i, endOfChunk(i, to));
         }
-        sortByte(HIGHEST_SHIFT, offset, from, to, round);
+        sortBits(varyingBits, offset, from, to, round);
     }
 
-    /** Sorts a range by prefix, starting with the byte at bit position {@code startShift}. Higher bytes are equal. */
-    private void sortByte(int startShift, int offset, int from, int to, int round) {
-        int shift = startShift;
-        int[] end = null;
-        while (end == null) {
-            if (to - from <= INSERTION_LIMIT) {
-                insertionSort(from, to);
-                return;
-            }
-            if (shift < 0) {
-                sortEqual(offset, from, to, round);
-                return;
-            }
-            end = computeBucketEnds(bucketArray(round, shift), shift, from, to);
-            shift -= end == null ? Byte.SIZE : 0;
+    /** Returns the end of the chunk at a position, and counts its moves. */
+    private int endOfChunk(int start, int to) {
+        int length = Math.min(CHUNK, to - start);
+        moves += length;
+        countMove();
+        return start + length;
+    }
+
+    /** Caches the prefixes of a chunk, and returns the bits in which they differ from that of the first entry. */
+    private long loadPrefixes(int offset, int first, int from, int to) {
+        long varyingBits = 0;
+        for (int i = from; i < to; i++) {
+            prefixes[i] = buffer.prefix(addresses[i], offset);
+            varyingBits |= prefixes[i] ^ prefixes[first];
         }
-        permute(end, shift, from);
+        return varyingBits;
+    }
+
+    /** Sorts a range whose prefixes differ at most in the specified bits. A digit starts at the highest of them. */
+    private void sortBits(long varyingBits, int offset, int from, int to, int round) {
+        if (to - from <= INSERTION_LIMIT) {
+            insertionSort(from, to);
+            return;
+        }
+        if (varyingBits == 0) {
+            sortEqual(offset, from, to, round);
+            return;
+        }
+        int top = Long.SIZE - Long.numberOfLeadingZeros(varyingBits);
+        int maxBits = Math.min(MAX_DIGIT_BITS, Integer.SIZE - Integer.numberOfLeadingZeros(to - from));
+        int shift = Long.numberOfTrailingZeros(varyingBits & (-1L << Math.max(0, top - maxBits)));
+        int[] end = partition(new int[1 << (top - shift)], shift, from, to);
         for (int bucket = sortSmallBuckets(end, 0, from);
-                bucket < RADIX;
+                bucket < end.length;
                 bucket = sortSmallBuckets(end, bucket + 1, from)) {
-            sortByte(shift - Byte.SIZE, offset, bucket == 0 ? from : end[bucket - 1], end[bucket], round);
+            int start = bucket == 0 ? from : end[bucket - 1];
+            sortBits(varyingBits(start, end[bucket]), offset, start, end[bucket], round);
         }
+    }
+
+    private long varyingBits(int from, int to) {
+        long bits = 0;
+        for (int i = from + 1; i < to; i++) {
+            bits |= prefixes[i] ^ prefixes[from];
+        }
+        return bits;
     }
 
     /** Sorts the buckets before the next large one, whose number it returns. This keeps the recursion off the hot path. */
     private int sortSmallBuckets(int[] end, int firstBucket, int from) {
         int bucket = firstBucket;
         int start = bucket == 0 ? from : end[bucket - 1];
-        for (; bucket < RADIX && end[bucket] - start <= INSERTION_LIMIT; start = end[bucket++]) {
+        for (; bucket < end.length && end[bucket] - start <= INSERTION_LIMIT; start = end[bucket++]) {
             if (end[bucket] - start > 1) {
                 insertionSort(start, end[bucket]);
             }
@@ -91,58 +113,56 @@ final class PrefixSort {
         return bucket;
     }
 
-    private int[] bucketArray(int round, int shift) {
-        int index = round * Long.BYTES + shift / Byte.SIZE;
-        if (bucketEnds[index] == null) {
-            bucketEnds[index] = new int[RADIX];
+    /** Moves each entry into its bucket, and returns the array with the end of each bucket. */
+    private int[] partition(int[] end, int shift, int from, int to) {
+        for (int i = from; i < to; i += CHUNK) {
+            count(end, shift, i, endOfChunk(i, to));
         }
-        return bucketEnds[index];
-    }
-
-    /** Computes the end index of each bucket. Returns null if all entries fall into one bucket. */
-    private int @Nullable [] computeBucketEnds(int[] end, int shift, int from, int to) {
-        Arrays.fill(end, 0);
-        for (int i = from; i < to; i++) {
-            end[(int) (prefixes[i] >>> shift) & 0xFF]++;
-            countMove();
-        }
-        if (end[(int) (prefixes[from] >>> shift) & 0xFF] == to - from) {
-            return null;
-        }
-        int sum = from;
-        for (int bucket = 0; bucket < RADIX; bucket++) {
-            sum += end[bucket];
-            end[bucket] = sum;
+        int[] next = accumulate(end, from);
+        for (int bucket = 0; (bucket = nextUnfinished(next, end, bucket)) < end.length; ) {
+            place(next, shift, next[bucket], endOfChunk(next[bucket], end[bucket]));
         }
         return end;
     }
 
-    /** Moves each entry into its bucket. */
-    private void permute(int[] end, int shift, int from) {
-        int[] next = new int[RADIX];
-        next[0] = from;
-        System.arraycopy(end, 0, next, 1, RADIX - 1);
-        for (int bucket = 0; bucket < RADIX; bucket++) {
-            while (next[bucket] < end[bucket]) {
-                int position = next[bucket];
-                long prefix = prefixes[position];
-                int address = addresses[position];
-                int target;
-                while ((target = (int) (prefix >>> shift) & 0xFF) != bucket) {
-                    int to = next[target]++;
-                    long otherPrefix = prefixes[to];
-                    int otherAddress = addresses[to];
-                    prefixes[to] = prefix;
-                    addresses[to] = address;
-                    prefix = otherPrefix;
-                    address = otherAddress;
-                    countMove();
-                }
-                prefixes[position] = prefix;
-                addresses[position] = address;
-                next[bucket]++;
-                countMove();
-            }
+    private void count(int[] sizes, int shift, int from, int to) {
+        for (int i = from; i < to; i++) {
+            sizes[(int) (prefixes[i] >>> shift) & (sizes.length - 1)]++;
+        }
+    }
+
+    /** Turns the sizes of the buckets into their ends, and returns their starts. */
+    private static int[] accumulate(int[] sizes, int from) {
+        int[] starts = new int[sizes.length];
+        for (int bucket = 0, sum = from; bucket < sizes.length; bucket++) {
+            starts[bucket] = sum;
+            sum += sizes[bucket];
+            sizes[bucket] = sum;
+        }
+        return starts;
+    }
+
+    private static int nextUnfinished(int[] next, int[] end, int first) {
+        int bucket = first;
+        while (bucket < end.length && next[bucket] == end[bucket]) {
+            bucket++;
+        }
+        return bucket;
+    }
+
+    /**
+     * Swaps each entry of a chunk to its final bucket. Unlike those of a cycle, these swaps do not wait for each other
+     * (M. Skarupke, "I Wrote a Faster Sorting Algorithm", 2016).
+     */
+    private void place(int[] next, int shift, int from, int to) {
+        for (int i = from; i < to; i++) {
+            long prefix = prefixes[i];
+            int address = addresses[i];
+            int target = next[(int) (prefix >>> shift) & (next.length - 1)]++;
+            prefixes[i] = prefixes[target];
+            addresses[i] = addresses[target];
+            prefixes[target] = prefix;
+            addresses[target] = address;
         }
     }
 
@@ -263,15 +283,5 @@ final class PrefixSort {
             moves = 0;
             cancellationCheck.run();
         }
-    }
-
-    /** Returns the first eight bytes as an unsigned big-endian number, padded with zeros. */
-    static long prefix(byte[] bytes, int start, int end) {
-        long prefix = 0;
-        int count = Math.min(Long.BYTES, end - start);
-        for (int i = 0; i < count; i++) {
-            prefix |= (bytes[start + i] & 0xFFL) << (HIGHEST_SHIFT - Byte.SIZE * i);
-        }
-        return prefix;
     }
 }

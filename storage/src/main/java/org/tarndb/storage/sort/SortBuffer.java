@@ -48,6 +48,10 @@ final class SortBuffer {
     /** The length of the prefix that all entries share. */
     private int commonLength;
 
+    /** Keeps the compiler from removing loads whose only purpose is to fill the cache. */
+    @SuppressWarnings("UnusedVariable")
+    private int loaded;
+
     /** Creates a buffer. {@code expectedEntries} is an estimated upper bound that limits allocations. */
     SortBuffer(long budgetBytes, long expectedEntries, boolean withValues) {
         this.budgetBytes = budgetBytes;
@@ -71,11 +75,12 @@ final class SortBuffer {
     /** Adds an entry, or returns false if the buffer is full. An empty buffer accepts an entry of any size. */
     boolean add(byte[] bytes, int start, int end, byte @Nullable [] value) {
         int length = end - start;
-        long needed = (long) length + Varint.MAX_INT_BYTES;
+        long needed = (long) length + Varint.MAX_INT_BYTES + Long.BYTES; // A prefix is read beyond the end.
         if (withValues) {
             needed += Varint.MAX_INT_BYTES + (value == null ? 0 : value.length);
         }
-        if ((used + needed > current.length || count == addresses.length) && !reserve(needed)) {
+        // One branch for both limits, or the first full slab would invalidate the optimized code.
+        if (((current.length - used - needed) | (addresses.length - count - 1)) < 0 && !reserve(needed)) {
             return false;
         }
         byte[] target = current;
@@ -206,6 +211,35 @@ final class SortBuffer {
 
     int length(int address) {
         return Varint.getInt(bytes(address), address & OFFSET_MASK);
+    }
+
+    /** Finds the bounds of consecutive entries, and loads both ends of each into the processor's cache. */
+    void locate(int first, int size, int[] starts, int[] ends) {
+        // The shorter the loops, the more of their cache misses overlap.
+        for (int i = 0; i < size; i++) {
+            int address = addresses[first + i];
+            ends[i] = slabArray[address >>> OFFSET_BITS][address & OFFSET_MASK];
+        }
+        for (int i = 0; i < size; i++) {
+            int address = addresses[first + i];
+            starts[i] = ends[i] >= 0 ? (address & OFFSET_MASK) + 1 : start(address);
+            ends[i] = starts[i] + (ends[i] >= 0 ? ends[i] : length(address));
+            loaded += slabArray[address >>> OFFSET_BITS][ends[i]];
+        }
+    }
+
+    /** Returns eight bytes of an entry as an unsigned big-endian number, padded with zeros. */
+    long prefix(int address, int offset) {
+        byte[] bytes = bytes(address);
+        int at = Varint.end(bytes, address & OFFSET_MASK) + offset;
+        int missing = Long.BYTES + offset - Varint.getInt(bytes, address & OFFSET_MASK);
+        int halfShift = Byte.SIZE / 2 * (missing & ~(missing >> 31)); // One shift could not clear all 64 bits.
+        long word = (long) intAt(bytes, at) << Integer.SIZE | (intAt(bytes, at + Integer.BYTES) & 0xFFFFFFFFL);
+        return word & (-1L << halfShift << halfShift);
+    }
+
+    private static int intAt(byte[] bytes, int at) {
+        return bytes[at] << 24 | (bytes[at + 1] & 0xFF) << 16 | (bytes[at + 2] & 0xFF) << 8 | (bytes[at + 3] & 0xFF);
     }
 
     /** Returns a copy of the entry's value, or null if it has none. */

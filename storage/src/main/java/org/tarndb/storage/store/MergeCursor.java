@@ -26,6 +26,7 @@ final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representatio
     private @Nullable Input head;
     private boolean started;
     private int streak;
+    private RunCursor.@Nullable Buffers buffers;
     private @Nullable TarnException failure;
 
     /**
@@ -170,9 +171,14 @@ final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representatio
         values[offset] = value();
         if (streak >= BATCH_STREAK && current() instanceof RunCursor run) {
             byte[] limit = waitingCount == 0 ? null : waiting[waitingCount - 1].cursor.key();
-            return 1 + run.readWithinBlock(limit, keys, values, offset + 1, max - 1);
+            return 1 + run.readWithinBlock(limit, keys, values, offset + 1, max - 1, buffers);
         }
         return 1;
+    }
+
+    @Override
+    public void reuseArrays() {
+        buffers = new RunCursor.Buffers();
     }
 
     @Override

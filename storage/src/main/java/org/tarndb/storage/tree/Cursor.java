@@ -89,4 +89,10 @@ public interface Cursor<V> {
         values[offset] = value();
         return 1;
     }
+
+    /**
+     * Saves a long scan most of its garbage. From now on, the arrays from {@link #readSome} may be overwritten by its
+     * next call, and a value may be followed by arbitrary bytes. {@link #read} must no longer be used.
+     */
+    default void reuseArrays() {}
 }

@@ -6,6 +6,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.ByteSearch;
 
 /** UTF-8 conversion that rejects invalid strings instead of replacing characters. */
 public final class Utf8 {
@@ -18,11 +19,9 @@ public final class Utf8 {
      */
     static byte[] encode(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        if (bytes.length != text.length()) {
+        // A lone surrogate becomes one '?' byte, so equal lengths do not rule it out.
+        if (bytes.length != text.length() || ByteSearch.indexOf(bytes, 0, bytes.length, '?') < bytes.length) {
             rejectLoneSurrogates(text);
-        } else {
-            // A lone surrogate becomes one '?' byte, so equal lengths do not rule it out.
-            rejectLoneSurrogatesIfReplaced(text, bytes);
         }
         return bytes;
     }
@@ -38,15 +37,6 @@ public final class Utf8 {
         } catch (CharacterCodingException e) {
             throw new TarnException(
                     ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"", e);
-        }
-    }
-
-    private static void rejectLoneSurrogatesIfReplaced(String text, byte[] bytes) {
-        for (byte b : bytes) {
-            if (b == '?') {
-                rejectLoneSurrogates(text);
-                return;
-            }
         }
     }
 

@@ -1,6 +1,7 @@
 package org.tarndb.storage.codec;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,24 @@ class RowCopyTest {
             RowLayout target = new RowLayout(new RowFormat(types), i, new RowLayout.OldSchemaReader[0]);
             assertArrayEquals(
                     target.encode(values), source.copierTo(target, column).apply(row, values[column]));
+        }
+    }
+
+    @Test
+    void stampsInPlaceOnlyOnceAndWithExactRoom() {
+        RowLayout layout = new RowLayout(TYPES);
+        @Nullable Object[] values = {1L, null, 3L, "text"};
+        byte[] expected = layout.stamp(layout.encode(values), 1, 300, 0);
+        for (int room = 0; room < 6; room++) {
+            byte[] inserted = layout.encode(values, null, room);
+            byte[] updated = layout.encode(layout.valuesToUpdate(expected), expected, room);
+            for (byte[] row : List.of(inserted, updated)) {
+                byte[] stamped = layout.stamp(row, 1, 300, 0);
+                layout.stamp(stamped, 2, 301, 0);
+
+                assertArrayEquals(expected, stamped);
+                assertEquals(room == 3, stamped == row);
+            }
         }
     }
 

@@ -7,7 +7,9 @@ import static org.tarndb.storage.store.StoreFixture.key;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
@@ -22,6 +24,7 @@ import org.tarndb.storage.run.BlockCache;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunDirectory;
 import org.tarndb.storage.testkit.Sweep;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 
@@ -209,5 +212,20 @@ class SortedStoreModelTest {
                     after == null ? patched.remove(diff.key()) : patched.put(diff.key(), after), diff.before());
         }
         StoreFixture.assertEntries(patched, version.store.cursor(range));
+        assertEntriesInReusedArrays(patched, version.store.uncachedCursor(range));
+    }
+
+    private static void assertEntriesInReusedArrays(NavigableMap<byte[], byte[]> expected, Cursor<byte[]> cursor) {
+        cursor.reuseArrays();
+        byte[][] keys = new byte[40][];
+        byte[][] values = new byte[40][];
+        for (int count; (count = cursor.readSome(keys, values, 0, 1 + expected.size() % keys.length)) > 0; ) {
+            for (int i = 0; i < count; i++) {
+                Map.Entry<byte[], byte[]> entry = expected.pollFirstEntry();
+                assertArrayEquals(entry.getKey(), keys[i]);
+                assertArrayEquals(entry.getValue(), Arrays.copyOf(values[i], entry.getValue().length));
+            }
+        }
+        assertEquals(0, expected.size());
     }
 }

@@ -40,6 +40,9 @@ public final class IndexLoader implements AutoCloseable {
     /** This many entries go directly to runs. A tree of them would only lengthen garbage collection pauses. */
     private static final int MIN_STREAMED_ENTRIES = 100_000;
 
+    /** A loop that is called for each chunk is compiled much earlier than one that is called once. */
+    private static final int CHUNK_ENTRIES = 64;
+
     /** Two entries with the same unique key, in ascending order. */
     public record Duplicate(byte[] entry, byte[] next) {}
 
@@ -57,6 +60,14 @@ public final class IndexLoader implements AutoCloseable {
         private Scan() {}
 
         private void read(Cursor<byte[]> cursor, long maxRows, RowGate gate) {
+            IndexLoader[] targets = loaders.toArray(new IndexLoader[0]);
+            boolean readsOnlyColumns = true;
+            for (IndexLoader loader : targets) {
+                readsOnlyColumns &= loader.index.readsOnlyColumns();
+            }
+            if (readsOnlyColumns) {
+                cursor.reuseArrays();
+            }
             long admitted = 0;
             while (rowsRead < maxRows) {
                 if (rowsRead == admitted) {
@@ -71,21 +82,21 @@ public final class IndexLoader implements AutoCloseable {
                     exhausted = true;
                     return;
                 }
-                add(count);
+                add(targets, count);
             }
             exhausted = !cursor.next();
         }
 
         /** Goes row by row, because the tasks of a job convert the same array only once. */
-        private void add(int count) {
+        private void add(IndexLoader[] targets, int count) {
             for (int row = 0; row < count; row++) {
-                for (int i = 0; i < loaders.size(); i++) {
-                    loaders.get(i).add(rowKeys[row], (byte[]) rows[row]);
+                for (IndexLoader loader : targets) {
+                    loader.add(rowKeys[row], (byte[]) rows[row]);
                 }
             }
             rowsRead += count;
-            lastRowKey = rowKeys[count - 1];
-            Arrays.fill(rows, 0, count, IndexEntries.NO_VALUE);
+            lastRowKey = rowKeys[count - 1].clone();
+            rows[0] = IndexEntries.NO_VALUE; // Only the first row can be large.
         }
 
         /** Returns the loaders, in the order of their indexes. */
@@ -259,23 +270,25 @@ public final class IndexLoader implements AutoCloseable {
 
     private void add(byte[] rowKey, byte[] row) {
         boolean written = write(rowKey, row);
-        maxRowKeyLength = Math.max(maxRowKeyLength, rowKey.length);
+        byte[] entry = writer.buffer();
+        int length = writer.length();
+        if (rowKey.length > maxRowKeyLength) {
+            maxRowKeyLength = rowKey.length;
+        }
         if (hints != null) {
             hints.addScanned(
-                    rowKey,
-                    written ? writer.buffer() : null,
-                    writer.length() - (index.endsWithRowKey() ? rowKey.length : 0));
+                    rowKey.clone(), written ? entry : null, length - (index.endsWithRowKey() ? rowKey.length : 0));
         }
         if (!written) {
             return;
         }
-        if (limitsKeys && writer.length() > StoreSpace.MAX_KEY_BYTES && changed.get(rowKey) == null) {
-            index.table().checkKeyLength(writer.length());
+        if (length > StoreSpace.MAX_KEY_BYTES && limitsKeys && changed.get(rowKey) == null) {
+            index.table().checkKeyLength(length);
         }
         if (presorted != null) {
-            presorted.add(writer.buffer(), 0, writer.length(), index.value(row, rowKey));
+            presorted.add(entry, 0, length, index.value(row, rowKey));
         } else {
-            sorter.add(writer.buffer(), 0, writer.length(), withValues ? index.value(row, rowKey) : null);
+            sorter.add(entry, 0, length, withValues ? index.value(row, rowKey) : null);
         }
         entriesRead++;
     }
@@ -343,7 +356,6 @@ public final class IndexLoader implements AutoCloseable {
             SortedEntries sorted, Cursor<byte[]> old, boolean copy, StoreLoader output, EntrySequence sequence) {
         boolean hasOld = old.next();
         boolean hasNew = sorted.next();
-        boolean endsWithRowKey = index.endsWithRowKey();
         long gap = 0;
         while (sequence.duplicate == null && (hasNew || (hasOld && (copy || gap == 0)))) {
             if (hasOld && (!hasNew || compare(old, sorted) < 0)) {
@@ -355,16 +367,26 @@ public final class IndexLoader implements AutoCloseable {
                 }
                 hasOld = old.next();
             } else {
-                byte[] bytes = sorted.bytes();
-                int start = sorted.start();
-                int end = sorted.end();
-                sequence.add(bytes, start, end, endsWithRowKey ? end - start - maxRowKeyLength : 0);
-                output.add(bytes, start, end, value(sorted));
-                hasNew = sorted.next();
+                hasNew = append(sorted, hasOld ? 1 : CHUNK_ENTRIES, output, sequence);
                 gap = 0;
             }
         }
         return sequence.duplicate;
+    }
+
+    /** Writes up to {@code max} new entries, and returns whether there are more. */
+    private boolean append(SortedEntries sorted, int max, StoreLoader output, EntrySequence sequence) {
+        int maxSuffix = index.endsWithRowKey() ? maxRowKeyLength : Integer.MAX_VALUE;
+        boolean hasNext = true;
+        for (int i = 0; i < max && hasNext && sequence.duplicate == null; i++) {
+            byte[] bytes = sorted.bytes();
+            int start = sorted.start();
+            int end = sorted.end();
+            sequence.add(bytes, start, end, end - start - maxSuffix);
+            output.add(bytes, start, end, withValues ? value(sorted) : IndexEntries.NO_VALUE);
+            hasNext = sorted.next();
+        }
+        return hasNext;
     }
 
     private void skipToKeyOf(SortedEntries entry, Cursor<byte[]> old) {
@@ -390,8 +412,8 @@ public final class IndexLoader implements AutoCloseable {
         return sequence.duplicate;
     }
 
-    private byte[] value(SortedEntries entry) {
-        byte[] value = withValues ? entry.value() : null;
+    private static byte[] value(SortedEntries entry) {
+        byte[] value = entry.value();
         return value == null ? IndexEntries.NO_VALUE : value;
     }
 

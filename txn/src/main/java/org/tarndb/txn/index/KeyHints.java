@@ -61,6 +61,10 @@ public final class KeyHints implements AutoCloseable {
     private byte @Nullable [] scannedTo;
     private byte @Nullable [] collectedFrom;
 
+    /** Keeps the compiler from removing loads whose only purpose is to fill the cache. */
+    @SuppressWarnings("UnusedVariable")
+    private int loaded;
+
     private long bytes;
     private long rowsLeft;
     private volatile int nextRange = 1;
@@ -145,15 +149,22 @@ public final class KeyHints implements AutoCloseable {
             bounds.set(2 * range, ascending ? firstRowKey : lastRowKey);
             bounds.set(2 * range + 1, ascending ? lastRowKey : firstRowKey);
             bytes += lastRowKey.length + ARRAY_OVERHEAD_BYTES;
-            // Inserting in one loop lets the cache misses overlap.
-            for (int i = 0; i < hashCount; i++) {
-                add(hashes[i], range);
-            }
+            addAll(range);
             nextRange = range + 1;
         }
         firstRowKey = lastRowKey; // Adjacent ranges share a bound.
         hashCount = 0;
         rowCount = 0;
+    }
+
+    private void addAll(int range) {
+        // This short loop lets the cache misses overlap.
+        for (int i = 0; i < hashCount; i++) {
+            loaded += slots[firstSlot(hashes[i])];
+        }
+        for (int i = 0; i < hashCount; i++) {
+            add(hashes[i], range);
+        }
     }
 
     private void add(long hash, int range) {

@@ -12,7 +12,9 @@ final class DurationHistogram {
 
     private final AtomicLongArray counts = new AtomicLongArray(Long.SIZE * SUB_BUCKETS);
     private volatile long longestNanos;
+    private volatile long count;
 
+    @SuppressWarnings("NonAtomicVolatileUpdate") // There is one writer.
     void add(long nanos) {
         long duration = Math.max(0, nanos);
         int bucket = bucketOf(duration);
@@ -20,6 +22,7 @@ final class DurationHistogram {
         if (duration > longestNanos) {
             longestNanos = duration;
         }
+        count++;
     }
 
     /** Returns the longest duration, or 0 if the histogram is empty. */
@@ -28,11 +31,7 @@ final class DurationHistogram {
     }
 
     long count() {
-        long sum = 0;
-        for (int i = 0; i < counts.length(); i++) {
-            sum += counts.getAcquire(i);
-        }
-        return sum;
+        return count;
     }
 
     /** Returns the duration at a quantile in the range (0, 1], or 0 if the histogram is empty. */

@@ -1,6 +1,7 @@
 package org.tarndb.txn.job;
 
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -58,7 +59,7 @@ public final class Job {
 
     private volatile @Nullable Runnable endAction;
     /** The last milestone at which the job thread woke the waiting threads. */
-    private @Nullable Milestone milestone;
+    private @Nullable List<?> milestone;
 
     /** The index options that {@link #follow} last applied. */
     private Map<String, String> followedOptions;
@@ -301,11 +302,11 @@ public final class Job {
         Waiter waiter = new Waiter();
         waiters.add(waiter);
         try (Cancellation.Registration registration = waitCancellation.onCancel(waiter::wake)) {
-            Milestone last = null;
+            List<?> last = null;
             while (true) {
                 Signal wakeup = waiter.arm();
                 boolean finished = ended.isSet() || (untilReady && progress.phase() == JobPhase.READY);
-                Milestone now = milestone();
+                List<?> now = milestone();
                 if (!now.equals(last)) {
                     last = now;
                     listener.accept(status());
@@ -352,14 +353,11 @@ public final class Job {
                 .withHint("Check information_schema.tarn_jobs.");
     }
 
-    /** The parts of the status whose changes are reported to listeners. */
-    private record Milestone(
-            JobPhase phase, boolean paused, JobWait.@Nullable Reason waitReason, long percent, boolean ended) {}
-
-    private Milestone milestone() {
+    /** Returns the parts of the status whose changes are reported. A record's {@code equals} is slow to link. */
+    private List<?> milestone() {
         JobWait wait = progress.currentWait();
         JobProgress.Rows rows = rows();
-        return new Milestone(
+        return Arrays.<@Nullable Object>asList(
                 progress.phase(),
                 isPaused(),
                 wait == null ? null : wait.reason(),
@@ -372,7 +370,7 @@ public final class Job {
         if (waiters.isEmpty()) {
             return;
         }
-        Milestone now = milestone();
+        List<?> now = milestone();
         if (!now.equals(milestone)) {
             milestone = now;
             wakeWaiters();

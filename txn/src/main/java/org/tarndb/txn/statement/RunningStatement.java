@@ -829,6 +829,18 @@ public final class RunningStatement {
 
     /** Adds a row or {@link WriteSet#DELETED} to the write set. Fails like {@link #setWriteSet}. */
     public void putRow(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] row) {
+        if (transaction.hasBatch(table.id()) || !putWithoutBatch(table, key, oldRow, row)) {
+            WriteSet.Editor batch = transaction.batch(table.id());
+            if (batch.put(key, oldRow, row).heapBytes() > batchBytes) {
+                NotInlined.run(() -> endFullBatch(batch));
+            }
+            transaction.reserveMemory(0);
+        }
+    }
+
+    /** Writes one of the first rows of a table, or returns false after making way for a batch. */
+    // Separate, because each branch that a batch takes only at its start would invalidate the caller's optimized code.
+    private boolean putWithoutBatch(TableDef table, byte[] key, byte @Nullable [] oldRow, byte[] row) {
         if (!transaction.hasBatch()) {
             // Only fills change rows without locking them.
             TableDef definition = table == unchangedTable
@@ -839,18 +851,12 @@ public final class RunningStatement {
             WriteSet changed = changes().writeSet().put(table.id(), key, oldRow, row, definition);
             if (changed != null) {
                 transaction.setChanges(changes().withWriteSet(changed));
-                return;
+                return true;
             }
         }
-        if (!transaction.hasBatch(table.id())) {
-            endBatch();
-            batchBytes = transaction.sorts().spillBytes() / BATCHES_PER_SPILL;
-        }
-        WriteSet.Editor batch = transaction.batch(table.id());
-        if (batch.put(key, oldRow, row).heapBytes() > batchBytes) {
-            NotInlined.run(() -> endFullBatch(batch));
-        }
-        transaction.reserveMemory(0);
+        endBatch();
+        batchBytes = transaction.sorts().spillBytes() / BATCHES_PER_SPILL;
+        return false;
     }
 
     /** If ascending rows have made the write set spill, the next ones need not pass through the heap. */

@@ -19,6 +19,7 @@ import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.KeyDictionary;
@@ -745,6 +746,11 @@ public final class TransactionState extends ActiveTransaction {
     /** Returns a row with the stamp of one of the transaction's statements. */
     public byte[] stamp(TableDef table, byte[] row, long statementNumber) {
         return table.layout().stamp(row, id().epoch(), id().number(), statementNumber);
+    }
+
+    /** Returns the size of the running statement's stamp. */
+    public int stampBytes() {
+        return RowLayout.stampBytes(id().epoch(), id().number(), statementNumber());
     }
 
     public long statementNumber() {

@@ -144,14 +144,19 @@ public final class RowAssembler {
 
     /** Fills in the generated columns of a row of converted values, and encodes it. Throws NOT_NULL_VIOLATION. */
     public byte[] encode(@Nullable Object[] values, EvaluationContext context) {
-        return encode(values, null, ordinal -> values[ordinal], context);
+        return encode(values, null, ordinal -> values[ordinal], 0, context);
     }
 
     /**
      * Encodes a new row, or the {@link RowLayout#valuesToUpdate} of an old one. Generated columns read the row through
      * {@code input}.
      */
-    byte[] encode(@Nullable Object[] values, byte @Nullable [] oldRow, NewRow input, EvaluationContext context) {
+    byte[] encode(
+            @Nullable Object[] values,
+            byte @Nullable [] oldRow,
+            NewRow input,
+            int stampBytes,
+            EvaluationContext context) {
         for (int i = 0; i < generated.size(); i++) {
             assign(generated.get(i), input::newValue, values, context);
         }
@@ -173,7 +178,7 @@ public final class RowAssembler {
             throw new TarnException(
                     ErrorCode.LIMIT_EXCEEDED, "row is too big: size " + bytes + ", maximum size " + MAX_ROW_BYTES);
         }
-        return oldRow == null ? table.layout().encode(values) : table.layout().update(oldRow, values);
+        return table.layout().encode(values, oldRow, stampBytes);
     }
 
     public static TarnException notNullError(TableDef table, int ordinal, @Nullable Object[] values) {

@@ -385,7 +385,7 @@ public final class TableWriter {
     }
 
     private byte[] encode(@Nullable Object[] values) {
-        byte[] row = plan.target().encode(values, current.oldRow, current, context);
+        byte[] row = plan.target().encode(values, current.oldRow, current, rows.stampBytes(), context);
         valueMemory.release(); // The write set accounts for the row.
         return row;
     }
