@@ -405,3 +405,79 @@ INSERT INTO tree SELECT id, NULL FROM users
 CREATE TABLE picked (kind int, id int)
 INSERT INTO picked SELECT 1, id FROM tags WHERE (owner, nullif(id, 0)) NOT IN (SELECT id, id FROM orders)
 INSERT INTO picked SELECT 2, t.id FROM tags t LEFT JOIN orders o ON (t.owner = o.id) IS NOT FALSE WHERE t.id < 25
+
+-- TRUNCATE between DDL
+ALTER TABLE tags ALTER owner TYPE bigint
+CREATE INDEX ON tags (name)
+TRUNCATE tags
+ALTER TABLE tags ADD user_id int NOT NULL REFERENCES users
+CREATE UNIQUE INDEX ON tags (user_id)
+INSERT INTO tags SELECT id, email, n, id FROM users
+CREATE INDEX ON orders (total)
+
+-- TRUNCATE first
+TRUNCATE users CASCADE
+CREATE INDEX ON tags (name)
+INSERT INTO users SELECT id, owner, name FROM tags WHERE id < 9
+
+-- TRUNCATE after a copy and a new index
+CREATE INDEX ON orders (total)
+CREATE TABLE archive AS SELECT * FROM orders
+CREATE TABLE own AS SELECT 1
+TRUNCATE orders, own
+SAVEPOINT a
+TRUNCATE archive, tags
+ROLLBACK TO a
+
+-- TRUNCATE with a trigger
+-- blocks: the trigger reads the rows
+-- before: CREATE FUNCTION save() RETURNS trigger LANGUAGE plpgsql AS $$BEGIN INSERT INTO tags SELECT -id FROM orders; RETURN NULL; END$$
+-- before: CREATE TRIGGER save BEFORE TRUNCATE ON orders EXECUTE FUNCTION save()
+UPDATE orders SET total = -total
+TRUNCATE orders
+
+-- materialized view
+-- before: CREATE FUNCTION score(x bigint) RETURNS text LANGUAGE plpgsql AS $$BEGIN RETURN x || current_setting('search_path'); END$$
+-- compare: SELECT * FROM spent
+ALTER TABLE orders ADD tax int DEFAULT 2
+CREATE MATERIALIZED VIEW spent AS SELECT u.id, u.email, score(sum(o.total + o.tax)), (SELECT count(*) FROM tags WHERE owner = u.id) FROM users u LEFT JOIN orders o ON o.user_id = u.id GROUP BY u.id ORDER BY u.id
+CREATE UNIQUE INDEX ON spent (id)
+
+-- ordered copy that numbers its rows in a function
+-- blocks: the numbers follow the order
+-- before: CREATE SEQUENCE ranks; CREATE FUNCTION next_rank(x int) RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN nextval('ranks'); END$$
+-- compare: SELECT id, row_number() OVER (ORDER BY r) FROM ranked
+CREATE TABLE ranked AS SELECT id, next_rank(id) r FROM orders ORDER BY total, id
+
+-- largest key
+CREATE TABLE counters (name text PRIMARY KEY, value int)
+DELETE FROM orders WHERE n = 1
+INSERT INTO counters VALUES ('orders', (SELECT coalesce(max(id), 0) FROM orders))
+INSERT INTO counters SELECT 'users', max(id) FROM users
+UPDATE users SET n = (SELECT max(id) FROM users) WHERE id = 3
+CREATE INDEX ON orders (total)
+
+-- FOUND after an apostrophe in a comment
+-- blocks: FOUND needs the final rows
+ALTER TABLE users ADD x int
+DO $$BEGIN DELETE FROM tags WHERE id > 2205 OR id BETWEEN 62 AND 80; /* it's */ IF FOUND THEN UPDATE users SET bio = 'x'; END IF; END$$
+
+-- NOT IN with nulls on both sides
+-- before: UPDATE orders SET user_id = 1 WHERE user_id IS NULL
+CREATE TABLE picked (kind int, id int)
+INSERT INTO picked SELECT 1, id FROM users WHERE id NOT IN (SELECT user_id FROM orders)
+INSERT INTO picked SELECT 2, id FROM users WHERE id NOT IN (SELECT user_id FROM orders WHERE id < 3)
+INSERT INTO picked SELECT 3, id FROM tags WHERE owner NOT IN (SELECT user_id FROM orders WHERE user_id IS NOT NULL)
+INSERT INTO picked SELECT 4, id FROM tags WHERE owner NOT IN (SELECT age FROM users WHERE id < 4 AND age > 70)
+DELETE FROM tags WHERE id NOT IN (SELECT age FROM users WHERE id BETWEEN 6 AND 9)
+UPDATE users SET n = -1 WHERE age NOT IN (SELECT owner FROM tags WHERE id < 4 AND name > 't4')
+CREATE INDEX ON picked (id)
+
+-- first row of a table
+ALTER TABLE tags ADD a int, ADD b text, ADD c int
+UPDATE tags SET a = (SELECT min(id) FROM users WHERE age > 60)
+UPDATE tags SET b = (SELECT email FROM users WHERE n > 2 ORDER BY id LIMIT 1)
+UPDATE tags SET c = (SELECT owner FROM tags WHERE name > 't3' ORDER BY id LIMIT 1)
+UPDATE users SET n = 0 WHERE EXISTS (SELECT FROM orders WHERE total > 90 AND id < 5)
+UPDATE users SET age = 0 WHERE NOT EXISTS (SELECT FROM orders WHERE total > 60 AND id < 3)
+CREATE INDEX ON tags (a)

@@ -69,8 +69,8 @@ class OnlineDdlTest {
     @CsvSource(delimiter = '|', textBlock = """
             false | CREATE TABLE n AS SELECT * FROM t
             false | CREATE TEMP TABLE n AS SELECT * FROM t
-            false | CREATE TABLE IF NOT EXISTS p AS SELECT max(a) FROM t
-            true  | CREATE TABLE n AS SELECT max(a) FROM t""")
+            false | CREATE TABLE IF NOT EXISTS p AS SELECT sum(a) FROM t
+            true  | CREATE TABLE n AS SELECT sum(a) FROM t""")
     void explainPredictsWhetherCopyLocksItsSource(boolean locks, String sql) throws SQLException {
         run(migration, "INSERT INTO t (a) VALUES (1)"); // The table is no longer small.
         run(migration, "SET online_ddl = prefer");
@@ -211,10 +211,10 @@ class OnlineDdlTest {
                 "UPDATE t SET a = 2 WHERE a = 1; SAVEPOINT s; ALTER TABLE t ALTER a SET NOT NULL",
                 "SELECT 1; REINDEX TABLE t",
                 "TRUNCATE p CASCADE; REINDEX TABLE t",
-                "ALTER TABLE t ADD n int; UPDATE t SET n = (SELECT max(a) FROM t)",
+                "ALTER TABLE t ADD n int; UPDATE t SET n = (SELECT max(a) FROM t WHERE random() < 2)",
                 "ALTER TABLE t ADD n int; DO $$BEGIN UPDATE t SET n = a WHERE b > ''::text || n; IF FOUND THEN END IF; END$$",
                 "ALTER TABLE t ADD n int; SELECT sum(a) FROM t",
-                "ALTER TABLE t RENAME TO old; CREATE TABLE t AS SELECT sum(a) FROM old",
+                "ALTER TABLE t RENAME TO old; CREATE TABLE t AS SELECT sum(a) FROM old WHERE random() < 2",
                 "ALTER TABLE t ADD n int; COPY t TO STDOUT",
                 "ALTER TABLE t ADD n int; EXPLAIN ANALYZE DELETE FROM t"
             })
@@ -269,7 +269,7 @@ class OnlineDdlTest {
                 "CREATE TABLE n (t int REFERENCES t); INSERT INTO n VALUES (1); TABLE n LIMIT 1",
                 "CREATE VIEW v AS TABLE t; SELECT a FROM v WHERE id = 1",
                 "DECLARE c CURSOR FOR SELECT a FROM t WHERE id < 5; FETCH c",
-                "CREATE TABLE n AS SELECT a FROM t WHERE id < 5 LIMIT 1",
+                "CREATE TABLE n AS SELECT a FROM t WHERE id < 5 AND random() < 2",
                 "EXECUTE earlier"
             })
     void statementThatUsesAlteredTableCutsOver(String statements) throws SQLException {

@@ -21,14 +21,17 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.query.TableLinks;
 import org.tarndb.planner.analyzer.query.TableLinks.Column;
 import org.tarndb.planner.analyzer.query.TableLinks.Link;
-import org.tarndb.planner.analyzer.query.TableLinks.Nulls;
 import org.tarndb.planner.analyzer.query.TableLinks.Reference;
 import org.tarndb.planner.analyzer.query.TableLinks.Term;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.ModifyLayout;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
+import org.tarndb.planner.exec.scan.TableScan;
+import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
@@ -60,6 +63,9 @@ import org.tarndb.txn.ddl.BlockingRequiredException;
 public final class BackfillPlanner {
     /** The number of rows above which a statement is a backfill, and up to which a table needs no link. */
     public static final long SMALL_ROWS = 1_000;
+
+    /** The reason why an ordered statement that numbers its rows cannot be repaired. */
+    public static final String DEPENDS_ON_ORDER = "Its result depends on the order of all rows. Remove ORDER BY.";
 
     private static final byte[] EMPTY = {};
 
@@ -108,8 +114,8 @@ public final class BackfillPlanner {
             throw new BlockingRequiredException("MERGE does not run online. Use UPDATE, DELETE and INSERT instead.");
         }
         analyzeValues();
-        if (links.obstacle() != null) {
-            throw new BlockingRequiredException(links.obstacle());
+        if (links.blockingReason() != null) {
+            throw new BlockingRequiredException(links.blockingReason());
         }
         if (plan.operation() == Operation.INSERT) {
             planInsert();
@@ -119,7 +125,7 @@ public final class BackfillPlanner {
         } else {
             Reference root = links.references().get(0);
             add(root, new Source(target, ordinal -> true, Source.UNLINKED, null, null, Extent.MATCHES));
-            requireLinked(linkAll(true));
+            requireLinked(linkAll(true, isCheap(plan.operators(), false)));
         }
         // A trigger may assign any column, but the stage rejects a change to the primary key.
         boolean hasTrigger = target.triggers().stream()
@@ -184,8 +190,8 @@ public final class BackfillPlanner {
     private static void requireLinked(@Nullable Reference unlinked) {
         if (unlinked != null) {
             throw new BlockingRequiredException("Any row of " + unlinked.table.describe()
-                    + " can affect the whole result, as with LIMIT, a global aggregate or NOT IN on a nullable column."
-                    + " Join the table by an equality, use NOT EXISTS, or compute the value in advance.");
+                    + " can affect the whole result, as with LIMIT or a global aggregate."
+                    + " Join the table by an equality, or compute the value in advance.");
         }
     }
 
@@ -197,13 +203,12 @@ public final class BackfillPlanner {
                 .distinct()
                 .sorted(Comparator.comparingLong(origins -> -sharedRows.applyAsLong(origins.get(0).table)))
                 .toList();
-        boolean dependsOnOrder = links.isOrdered()
-                && (plan.onConflict() != null || values.values().stream().anyMatch(Column::isVolatile));
+        boolean dependsOnOrder = links.isOrdered() && (plan.onConflict() != null || links.revealsOrder());
         for (List<Reference> origins : candidates) {
             List<Integer> unit = unitOf(origins);
             if (!unit.isEmpty() && !dependsOnOrder && !hasInsertTrigger()) {
                 addUnit(origins, unit);
-                if (linkAll(true) == null) {
+                if (linkAll(true, false) == null) {
                     return;
                 }
                 sources.clear();
@@ -214,11 +219,11 @@ public final class BackfillPlanner {
         if (plan.onConflict() != null) {
             add(null, new Source(target, ordinal -> true, Source.UNLINKED, null, null, Extent.MATCHES));
         }
-        Reference unlinked = linkAll(false);
+        Reference unlinked = linkAll(false, isCheap(plan.operators(), false));
         if (unlinked != null && !candidates.isEmpty() && (dependsOnOrder || hasInsertTrigger())) {
             throw new BlockingRequiredException(
                     dependsOnOrder
-                            ? "Its result depends on the order of all rows. Remove ORDER BY."
+                            ? DEPENDS_ON_ORDER
                             : "A trigger on " + target.describe() + " can change the inserted rows.");
         }
         requireLinked(unlinked);
@@ -315,21 +320,29 @@ public final class BackfillPlanner {
      * Adds a source for each reference that a link or a constant restricts.
      *
      * @param allowsSmallTables whether a small table may affect the whole result
+     * @param allowsAll whether any table may
      * @return a reference that remains, or null
      */
-    private @Nullable Reference linkAll(boolean allowsSmallTables) {
+    private @Nullable Reference linkAll(boolean allowsSmallTables, boolean allowsAll) {
         int next = 0;
         for (Reference reference : links.references()) {
             for (; next < sources.size(); next++) {
                 linkChildren(next);
             }
-            if (!reference.isOptional && !linked.contains(reference) && hasConstantKey(reference)) {
+            if (!reference.isOptional
+                    && !linked.contains(reference)
+                    && (reference.extent != Extent.MATCHES || hasConstantKey(reference))) {
                 DataStatement.Link filter =
                         new RowLink(reference.table, reference.filters, List.of(), null, true, false);
                 add(
                         reference,
                         new Source(
-                                reference.table, reference.reads::get, Source.UNLINKED, filter, null, Extent.MATCHES));
+                                reference.table,
+                                reference.reads::get,
+                                Source.UNLINKED,
+                                filter,
+                                null,
+                                reference.extent));
             }
         }
         for (; next < sources.size(); next++) {
@@ -342,7 +355,8 @@ public final class BackfillPlanner {
                 continue;
             }
             long rows = sharedRows.applyAsLong(reference.table);
-            if (rows >= 0 && !(allowsSmallTables && rows <= SMALL_ROWS && !linkedIds.contains(reference.table.id()))) {
+            boolean isSmall = rows <= SMALL_ROWS && !linkedIds.contains(reference.table.id());
+            if (rows >= 0 && !allowsAll && !(allowsSmallTables && isSmall)) {
                 return reference;
             }
             add(
@@ -350,6 +364,29 @@ public final class BackfillPlanner {
                     new Source(reference.table, reference.reads::get, Source.UNLINKED, null, null, Extent.MATCHES));
         }
         return null;
+    }
+
+    /**
+     * Returns whether a plan processes so few rows, as for {@code max(id)}, that each round can repeat all of it.
+     *
+     * @param limited whether only the node's first row is read
+     */
+    private boolean isCheap(@Nullable Plan node, boolean limited) {
+        if (node instanceof TableScan scan) {
+            return (limited && scan.filter() == null) || expectedRows(scan, sharedRows) <= SMALL_ROWS;
+        }
+        boolean stops = node instanceof Limit limit
+                ? limit.offset() == null && limit.fetch() != null && limit.estimatedRows() <= 1
+                : limited && node instanceof Project;
+        return node == null
+                || ((stops || node.estimatedRows() <= SMALL_ROWS)
+                        && node.inputs().stream().allMatch(input -> isCheap(input, stops)));
+    }
+
+    /** Returns the number of rows that a scan is expected to read, given the current sizes of the tables. */
+    public static double expectedRows(TableScan scan, ToLongFunction<TableDef> sizes) {
+        long rows = sizes.applyAsLong(scan.table());
+        return scan.bounds().isAll() ? rows : Math.min(rows, scan.estimatedRows());
     }
 
     private static boolean hasConstantKey(Reference reference) {
@@ -387,11 +424,9 @@ public final class BackfillPlanner {
     }
 
     private void addChild(int position, Reference parent, Reference child, List<Link> all) {
-        Nulls nulls =
-                all.stream().map(Link::nulls).min(Comparator.naturalOrder()).orElseThrow();
+        boolean allMatchNulls = all.stream().allMatch(Link::matchesNulls);
         List<Link> usable = all.stream()
-                .filter(link -> link.nulls() == nulls)
-                .limit(nulls == Nulls.MATCH_ALL ? 1 : all.size())
+                .filter(link -> link.matchesNulls() == allMatchNulls)
                 .toList();
         // A side that is the primary key needs no index of its own.
         List<Integer> childKey = partsOfKey(child.table, exprsOf(usable, Link::to));
@@ -401,7 +436,7 @@ public final class BackfillPlanner {
         List<Expr> from = exprsOf(pairs, Link::from);
         List<Expr> to = exprsOf(pairs, Link::to);
         KeyCodec codec = parts.isEmpty() ? codecOf(to) : (childKey.isEmpty() ? parent : child).table.keyCodec();
-        boolean matchesNulls = nulls == Nulls.MATCH_EACH_OTHER && parts.isEmpty();
+        boolean matchesNulls = allMatchNulls && parts.isEmpty();
         boolean isParentKey = !parts.isEmpty()
                 && partsOfKey(parent.table, from)
                         .equals(IntStream.range(0, from.size()).boxed().toList());
@@ -413,7 +448,7 @@ public final class BackfillPlanner {
                         position,
                         new RowLink(child.table, child.filters, to, codec, matchesNulls, !childKey.isEmpty()),
                         new RowLink(parent.table, parent.filters, from, codec, matchesNulls, isParentKey),
-                        nulls == Nulls.MATCH_ALL ? Extent.MATCHES_AND_ANY : Extent.MATCHES));
+                        Extent.MATCHES));
     }
 
     private static List<Expr> exprsOf(List<Link> pairs, Function<Link, Term> side) {

@@ -124,7 +124,7 @@ public final class DefaultSession implements Session {
                         () -> settings().isReplica(),
                         triggers,
                         indexes::evaluator,
-                        () -> executor().backfills().captureSettings()),
+                        () -> executor().backfills().stages().captureSettings()),
                 this::runDeferredWork,
                 () -> afterTransaction(false));
         this.settings = new SessionSettings(

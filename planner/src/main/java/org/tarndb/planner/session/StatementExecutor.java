@@ -610,14 +610,18 @@ final class StatementExecutor {
         } else if (backfills != null
                 && SessionBackfills.mayRunDdl(statement, plan)
                 && settings.onlineDdl() != OnlineDdl.OFF) {
-            backfills.stageRecentWrites(
-                    context,
-                    () -> !(plan instanceof DdlCommand ddl)
-                            || ddl.startsMigration(new CommandSession(session, prepared, context)));
+            backfills
+                    .recentWrites()
+                    .restage(
+                            context,
+                            () -> !(plan instanceof DdlCommand ddl)
+                                    || ddl.startsMigration(new CommandSession(session, prepared, context)));
         } else if (backfills != null
                 && plan instanceof ExplainPlan explain
                 && !explain.options().analyze()) {
-            return backfills.keepingRecentWrites(() -> explain.execute(new CommandSession(session, prepared, context)));
+            return backfills
+                    .recentWrites()
+                    .keeping(() -> explain.execute(new CommandSession(session, prepared, context)));
         }
         return plan.execute(new CommandSession(session, prepared, context));
     }

@@ -137,7 +137,11 @@ record StatementPlanner(
     }
 
     StatementPlan createMaterializedView(CreateMaterializedView node) {
-        return MaterializedViews.planCreate(node.definition(), new CreateViewPlan(queriesAtExecution()), this::sources);
+        Query query = node.definition().query();
+        // Without data, the statement needs no privileges on the query's tables.
+        StatementPlan source = node.definition().withData() ? plan(query) : Command.of(control -> {});
+        return MaterializedViews.planCreate(
+                node.definition(), source, new CreateViewPlan(queriesAtExecution()), this::sources);
     }
 
     StatementPlan refresh(Refresh node) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -22,6 +23,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.backfill.DataStatement.Kind;
+import org.tarndb.txn.commit.WriteDelayControl;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockMode;
@@ -40,7 +42,9 @@ public final class Backfills {
     private static final long SMALL_ROUND_ROWS = 2_000;
 
     /** The number of rounds that may fail to shrink before the migration takes its locks anyway. */
-    private static final int MAX_STALLED_ROUNDS = 4;
+    private static final int MAX_STALLED_ROUNDS = 5;
+
+    private static final long MAX_DELAY_NANOS = 10_000_000;
 
     /** A round counts as recomputing a table if it exceeds both of these limits. */
     private static final long RECOMPUTED_ROWS = 100_000;
@@ -51,10 +55,17 @@ public final class Backfills {
     private final Map<Long, StagedTable> tables = new HashMap<>();
     private final List<StagedTable> obsolete = new ArrayList<>();
     private boolean mustNotBlock;
+    private final WriteDelayControl delay;
     private Runnable pacer = () -> {};
+    private BooleanSupplier isPaused = () -> false;
+    /** The time that the pacer has waited. */
+    private long idleNanos;
+    /** When the latest round started. */
+    private long roundStartNanos;
 
     public Backfills(TransactionState transaction) {
         this.transaction = transaction;
+        this.delay = new WriteDelayControl(transaction.context().pipeline, MAX_DELAY_NANOS);
     }
 
     /** Sets whether a cut-over fails with FEATURE_NOT_SUPPORTED rather than recompute a table while writers wait. */
@@ -63,23 +74,59 @@ public final class Backfills {
     }
 
     /** Sets an action that the rounds call regularly, and that may wait. */
-    public void setPacer(Runnable action) {
+    public void setPacer(Runnable action, BooleanSupplier paused) {
         pacer = action;
+        isPaused = paused;
+    }
+
+    /** Lets the pacer wait, unless the writers are being slowed down. */
+    private void pace() {
+        if (isPaused.getAsBoolean()) {
+            delay.lift();
+        }
+        if (!delay.isImposed()) {
+            long start = nanoTime();
+            pacer.run();
+            idleNanos += nanoTime() - start;
+        }
+    }
+
+    private long nanoTime() {
+        return transaction.context().env.clock().nanoTime();
     }
 
     private List<Stage> stages() {
         return transaction.deferred().stages().stream().map(Stage.class::cast).toList();
     }
 
-    /** Brings the existing stages up to the tip. */
-    private Round round(RunningStatement statement) {
-        Round round = new Round(statement, pacer);
-        try {
-            stages().forEach(round::run);
-        } catch (BlockingRequiredException e) {
-            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "could not bring a backfill up to date")
-                    .withDetail(e.reason())
-                    .withHint("Run the migration with online_ddl = off.");
+    /**
+     * Brings the existing stages up to the tip.
+     *
+     * @param mayGrow whether another stage is about to follow
+     */
+    private Round round(RunningStatement statement, boolean mayGrow) {
+        roundStartNanos = nanoTime();
+        Round round = new Round(statement, this::pace);
+        List<Stage> stages = stages();
+        for (int i = 0; i < stages.size(); i++) {
+            try {
+                round.run(stages.get(i));
+            } catch (BlockingRequiredException e) {
+                throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "could not bring a backfill up to date")
+                        .withDetail(e.reason())
+                        .withHint("Run the migration with online_ddl = off.");
+            } catch (TarnException e) {
+                if (stages.get(i) instanceof ReferenceStage check
+                        && check.isDeferredViolation(e, transaction.constraintModes())
+                        && (mayGrow || stages.stream().skip(i + 1L).anyMatch(check::dependsOn))) {
+                    // A later statement may restore the reference. In a retry, the first round finds the row.
+                    throw new TarnException(ErrorCode.SERIALIZATION_FAILURE, "could not bring a backfill up to date", e)
+                            .withDetail("A concurrent write has made it violate a deferred constraint: "
+                                    + e.primaryMessage() + ".")
+                            .withHint("Retry the transaction.");
+                }
+                throw e;
+            }
         }
         return round;
     }
@@ -89,7 +136,7 @@ public final class Backfills {
      * not enforce, which the cut-over would otherwise check against the committed rows.
      */
     private Round roundBefore(RunningStatement statement, Inputs inputs) {
-        Round round = round(statement);
+        Round round = round(statement, true);
         for (TableDef committed :
                 stages().isEmpty() ? round.version().catalog().tablesWithJobs() : List.<TableDef>of()) {
             TableDef table = inputs.catalog().table(committed.id());
@@ -160,11 +207,11 @@ public final class Backfills {
         }
         actions.forEach(key -> add(round, new ReferenceStage(inputs, key, stage, true)));
         for (ForeignKeyReference key : checks) {
+            ReferenceStage check = new ReferenceStage(inputs, key, stage, false);
             try {
-                add(round, new ReferenceStage(inputs, key, stage, false));
+                add(round, check);
             } catch (TarnException e) {
-                if (e.code() == ErrorCode.FOREIGN_KEY_VIOLATION
-                        && transaction.constraintModes().isDeferred(key.key())) {
+                if (check.isDeferredViolation(e, transaction.constraintModes())) {
                     recorder.requireBlocking("The statement violates the deferred foreign key \""
                             + key.key().name() + "\".");
                 }
@@ -292,7 +339,10 @@ public final class Backfills {
             if (table == null || old == null) {
                 continue;
             }
-            if (transaction.deferred().covers(id)) {
+            if (recorder.truncates(id)) {
+                lockTarget(statement, recorder, table);
+                added.add(new TruncateStage(altered, id));
+            } else if (transaction.deferred().covers(id)) {
                 SchemaStage stage = new SchemaStage(
                         inputs, altered, id, recorder.rewritesOf(id), recorder.conditionsOf(id), settings);
                 if (stage.isNeeded()) {
@@ -324,14 +374,23 @@ public final class Backfills {
         }
     }
 
-    /** Repeats rounds, without locks, until few changes remain. */
+    /** Repeats rounds, without locks, until few changes remain. Slows down the writers if the rounds would not shrink. */
     public void catchUp(RunningStatement statement) {
-        if (stages().isEmpty()) {
-            return;
+        try {
+            if (!stages().isEmpty()) {
+                repeatRounds(statement);
+            }
+        } finally {
+            delay.lift();
         }
-        long smallest = Long.MAX_VALUE;
+    }
+
+    private void repeatRounds(RunningStatement statement) {
+        long previousRows = Long.MAX_VALUE;
         for (int stalled = 0, rounds = 0; stalled < MAX_STALLED_ROUNDS; rounds++) {
-            Round round = round(statement);
+            long writerNanos = nanoTime() - roundStartNanos;
+            idleNanos = 0;
+            Round round = round(statement, false);
             boolean recomputes =
                     round.rows() > RECOMPUTED_ROWS && round.rows() > RECOMPUTED_ROWS_PER_CHANGE * round.changedRows();
             if (rounds == 0) {
@@ -341,8 +400,13 @@ public final class Backfills {
             if (round.rows() <= SMALL_ROUND_ROWS) {
                 return;
             }
-            stalled += round.rows() < smallest - smallest / 4 ? 0 : 1;
-            smallest = Math.min(smallest, round.rows());
+            // The first round also stores the whole result, which slower writers would not shorten.
+            long workNanos = nanoTime() - roundStartNanos - idleNanos;
+            if (rounds > 0 && !recomputes && workNanos > writerNanos - writerNanos / 4) {
+                delay.increase(transaction.deferred().locks().keySet(), workNanos, round.changedRows());
+            }
+            stalled += round.rows() < previousRows - previousRows / 4 ? 0 : 1;
+            previousRows = round.rows();
             if (stalled == MAX_STALLED_ROUNDS && recomputes && mustNotBlock) {
                 throw new TarnException(
                                 ErrorCode.FEATURE_NOT_SUPPORTED, "statement would block writers while it reads rows")
@@ -378,7 +442,7 @@ public final class Backfills {
         TableVersion committed = round.version().table(table.id());
         boolean sharesRows = committed != null
                 && !table.name().isTemporary()
-                && stages.stream().noneMatch(stage -> stage instanceof SchemaStage ddl && ddl.replacesRows());
+                && stages.stream().noneMatch(Stage::replacesRows);
         boolean mayClone = committed != null
                 && sharesRows
                 && transaction.deferred().rewritesOf(table.id()).isEmpty()
@@ -397,7 +461,7 @@ public final class Backfills {
         if (stages().isEmpty()) {
             return () -> {};
         }
-        Round round = round(statement);
+        Round round = round(statement, false);
         List<StagedTable> synced = sync(round);
         return () -> synced.forEach(table -> table.adopt(round));
     }

@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -49,15 +50,16 @@ final class DataStage extends Stage {
     // By the position of the source.
     private final List<@Nullable LinkIndex> ownIndexes = new ArrayList<>();
     private final List<@Nullable LinkIndex> parentIndexes = new ArrayList<>();
+    private final List<@Nullable FirstRow> firstRows = new ArrayList<>();
 
     /** The inputs of the result, by table ID. */
-    private Map<Long, TableVersion> seen = Map.of();
+    private Map<Long, TableVersion> lastInputs = Map.of();
 
     private @Nullable TableVersion result;
     /** For INSERT, the hash of each unit followed by the key of a row that it has written. Null until it is needed. */
     private @Nullable SortedStore written;
     /** The rows of the last complete run, from which {@link #written} is derived. */
-    private SortedStore firstRows = SortedStore.empty();
+    private SortedStore insertedRows = SortedStore.empty();
 
     private long count;
 
@@ -71,7 +73,10 @@ final class DataStage extends Stage {
         this.inserts = statement.kind() == Kind.INSERT;
         this.settings = settings;
         for (Source source : sources) {
-            ownIndexes.add(source.own() == null ? null : new LinkIndex(source.table(), source.reads(), source.own()));
+            LinkIndex own = source.own() == null ? null : new LinkIndex(source.table(), source.reads(), source.own());
+            boolean needsOneRow = source.extent() == Extent.ANY_ROW || source.extent() == Extent.FIRST_ROW;
+            ownIndexes.add(own);
+            firstRows.add(own != null && needsOneRow ? new FirstRow(own) : null);
             Source parent = sources.get(Math.max(0, source.parent()));
             parentIndexes.add(
                     source.inParent() == null
@@ -103,7 +108,7 @@ final class DataStage extends Stage {
             long id = source.table().id();
             TableVersion input = inputs.read(round, id);
             current.put(id, input);
-            changed = changed || Objects.requireNonNull(seen.get(id)).rows() != input.rows();
+            changed = changed || Objects.requireNonNull(lastInputs.get(id)).rows() != input.rows();
         }
         if (changed) {
             settings.run(round.statement().cancellation(), () -> {
@@ -114,12 +119,12 @@ final class DataStage extends Stage {
             });
         }
         watchedIds.forEach(id -> current.put(id, inputs.read(round, id)));
-        seen = current;
+        lastInputs = current;
     }
 
     /** Returns a watched table as it is before the statement. */
     TableVersion inputOf(long tableId) {
-        return Objects.requireNonNull(seen.get(tableId));
+        return Objects.requireNonNull(lastInputs.get(tableId));
     }
 
     private static TableVersion data(Map<Long, TableVersion> tables, Source source) {
@@ -143,7 +148,7 @@ final class DataStage extends Stage {
             // Later scans need not read the old rows, which have all been replaced.
             result = result.withRows(changed.asLayer(changed.size()).apply(SortedStore.empty()));
         }
-        firstRows = inserts ? changed : SortedStore.empty();
+        insertedRows = inserts ? changed : SortedStore.empty();
         written = null;
         count = affected[0];
     }
@@ -175,11 +180,14 @@ final class DataStage extends Stage {
             for (int i = 1; i < sources.size(); i++) {
                 LinkIndex own = ownIndexes.get(i);
                 LinkIndex parent = parentIndexes.get(i);
-                if (own != null) {
-                    own.update(round, data(seen, sources.get(i)));
+                if (firstRows.get(i) != null) {
+                    byte[] unused = firstRow(round, i, lastInputs);
+                } else if (own != null) {
+                    own.update(round, data(lastInputs, sources.get(i)));
                 }
                 if (parent != null) {
-                    parent.update(round, data(seen, sources.get(sources.get(i).parent())));
+                    parent.update(
+                            round, data(lastInputs, sources.get(sources.get(i).parent())));
                 }
             }
         });
@@ -188,8 +196,8 @@ final class DataStage extends Stage {
     private SortedStore written(Round round) {
         if (written == null) {
             TableVersion data = Objects.requireNonNull(result);
-            written = LinkIndex.entriesOf(round, firstRows, row -> unitOf(data, row));
-            firstRows = SortedStore.empty();
+            written = LinkIndex.entriesOf(round, insertedRows, row -> unitOf(data, row));
+            insertedRows = SortedStore.empty();
         }
         return written;
     }
@@ -205,15 +213,16 @@ final class DataStage extends Stage {
         sources.forEach(source -> affected.add(new RowChanges(round)));
         for (int i = sources.size() - 1; i > 0; i--) {
             Source source = sources.get(i);
-            TableVersion before = data(seen, source);
+            TableVersion before = data(lastInputs, source);
             TableVersion after = data(current, source);
-            SortedStore values =
-                    affectedValues(round, i, before, after, affected.get(i).build());
-            boolean affectsAll = source.parent() == Source.UNLINKED
-                    ? !values.isEmpty()
-                    : source.extent() == Extent.MATCHES_AND_ANY
-                            && before.rows().isEmpty() != after.rows().isEmpty();
-            affectsAll |= values.get(DataStatement.Link.FAILS) != null;
+            SortedStore values = firstRows.get(i) != null
+                    ? SortedStore.empty()
+                    : affectedValues(round, i, before, after, affected.get(i).build());
+            boolean affectsAll = firstRows.get(i) != null
+                    ? !hasSameFirstRow(round, i, current)
+                    : source.parent() == Source.UNLINKED
+                            ? !values.isEmpty()
+                            : values.get(DataStatement.Link.FAILS) != null;
             if (affectsAll && !(inserts && ownIndexes.get(0) == null)) {
                 return null;
             }
@@ -235,11 +244,26 @@ final class DataStage extends Stage {
         }
         if (!inserts) {
             round.forEachChange(
-                    data(seen, sources.get(0)),
+                    data(lastInputs, sources.get(0)),
                     data(current, sources.get(0)),
                     change -> affected.get(0).add(change.key()));
         }
         return affected.get(0).build();
+    }
+
+    private byte @Nullable [] firstRow(Round round, int position, Map<Long, TableVersion> tables) {
+        TableVersion data = data(tables, sources.get(position));
+        byte[] key = Objects.requireNonNull(firstRows.get(position)).keyIn(round, data);
+        return key == null ? null : data.rows().get(key);
+    }
+
+    private boolean hasSameFirstRow(Round round, int position, Map<Long, TableVersion> current) {
+        Source source = sources.get(position);
+        byte[] before = firstRow(round, position, lastInputs);
+        byte[] after = firstRow(round, position, current);
+        return before == null || after == null || source.extent() == Extent.ANY_ROW
+                ? (before == null) == (after == null)
+                : haveSameValues(source.table(), source.reads(), before, after);
     }
 
     /** Returns the old and new values of a source's changed rows, and those of the rows that its children affect. */
@@ -300,7 +324,7 @@ final class DataStage extends Stage {
         Repair repair = new Repair(round, current);
         round.forEach(units, (unit, ignored) -> repair.undo(unit));
         if (inserts) {
-            round.forEachChange(data(seen, sources.get(0)), repair.input, repair::passThrough);
+            round.forEachChange(data(lastInputs, sources.get(0)), repair.input, repair::passThrough);
         }
         List<byte[]> batch = new ArrayList<>();
         round.forEach(units, (unit, ignored) -> {
@@ -428,6 +452,8 @@ final class DataStage extends Stage {
                     units.forEach(keys::add);
                 } else if (ownIndexes.get(i) == null) {
                     slices.put(source.table().id(), data);
+                } else if (firstRows.get(i) != null) {
+                    Optional.ofNullable(firstRows.get(i).keyIn(round, data)).ifPresent(keys::add);
                 } else {
                     findNeeded(i, source.parent() == Source.UNLINKED ? null : needed.get(source.parent()), keys);
                 }
@@ -475,10 +501,6 @@ final class DataStage extends Stage {
                         keys.add(key);
                         return source.extent() != Extent.ONE_MATCH;
                     }));
-            Cursor<byte[]> any = data.rows().cursor(KeyRange.all());
-            if (source.extent() == Extent.MATCHES_AND_ANY && any.next()) {
-                keys.add(any.key());
-            }
         }
     }
 }

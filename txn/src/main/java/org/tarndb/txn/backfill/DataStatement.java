@@ -54,8 +54,10 @@ public record DataStatement(
         MATCHES,
         /** Any one with an equal value, because DISTINCT removes the others. */
         ONE_MATCH,
-        /** Those with an equal value, and any other row, because NOT IN with a null tests for an empty table. */
-        MATCHES_AND_ANY
+        /** For an unlinked source, any one relevant row, because only its existence matters. */
+        ANY_ROW,
+        /** For an unlinked source, the relevant row with the lowest key. */
+        FIRST_ROW
     }
 
     /**

@@ -6,10 +6,13 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.constraint.VersionReferences;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.statement.ConstraintModes;
 
 /**
  * The stage that enforces one foreign key after other stages have changed one of its tables. It either checks the key,
@@ -19,32 +22,32 @@ final class ReferenceStage extends Stage {
     private final TableDef child;
     private final ForeignKeyDef key;
     private final VersionReferences references;
-    private final boolean acts;
+    private final boolean performsAction;
 
     /** The stage whose effect the key is enforced on, or null if the key is new. */
     private final @Nullable DataStage cause;
 
-    private @Nullable TableVersion seenChild;
-    private @Nullable TableVersion seenParent;
+    private @Nullable TableVersion lastChildren;
+    private @Nullable TableVersion lastParents;
     /** The referenced table before the cause. */
-    private @Nullable TableVersion seenOriginal;
+    private @Nullable TableVersion lastOriginal;
 
     private @Nullable TableVersion result;
 
     private long count;
 
-    ReferenceStage(Inputs inputs, ForeignKeyReference reference, @Nullable DataStage cause, boolean acts) {
+    ReferenceStage(Inputs inputs, ForeignKeyReference reference, @Nullable DataStage cause, boolean performsAction) {
         super(inputs);
         this.child = reference.table();
         this.key = reference.key();
         this.references = new VersionReferences(inputs.catalog(), reference);
         this.cause = cause;
-        this.acts = acts;
+        this.performsAction = performsAction;
     }
 
     @Override
     public long tableId() {
-        return acts ? child.id() : CatalogChange.NO_TABLE;
+        return performsAction ? child.id() : CatalogChange.NO_TABLE;
     }
 
     @Override
@@ -57,14 +60,24 @@ final class ReferenceStage extends Stage {
         return count;
     }
 
+    /** Returns whether an error of this stage need not be raised before the commit. */
+    boolean isDeferredViolation(TarnException error, ConstraintModes modes) {
+        return cause != null && error.code() == ErrorCode.FOREIGN_KEY_VIOLATION && modes.isDeferred(key);
+    }
+
+    /** Returns whether another stage writes one of the key's tables. */
+    boolean dependsOn(Stage other) {
+        return other.tableId() == child.id() || other.tableId() == key.referencedTableId();
+    }
+
     @Override
     void advance(Round round) {
         TableVersion children = inputs.read(round, child.id());
         TableVersion parents = inputs.read(round, key.referencedTableId());
         round.statement().awaitForeignKeyIndexes();
-        boolean isFirst = seenChild == null;
-        TableVersion oldChildren = seenChild != null ? seenChild : before(child.id(), children);
-        TableVersion oldParents = seenParent != null ? seenParent : before(key.referencedTableId(), parents);
+        boolean isFirst = lastChildren == null;
+        TableVersion oldChildren = lastChildren != null ? lastChildren : before(child.id(), children);
+        TableVersion oldParents = lastParents != null ? lastParents : before(key.referencedTableId(), parents);
         RowChanges rows = new RowChanges(round);
         if (isFirst && cause == null) {
             round.forEach(
@@ -72,10 +85,10 @@ final class ReferenceStage extends Stage {
         } else {
             round.forEachChange(oldChildren, children, change -> {
                 byte[] row = change.after();
-                if (acts && !isFirst) {
+                if (performsAction && !isFirst) {
                     rows.copy(child, children, change.key());
                 }
-                boolean isKnownValid = !acts
+                boolean isKnownValid = !performsAction
                         && row != null
                         && references.haveSameReference(oldChildren, change.before(), children, row);
                 if (row != null && !isKnownValid) {
@@ -87,14 +100,14 @@ final class ReferenceStage extends Stage {
                 byte[] added = references.keyOf(parents, change.after());
                 if (!Arrays.equals(removed, added)) {
                     enforceKey(round, children, parents, removed, rows);
-                    enforceKey(round, children, parents, acts ? added : null, rows);
+                    enforceKey(round, children, parents, performsAction ? added : null, rows);
                 }
             });
         }
         TableVersion original = before(key.referencedTableId(), parents);
-        if (cause != null && seenOriginal != null) {
+        if (cause != null && lastOriginal != null) {
             // A writer may have added the parent of an orphan, which the statement then removes.
-            TableVersion oldOriginal = seenOriginal;
+            TableVersion oldOriginal = lastOriginal;
             round.forEachChange(oldOriginal, original, change -> {
                 byte[] added = references.keyOf(original, change.after());
                 if (added != null
@@ -104,14 +117,14 @@ final class ReferenceStage extends Stage {
                 }
             });
         }
-        if (acts) {
+        if (performsAction) {
             SortedStore changed = rows.build();
             count = isFirst ? changed.size() : count;
             result = round.apply(child, result == null ? round.fork(child, children) : result, changed);
         }
-        seenChild = children;
-        seenParent = parents;
-        seenOriginal = original;
+        lastChildren = children;
+        lastParents = parents;
+        lastOriginal = original;
     }
 
     /** Returns a table as it was before the cause and the actions that it has triggered. */
@@ -124,7 +137,7 @@ final class ReferenceStage extends Stage {
         if (referenced != null) {
             references.forEachReferencing(children, referenced, (rowKey, row) -> {
                 round.countRow();
-                if (acts) {
+                if (performsAction) {
                     rows.copy(child, children, rowKey);
                 }
                 enforce(round, children, parents, rowKey, row, true, rows);
@@ -151,7 +164,7 @@ final class ReferenceStage extends Stage {
                 return; // The row violated the key before, as is possible with NOT VALID or disabled triggers.
             }
         }
-        if (!acts) {
+        if (!performsAction) {
             throw references.violation(referenced, rowKey, removed || existed);
         }
         byte[] changed = key.onDelete() == ReferentialAction.CASCADE

@@ -41,7 +41,7 @@ final class SchemaStage extends Stage {
 
     private final Inputs altered;
 
-    private @Nullable TableVersion seen;
+    private @Nullable TableVersion lastInput;
     private @Nullable TableVersion result;
     /** The new key of each row by its old key, if the primary key changes. */
     private SortedStore newKeys = SortedStore.empty();
@@ -104,7 +104,7 @@ final class SchemaStage extends Stage {
                 || after.indexes().stream().anyMatch(index -> before.index(index.id()) == null);
     }
 
-    /** Returns whether the result shares no row with the input. */
+    @Override
     boolean replacesRows() {
         return !rewrites.isEmpty();
     }
@@ -127,7 +127,7 @@ final class SchemaStage extends Stage {
     @Override
     void advance(Round round) {
         TableVersion input = inputs.read(round, after.id());
-        if (seen == null || seen.rows() != input.rows()) {
+        if (lastInput == null || lastInput.rows() != input.rows()) {
             settings.run(
                     round.statement().cancellation(),
                     () -> round.statement()
@@ -139,7 +139,7 @@ final class SchemaStage extends Stage {
                                     key -> false,
                                     () -> new Pass(round, input).run()));
         }
-        seen = input;
+        lastInput = input;
     }
 
     private final class Pass {
@@ -161,7 +161,7 @@ final class SchemaStage extends Stage {
 
         void run() {
             TableVersion old = result;
-            if (old == null || seen == null) {
+            if (old == null || lastInput == null) {
                 if (changesRows || checksRows()) {
                     round.forEach(input.rows(), (key, row) -> add(key, row, changesRows, SortedStore.empty()));
                 }
@@ -170,9 +170,9 @@ final class SchemaStage extends Stage {
             } else {
                 SortedStore oldRows = old.rows();
                 if (isRekeyed) { // A key can pass from one row to another.
-                    round.forEachChange(seen, input, change -> remove(change.key()));
+                    round.forEachChange(lastInput, input, change -> remove(change.key()));
                 }
-                round.forEachChange(seen, input, change -> {
+                round.forEachChange(lastInput, input, change -> {
                     byte[] row = change.after();
                     if (row != null) {
                         add(change.key(), row, true, oldRows);

@@ -8,7 +8,7 @@ import org.tarndb.txn.statement.DeferredStage;
  * <p>After {@link #advance}, the result is the one that the step would have if the migration had started at the
  * round's version. If that method throws, the stage stays at its earlier version. Not thread-safe.
  */
-abstract sealed class Stage implements DeferredStage permits DataStage, SchemaStage, ReferenceStage {
+abstract sealed class Stage implements DeferredStage permits DataStage, SchemaStage, ReferenceStage, TruncateStage {
     final Inputs inputs;
 
     Stage(Inputs inputs) {
@@ -20,6 +20,11 @@ abstract sealed class Stage implements DeferredStage permits DataStage, SchemaSt
 
     /** Builds the structures that a repair needs, so that the round under the locks depends only on its changes. */
     void prepareRepair(Round round) {}
+
+    /** Returns whether the result shares no row with the input. */
+    boolean replacesRows() {
+        return false;
+    }
 
     /** Returns the number of rows that the first round has written. */
     abstract long writtenRows();

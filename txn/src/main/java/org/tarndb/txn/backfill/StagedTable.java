@@ -15,6 +15,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreLoader;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.store.StoreStatus;
@@ -158,8 +159,11 @@ final class StagedTable {
                         bytes += change.key().length + (row == null ? 0 : row.length);
                     }
                 }
-                awaitCompaction(round, into);
-                commit(round, Changes.ofRows(WriteSet.EMPTY.with(into.id(), rows.build())));
+                SortedStore changed = rows.build();
+                if (changed.hasRuns()) {
+                    awaitCompaction(round, into);
+                }
+                commit(round, Changes.ofRows(WriteSet.EMPTY.with(into.id(), changed)));
             }
         }
         shadow = into;

@@ -1,12 +1,12 @@
 package org.tarndb.txn.job;
 
+import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.DoubleToLongFunction;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Clock;
-import org.tarndb.storage.env.Signal;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.commit.WriteDelay;
+import org.tarndb.txn.commit.WriteDelayControl;
 import org.tarndb.txn.index.RowGate;
 
 /**
@@ -42,6 +42,7 @@ final class CatchUpThrottle implements StepTree.Listener {
 
     private final CommitPipeline pipeline;
     private final long tableId;
+    private final WriteDelayControl delay;
     private final Clock clock;
     private final JobProgress progress;
     private final long sliceNanos;
@@ -54,7 +55,6 @@ final class CatchUpThrottle implements StepTree.Listener {
     private int stalls;
 
     private long shortestRoundNanos = Long.MAX_VALUE;
-    private @Nullable WriteDelay delay;
     private double load;
     /** The time per changed row in the fastest round. Slower rounds may have been descheduled. */
     private long nanosPerChange = Long.MAX_VALUE;
@@ -90,6 +90,7 @@ final class CatchUpThrottle implements StepTree.Listener {
             DoubleToLongFunction check) {
         this.pipeline = pipeline;
         this.tableId = tableId;
+        this.delay = new WriteDelayControl(pipeline, MAX_DELAY_NANOS);
         this.clock = clock;
         this.progress = progress;
         this.sliceNanos = sliceNanos;
@@ -115,21 +116,7 @@ final class CatchUpThrottle implements StepTree.Listener {
 
     /** Lifts the write delay, if any. */
     void endStep() {
-        if (delay != null) {
-            pipeline.writeDelays().remove(delay);
-            delay.lifted().set();
-            delay = null;
-        }
-    }
-
-    /** Delays each row by twice its share of the stalled round, and by at least four times as much as before. */
-    private void increaseDelay(long roundNanos) {
-        WriteDelay previous = delay;
-        long nanos = Math.max(2 * roundNanos / Math.max(1, changes), previous == null ? 0 : 4 * previous.nanosPerRow());
-        delay = new WriteDelay(
-                tableId, Math.min(MAX_DELAY_NANOS, nanos), previous == null ? new Signal() : previous.lifted());
-        pipeline.writeDelays().remove(previous);
-        pipeline.writeDelays().add(delay);
+        delay.lift();
     }
 
     /** Returns the percentage of the next round for which the job will hold the latch. */
@@ -139,7 +126,7 @@ final class CatchUpThrottle implements StepTree.Listener {
 
     /** Returns the fraction of this round that the job must spend working for the rounds to keep halving. */
     double minDutyCycle() {
-        return sharePercent > 0 || delay != null ? 1 : Math.min(1, 2 * load);
+        return sharePercent > 0 || delay.isImposed() ? 1 : Math.min(1, 2 * load);
     }
 
     /** Excludes time spent sleeping from the round's work time. */
@@ -241,7 +228,7 @@ final class CatchUpThrottle implements StepTree.Listener {
         }
         long roundNanos = clock.nanoTime() - roundStartNanos;
         if (roundNanos > shortestRoundNanos - shortestRoundNanos / 4 && ++stalls > FREE_STALLS) {
-            increaseDelay(roundNanos);
+            delay.increase(List.of(tableId), roundNanos, changes);
         }
         shortestRoundNanos = Math.min(shortestRoundNanos, roundNanos);
         long workNanos = roundNanos - idleNanos;

@@ -76,6 +76,10 @@ public final class StatementJob {
         progress.setPhase(JobPhase.CATCHING_UP);
     }
 
+    public boolean isPaused() {
+        return pacer.isPaused();
+    }
+
     /** Applies a pause and the CPU limit, unless writers are waiting. Throws if the job is canceled. */
     public void poll() {
         if (!locked) {

@@ -62,7 +62,7 @@ public final class OnlineChanges {
 
     public void setStatementJob(StatementJob job) {
         statementJob = job;
-        backfills.setPacer(job::poll);
+        backfills.setPacer(job::poll, job::isPaused);
     }
 
     /** Runs DDL without locks or passes over rows, undoes it, and returns what it would do. */

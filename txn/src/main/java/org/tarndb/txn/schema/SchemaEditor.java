@@ -593,8 +593,8 @@ public final class SchemaEditor {
     }
 
     /**
-     * Removes all rows of tables in constant time, blocking their writers. As in PostgreSQL, this includes rows that
-     * the read snapshot does not show. Referential actions do not run.
+     * Removes all rows of tables in constant time. As in PostgreSQL, this includes rows that the read snapshot does not
+     * show. Referential actions do not run.
      *
      * @throws TarnException FEATURE_NOT_SUPPORTED if another table references one of the tables
      */
@@ -603,9 +603,6 @@ public final class SchemaEditor {
         tables.forEach(this::lockToScan);
         transaction.beforeRowChange();
         for (TableDef table : tables) {
-            if (statement.defers(table.id())) {
-                recorder().requireBlocking("TRUNCATE needs its locks at once.");
-            }
             requireNoPendingEvents(table);
             statement.requireUnaltered(table);
             for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
@@ -614,10 +611,21 @@ public final class SchemaEditor {
                     throw referencedError(table, reference);
                 }
             }
-            statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
-            forgetKeys(table);
+            if (statement.defers(table.id())) {
+                recorder().addTruncation(table);
+            } else {
+                statement.setWriteSet(statement.changes().writeSet().truncate(table.id()));
+                forgetKeys(table);
+            }
         }
         transaction.advanceReadVersion(statement.tip());
+    }
+
+    /** Makes a statement that would leave its locks to the cut-over run in its blocking form. */
+    public void requireLocks(String reason) {
+        if (statement.recorder() != null) {
+            recorder().requireBlocking(reason);
+        }
     }
 
     /** Blocks the writers of a table, and any change to the foreign keys that reference it. */

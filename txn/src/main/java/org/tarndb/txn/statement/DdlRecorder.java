@@ -36,6 +36,7 @@ public final class DdlRecorder {
     private final List<Rewrite> rewrites = new ArrayList<>();
     private final Map<Long, List<RowCheck>> conditions = new HashMap<>();
     private final Set<Long> validatedKeyIds = new HashSet<>();
+    private final Set<Long> truncatedIds = new HashSet<>();
     private @Nullable String blockingReason;
     private boolean allowsStages;
     private boolean needsStages;
@@ -159,6 +160,16 @@ public final class DdlRecorder {
 
     public List<RowCheck> conditionsOf(long tableId) {
         return conditions.getOrDefault(tableId, List.of());
+    }
+
+    /** Records that a table loses all its rows. */
+    public void addTruncation(TableDef table) {
+        requireStages("TRUNCATE needs its locks at once.");
+        truncatedIds.add(table.id());
+    }
+
+    public boolean truncates(long tableId) {
+        return truncatedIds.contains(tableId);
     }
 
     /** Records that a foreign key has yet to be validated. */

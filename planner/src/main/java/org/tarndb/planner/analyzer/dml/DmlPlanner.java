@@ -80,13 +80,14 @@ public final class DmlPlanner {
     private List<OutputColumn> returning = List.of();
 
     private DmlPlanner(QueryPlanner planner, DmlStatement node) {
+        this(planner, node, resolve(node, planner));
+    }
+
+    private DmlPlanner(QueryPlanner planner, DmlStatement node, WriteTarget relation) {
         QualifiedName name = node.table();
 
         this.planner = planner;
-        if (planner.context().transitionTable(name) != null) {
-            throw StatementErrors.unsupported("modifying a transition table", name);
-        }
-        this.relation = WriteTarget.of(name, eventsOf(node), planner);
+        this.relation = relation;
         this.table = relation.table();
         this.target = new TargetTable(relation, planner.context());
         this.statement = node;
@@ -98,6 +99,22 @@ public final class DmlPlanner {
         planner.context().targets().put(reference, relation);
         planner.context().tree().addRelation(name, relation.relation().name());
         planner.context().tree().record(node).source = reference;
+    }
+
+    private static WriteTarget resolve(DmlStatement node, QueryPlanner planner) {
+        if (planner.context().transitionTable(node.table()) != null) {
+            throw StatementErrors.unsupported("modifying a transition table", node.table());
+        }
+        return WriteTarget.of(node.table(), eventsOf(node), planner);
+    }
+
+    /** Plans the insertion of a query's rows into a table or materialized view that has just been created for them. */
+    public static TableModify planFill(TableDef table, Query query, QueryPlanner planner) {
+        Position at = query.position();
+        QualifiedName name =
+                new QualifiedName(List.of(new Identifier(table.name().name(), true, at)), at);
+        Insert node = new Insert(name, null, List.of(), Insert.Overriding.UNSPECIFIED, query, null, List.of(), at);
+        return new DmlPlanner(planner, node, WriteTarget.of(table)).insert(node);
     }
 
     private static Set<Event> eventsOf(DmlStatement node) {

@@ -38,10 +38,13 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.AggregateFunction;
+import org.tarndb.planner.function.Function;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.backfill.DataStatement.Extent;
 
 /**
  * The equality conditions that link the table references of a query. A link from one reference to another means that a
@@ -58,6 +61,8 @@ public final class TableLinks {
         public final List<Expr> filters = new ArrayList<>();
         /** Whether this is a second view of a reference, which only leads from a row to the others of its group. */
         public final boolean isOptional;
+        /** The rows that matter among those that pass the filters. */
+        public Extent extent = Extent.MATCHES;
 
         private Reference(TableDef table, BitSet reads, boolean isOptional) {
             this.table = table;
@@ -69,16 +74,8 @@ public final class TableLinks {
     /** A deterministic expression over one row of a reference. */
     public record Term(Reference reference, Expr expr) {}
 
-    /** The treatment of null values by a link. */
-    public enum Nulls {
-        NEVER_MATCH,
-        MATCH_EACH_OTHER,
-        /** A null on the first side matches every row, as in NOT IN. */
-        MATCH_ALL
-    }
-
     /** A link, of which the second term belongs to the restricted reference. */
-    public record Link(Term from, Term to, Nulls nulls) {}
+    public record Link(Term from, Term to, boolean matchesNulls) {}
 
     /**
      * A column of an intermediate result.
@@ -119,13 +116,21 @@ public final class TableLinks {
         }
     }
 
+    /**
+     * The input of an operator, or a subquery.
+     *
+     * @param plain the only reference, if each of its rows that passes the filters yields one row, or else null
+     */
+    private record Input(List<Column> columns, @Nullable Reference plain) {}
+
     private final QueryCompilation compilation;
     private final List<Reference> references = new ArrayList<>();
     private final List<Link> links = new ArrayList<>();
     private final Map<Integer, List<Column>> outerRows = new HashMap<>();
     private final List<Column> output;
-    private @Nullable String obstacle;
+    private @Nullable String blockingReason;
     private boolean isOrdered;
+    private boolean revealsOrder;
     private boolean isDistinct;
     /** Whether the query has only filtered and projected one table so far, and its filters are all known. */
     private boolean isPlain = true;
@@ -166,13 +171,18 @@ public final class TableLinks {
     }
 
     /** Returns why running the query again for some of its rows could give another result, or null. */
-    public @Nullable String obstacle() {
-        return obstacle;
+    public @Nullable String blockingReason() {
+        return blockingReason;
     }
 
     /** Returns whether the query ends in ORDER BY. */
     public boolean isOrdered() {
         return isOrdered;
+    }
+
+    /** Returns whether the results of a built-in function follow the order of its calls, as those of {@code nextval}. */
+    public boolean revealsOrder() {
+        return revealsOrder;
     }
 
     /** Returns whether the query ends in DISTINCT. */
@@ -210,7 +220,12 @@ public final class TableLinks {
         if (common != null) {
             return visit(common.rel());
         }
-        List<List<Column>> inputs = rel.getInputs().stream().map(this::visit).toList();
+        List<Input> visited = rel.getInputs().stream().map(this::visitInput).toList();
+        List<List<Column>> inputs = visited.stream().map(Input::columns).toList();
+        Reference only = visited.size() == 1 ? visited.get(0).plain : null;
+        if (only != null && needsFirstRow(rel, inputs.get(0), only)) {
+            only.extent = Extent.FIRST_ROW;
+        }
         if (rel instanceof SetOp operation) {
             inputs.forEach(input -> input.forEach(this::consume));
             return IntStream.range(0, Rels.width(rel))
@@ -240,10 +255,48 @@ public final class TableLinks {
         return Collections.nCopies(Rels.width(rel), Column.OPAQUE);
     }
 
+    private Input visitInput(RelNode rel) {
+        int first = references.size();
+        isPlain = true;
+        List<Column> columns = visit(rel);
+        Reference plain = isPlain && references.size() == first + 1 ? references.get(first) : null;
+        isPlain = false;
+        return new Input(columns, plain);
+    }
+
+    /** Returns whether an operator selects the row with the lowest primary key, or that key. */
+    private static boolean needsFirstRow(RelNode rel, List<Column> input, Reference reference) {
+        List<Integer> sorted = List.of();
+        if (rel instanceof Sort sort
+                && sort.offset == null
+                && sort.fetch != null
+                && Rels.constantCount(sort.fetch) == 1
+                && sort.getCollation().getFieldCollations().stream().noneMatch(key -> key.direction.isDescending())) {
+            sorted = sort.getCollation().getKeys();
+        } else if (rel instanceof Aggregate groups && groups.getGroupCount() == 0) {
+            List<AggregateCall> calls = OpaqueAggregate.calls(groups);
+            if (calls.size() == 1 && picks(calls.get(0), AggregateFunction.MIN)) {
+                sorted = calls.get(0).arguments();
+            }
+        }
+        return !sorted.isEmpty()
+                && sorted.stream()
+                        .map(input::get)
+                        .map(column -> column.terms.size() == 1 && column.terms.get(0).expr instanceof ColumnRef ref
+                                ? ref.index()
+                                : -1)
+                        .toList()
+                        .equals(reference.table.primaryKey());
+    }
+
+    private static boolean picks(AggregateCall call, AggregateFunction function) {
+        return call.function() == function && call.filter() == AggregateCall.NO_FILTER;
+    }
+
     private List<Column> scan(TableScan scan) {
         CatalogTable stored = scan.getTable().unwrap(CatalogTable.class);
         if (stored == null) {
-            obstacle = "It reads a system view or a table snapshot.";
+            blockingReason = "It reads a system view or a table snapshot.";
             return Collections.nCopies(Rels.width(scan), Column.OPAQUE);
         }
         Reference reference = new Reference(stored.table(), new BitSet(), false);
@@ -278,14 +331,11 @@ public final class TableLinks {
         if (rel instanceof Correlate lateral) {
             outerRows.put(lateral.getCorrelationId().getId(), left);
         }
-        isPlain = true;
-        List<Column> right = visit(rel.getInput(1));
-        boolean isRightPlain = isPlain;
-        isPlain = false;
-        List<Column> both = Stream.concat(left.stream(), right.stream()).toList();
+        Input right = visitInput(rel.getInput(1));
+        List<Column> both = Stream.concat(left.stream(), right.columns.stream()).toList();
         both.stream().filter(Column::isVolatile).forEach(this::consume);
         List<Expr> conditions = rel instanceof Join join ? Rels.conjuncts(join.getCondition()) : List.of();
-        boolean needsAnyRow = isRightPlain && !type.projectsRight() && conditions.size() == 1;
+        boolean needsAnyRow = right.plain != null && !type.projectsRight() && conditions.size() == 1;
         for (Expr condition : conditions) {
             if (type == JoinRelType.FULL || type == JoinRelType.RIGHT) {
                 consume(column(condition, both));
@@ -319,22 +369,40 @@ public final class TableLinks {
         if (test instanceof Call call
                 && !Subqueries.occurIn(test)
                 && (call.function() == Intrinsic.EQUAL || call.function() == Intrinsic.IS_NOT_DISTINCT_FROM)) {
-            Nulls nulls = call.function() == Intrinsic.EQUAL ? Nulls.NEVER_MATCH : Nulls.MATCH_EACH_OTHER;
+            boolean matchesNulls = call.function() != Intrinsic.EQUAL;
             for (int i = 0; i < 2; i++) {
                 Column from = column(call.arguments().get(i), row);
                 Column to = column(call.arguments().get(1 - i), row);
                 if (!isRestricted(call.arguments().get(1 - i), first)
-                        || ((acceptsNull || nulls == Nulls.MATCH_EACH_OTHER) && (from.isOuter || to.isOuter))
-                        || (acceptsNull && isNullable(to))) {
+                        || ((acceptsNull || matchesNulls) && (from.isOuter || to.isOuter))) {
                     continue;
                 }
-                if (!acceptsNull || !isNullable(from)) {
-                    link(from, to, nulls);
-                } else if (needsAnyRow && to.terms.stream().allMatch(term -> term.reference.filters.isEmpty())) {
-                    link(from, to, Nulls.MATCH_ALL);
+                if (!acceptsNull || !(isNullable(from) || isNullable(to))) {
+                    link(from, to, matchesNulls);
+                } else if (needsAnyRow && !matchesNulls && from.terms.size() == 1 && to.terms.size() == 1) {
+                    // As in NOT IN, a null on either side matches every row of the other.
+                    Term term = to.terms.get(0);
+                    link(from, to, false);
+                    if (isNullable(from)) {
+                        addExistenceTest(term.reference);
+                    }
+                    if (isNullable(to)) {
+                        addExistenceTest(term.reference)
+                                .filters
+                                .add(Call.of(Intrinsic.IS_NULL, SqlType.BOOLEAN, term.expr));
+                    }
                 }
             }
         }
+    }
+
+    /** Adds a second view of a reference, for which it only matters whether a row passes its filters. */
+    private Reference addExistenceTest(Reference reference) {
+        Reference view = new Reference(reference.table, reference.reads, false);
+        view.filters.addAll(reference.filters);
+        view.extent = Extent.ANY_ROW;
+        references.add(view);
+        return view;
     }
 
     private static boolean isNullable(Column column) {
@@ -351,9 +419,9 @@ public final class TableLinks {
                 expr, part -> part instanceof CorrelationRef || (part instanceof ColumnRef ref && ref.index() < first));
     }
 
-    private void link(Column from, Column to, Nulls nulls) {
+    private void link(Column from, Column to, boolean matchesNulls) {
         if (from.terms.size() == 1) {
-            to.terms.forEach(term -> links.add(new Link(from.terms.get(0), term, nulls)));
+            to.terms.forEach(term -> links.add(new Link(from.terms.get(0), term, matchesNulls)));
         }
     }
 
@@ -384,8 +452,7 @@ public final class TableLinks {
         UnaryOperator<Column> members = members(columns);
         input.forEach(this::consume); // The analyzer projects only the keys and the arguments.
         for (AggregateCall call : OpaqueAggregate.calls(groups)) {
-            boolean picksValue = (call.function() == AggregateFunction.MIN || call.function() == AggregateFunction.MAX)
-                    && call.filter() == AggregateCall.NO_FILTER;
+            boolean picksValue = picks(call, AggregateFunction.MIN) || picks(call, AggregateFunction.MAX);
             columns.add(picksValue ? members.apply(input.get(call.arguments().get(0))) : Column.OPAQUE);
         }
         return columns;
@@ -416,8 +483,8 @@ public final class TableLinks {
                     references.add(new Reference(grouped.table, grouped.reads, true));
                     return references.get(references.size() - 1);
                 });
-                links.add(new Link(new Term(view, term.expr), term, Nulls.MATCH_EACH_OTHER));
-                links.add(new Link(term, new Term(view, term.expr), Nulls.MATCH_EACH_OTHER));
+                links.add(new Link(new Term(view, term.expr), term, true));
+                links.add(new Link(term, new Term(view, term.expr), true));
             }
         }
         return column -> {
@@ -430,7 +497,7 @@ public final class TableLinks {
     private void consume(Column column) {
         markInputs(column);
         if (column.isVolatile) {
-            obstacle = "A volatile function occurs in a condition, a join or a subquery.";
+            blockingReason = "A volatile function occurs in a condition, a join or a subquery.";
         }
     }
 
@@ -469,11 +536,11 @@ public final class TableLinks {
         } else if (expr instanceof Subquery subquery) {
             visit(subquery, row);
         } else {
-            if (expr instanceof Call call
-                    && call.function().hasSideEffects()
-                    && !call.function().onlyDrawsValues()
-                    && !call.function().isRandom()) {
-                obstacle = "Function " + call.function().sqlName() + " has side effects.";
+            if (expr instanceof Call call && !call.function().isRandom()) {
+                revealsOrder |= call.function().input() == Function.Input.LEADER;
+                if (call.function().hasSideEffects() && !call.function().onlyDrawsValues()) {
+                    blockingReason = "Function " + call.function().sqlName() + " has side effects.";
+                }
             }
             Exprs.children(expr).forEach(child -> collect(child, row, used));
         }
@@ -497,13 +564,16 @@ public final class TableLinks {
     }
 
     private void visit(Subquery subquery, List<Column> row) {
-        isPlain = false;
         SubqueryRunner runner = (SubqueryRunner) subquery.body();
         List<Column> values =
                 subquery.children().stream().map(child -> column(child, row)).toList();
         values.forEach(this::consume);
         outerRows.put(runner.correlationId(), values);
-        List<Column> result = visit(compilation.subqueries().relOf(subquery));
+        Input rows = visitInput(compilation.subqueries().relOf(subquery));
+        if (rows.plain != null && runner.kind() == SubqueryRunner.Kind.EXISTS) {
+            rows.plain.extent = Extent.ANY_ROW;
+        }
+        List<Column> result = rows.columns;
         result.forEach(this::consume);
         // The value of IN depends only on the equal rows, unless a null makes it unknown.
         List<Column> operands = values.subList(runner.outerValues(), values.size());

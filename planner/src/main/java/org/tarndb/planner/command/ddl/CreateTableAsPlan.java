@@ -3,13 +3,13 @@ package org.tarndb.planner.command.ddl;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.ast.Identifier;
-import org.tarndb.parser.ast.Position;
-import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CreateTableAs;
-import org.tarndb.parser.ast.statement.Insert;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Explainer;
@@ -23,7 +23,7 @@ import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
@@ -34,11 +34,11 @@ import org.tarndb.txn.ddl.TableSpec;
  * The plan for CREATE TABLE AS. It creates a table with the query's columns and, unless WITH NO DATA is specified,
  * inserts the query's rows.
  */
-public final class CreateTableAsPlan implements CommandPlan {
+public class CreateTableAsPlan implements CommandPlan {
     /** The row count of a statement that does not run its query. */
-    static final long NOT_FILLED = -1;
+    public static final long NOT_FILLED = -1;
 
-    private final CreateTableAs node;
+    final CreateTableAs node;
 
     private final StatementPlan source;
     private final SourcePlanner planner;
@@ -47,6 +47,20 @@ public final class CreateTableAsPlan implements CommandPlan {
     @FunctionalInterface
     public interface SourcePlanner {
         QueryPlan plan(Query query, StatementScope scope, StatementContext context);
+    }
+
+    /** The statement that fills a new table or materialized view in a stage. */
+    public record Fill(TableDef table, Query query) {
+        public TableModify plan(QueryPlanner planner) {
+            Supplier<TableModify> analysis = () -> DmlPlanner.planFill(table, query, planner);
+            StoredSql stored = table.query();
+            return stored == null ? analysis.get() : planner.context().inStoredSql(stored, analysis);
+        }
+
+        /** Runs an action under the settings that the query needs. */
+        public long run(SessionControl session, LongSupplier action) {
+            return table.query() == null ? action.getAsLong() : MaterializedViews.runRestricted(session, table, action);
+        }
     }
 
     /**
@@ -74,7 +88,7 @@ public final class CreateTableAsPlan implements CommandPlan {
     @Override
     public List<String> explain(Explainer explainer) {
         Plan query = operators();
-        return query == null ? List.of("CREATE TABLE") : explainer.format("CREATE TABLE", query);
+        return query == null ? List.of(name()) : explainer.format(name(), query);
     }
 
     @Override
@@ -89,7 +103,16 @@ public final class CreateTableAsPlan implements CommandPlan {
             ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
             count.set(ddl.reserve(name, node.ifNotExists()) ? create(name, ddl) : NOT_FILLED);
         });
-        return count.get() == NOT_FILLED ? Result.ofTag("CREATE TABLE AS") : Result.ofCount(count.get());
+        return resultOf(count.get());
+    }
+
+    /** Returns the result for a number of rows or {@link #NOT_FILLED}. */
+    public Result resultOf(long count) {
+        return count == NOT_FILLED ? Result.ofTag(name().replace("TABLE", "TABLE AS")) : Result.ofCount(count);
+    }
+
+    String name() {
+        return "CREATE TABLE";
     }
 
     public boolean hasData() {
@@ -105,42 +128,29 @@ public final class CreateTableAsPlan implements CommandPlan {
      *
      * @throws BlockingRequiredException if the new table would hide one that the query reads
      */
-    public @Nullable Insert createEmpty(SessionControl session, StatementScope scope, List<Long> sourceIds) {
-        AtomicReference<ObjectName> created = new AtomicReference<>();
+    public @Nullable Fill createEmpty(SessionControl session, StatementScope scope, List<Long> sourceIds) {
+        AtomicReference<@Nullable Fill> fill = new AtomicReference<>();
         DdlContext.run(session, scope, ddl -> {
             ObjectName name = ddl.nameForCreate(node.name(), node.temporary());
-            created.set(ddl.reserve(name, node.ifNotExists()) ? name : null);
-            if (created.get() != null) {
+            if (ddl.reserve(name, node.ifNotExists())) {
                 if (!scope.view().catalog().objectsWithName(name.name()).isEmpty()) {
                     throw new BlockingRequiredException("Another object has the name of the new table.");
                 }
                 scope.schema().reserveInputs(sourceIds);
-                define(name, planner.plan(node.query(), scope, session.context()), ddl);
+                fill.set(define(name, ddl));
             }
         });
-        ObjectName name = created.get();
-        Position at = node.position();
-        return name == null
-                ? null
-                : new Insert(
-                        new QualifiedName(
-                                List.of(
-                                        new Identifier(
-                                                name.isTemporary() ? SearchPath.TEMPORARY_ALIAS : name.schema(),
-                                                true,
-                                                at),
-                                        new Identifier(name.name(), true, at)),
-                                at),
-                        null,
-                        List.of(),
-                        Insert.Overriding.UNSPECIFIED,
-                        node.query(),
-                        null,
-                        List.of(),
-                        at);
+        return fill.get();
     }
 
-    private long create(ObjectName name, DdlContext ddl) {
+    /** Creates the table without rows. */
+    Fill define(ObjectName name, DdlContext ddl) {
+        QueryPlan query = planner.plan(node.query(), ddl.scope(), ddl.session().context());
+        return new Fill(define(name, query, ddl), node.query());
+    }
+
+    /** Creates and fills the table, and returns the number of rows or {@link #NOT_FILLED}. */
+    long create(ObjectName name, DdlContext ddl) {
         StatementContext context = ddl.session().context();
         QueryPlan query = planner.plan(node.query(), ddl.scope(), context);
         TableDef table = define(name, query, ddl);

@@ -68,6 +68,11 @@ public abstract class DdlCommand implements CommandPlan {
         return "DDL";
     }
 
+    /** Returns false if even the blocking form takes constant time, and is therefore always allowed. */
+    boolean mayReadRows() {
+        return true;
+    }
+
     Form form(SessionControl session) {
         return online != null ? Form.JOB : session.onlineDdl() == OnlineDdl.OFF ? Form.DIRECT : Form.PROVISIONAL;
     }
@@ -113,6 +118,9 @@ public abstract class DdlCommand implements CommandPlan {
             } catch (BlockingRequiredException e) {
                 reason = e.reason();
             }
+        }
+        if (!mayReadRows()) {
+            return false;
         }
         if (required) {
             throw wouldBlock(reason);

@@ -116,7 +116,7 @@ public final class DdlPlanner {
         };
     }
 
-    /** Plans TRUNCATE, which reads no rows but cannot defer its locks. */
+    /** Plans TRUNCATE. */
     public static CommandPlan truncate(Truncate node) {
         return new DdlCommand(null) {
             @Override
@@ -125,8 +125,8 @@ public final class DdlPlanner {
             }
 
             @Override
-            Form form(SessionControl session) {
-                return Form.DIRECT;
+            boolean mayReadRows() {
+                return false;
             }
         };
     }

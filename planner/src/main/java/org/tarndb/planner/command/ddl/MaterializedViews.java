@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.query.Query;
@@ -18,12 +19,12 @@ import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.api.Result;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -56,41 +57,43 @@ public final class MaterializedViews {
     private static final Map<String, String> SETTINGS = Map.of("search_path", "pg_catalog, pg_temp");
 
     private final SessionControl session;
-    private final Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources;
+    private final Function<@Nullable StoredSql, CreateTableAsPlan.SourcePlanner> sources;
     private @Nullable RefreshJob job;
     private long count;
 
-    private MaterializedViews(SessionControl session, Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources) {
+    private MaterializedViews(
+            SessionControl session, Function<@Nullable StoredSql, CreateTableAsPlan.SourcePlanner> sources) {
         this.session = session;
         this.sources = sources;
     }
 
+    /** Plans CREATE MATERIALIZED VIEW, given the plan of its query when the statement was prepared. */
     public static CommandPlan planCreate(
-            CreateTableAs node, CreateViewPlan views, Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources) {
-        return new CommandPlan() {
+            CreateTableAs statement,
+            StatementPlan source,
+            CreateViewPlan views,
+            Function<@Nullable StoredSql, CreateTableAsPlan.SourcePlanner> sources) {
+        return new CreateTableAsPlan(statement, source, sources.apply(null)) {
             @Override
-            public @Nullable Rows run(SessionControl session) {
-                return execute(session).rows();
+            String name() {
+                return "CREATE MATERIALIZED VIEW";
             }
 
             @Override
-            public Result execute(SessionControl session) {
-                MaterializedViews execution = new MaterializedViews(session, sources);
-                DdlContext.run(session, ddl -> execution.create(ddl, node, views));
-                return execution.count == CreateTableAsPlan.NOT_FILLED
-                        ? Result.ofTag("CREATE MATERIALIZED VIEW")
-                        : Result.ofCount(execution.count);
+            Fill define(ObjectName name, DdlContext ddl) {
+                TableDef view = createView(ddl, name, node, views);
+                return new Fill(view, parse(view, ddl.names().catalog()));
+            }
+
+            @Override
+            long create(ObjectName name, DdlContext ddl) {
+                TableDef view = createView(ddl, name, node, views);
+                return node.withData() ? new MaterializedViews(ddl.session(), sources).fill(ddl, view) : NOT_FILLED;
             }
         };
     }
 
-    private void create(DdlContext ddl, CreateTableAs node, CreateViewPlan views) {
-        count = 0;
-        ObjectName name = ddl.nameForCreate(node.name(), false);
-        if (!ddl.reserve(name, node.ifNotExists())) {
-            count = CreateTableAsPlan.NOT_FILLED;
-            return;
-        }
+    private static TableDef createView(DdlContext ddl, ObjectName name, CreateTableAs node, CreateViewPlan views) {
         CreateViewPlan.Definition definition = views.define(ddl, node.query(), node.columns(), node);
         if (name.isTemporary() || definition.usesTemporary()) {
             throw StatementErrors.unsupported("a materialized view that is or uses a temporary object", node);
@@ -102,9 +105,18 @@ public final class MaterializedViews {
                                 .withOptions(TableCommands.validateOptions(node.options())),
                         new TableDef.Materialization(definition.query(), node.withData()));
         ddl.own(view);
-        if (node.withData()) {
-            fill(ddl, view);
-        }
+        return view;
+    }
+
+    /** Runs an action as the owner of a view, under the settings for its query. */
+    static long runRestricted(SessionControl session, TableDef view, LongSupplier action) {
+        long[] result = {0};
+        session.runAs(
+                ownerOf(view, session.view().catalog()),
+                SETTINGS,
+                session.cancellation(),
+                context -> result[0] = action.getAsLong());
+        return result[0];
     }
 
     /**
@@ -115,7 +127,7 @@ public final class MaterializedViews {
     public static void refresh(
             SessionControl session,
             Refresh node,
-            Function<StoredSql, CreateTableAsPlan.SourcePlanner> sources,
+            Function<@Nullable StoredSql, CreateTableAsPlan.SourcePlanner> sources,
             BiFunction<ReadView, StatementContext, QueryPlanner> queries) {
         MaterializedViews execution = new MaterializedViews(session, sources);
         // A refresh starts a migration only if it changes whether the view is populated.
@@ -211,8 +223,8 @@ public final class MaterializedViews {
                 .orElse(null);
     }
 
-    /** Runs the query of a view as the view's owner, and replaces the rows. */
-    private void fill(DdlContext ddl, TableDef view) {
+    /** Runs the query of a view as the view's owner, and replaces the rows. Returns their number, unless in a job. */
+    private long fill(DdlContext ddl, TableDef view) {
         StoredSql sql = requireNonNull(view.query());
         Query query = parse(view, ddl.names().catalog());
         long owner = ownerOf(view, ddl.catalog());
@@ -238,5 +250,6 @@ public final class MaterializedViews {
                 }
             }
         });
+        return count;
     }
 }

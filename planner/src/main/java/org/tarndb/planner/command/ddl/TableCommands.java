@@ -357,13 +357,16 @@ public final class TableCommands {
             }
         }
         List<TableDef> withTriggers = tables.stream()
-                .filter(table -> !table.triggers().isEmpty() && !ddl.schema().explains())
+                .filter(table -> table.triggers().stream()
+                        .anyMatch(trigger -> trigger.events().contains(TriggerDef.Event.TRUNCATE)))
                 .toList();
         if (!withTriggers.isEmpty()) {
+            ddl.schema().requireLocks("TRUNCATE fires a trigger.");
             tables.forEach(ddl.schema()::lock);
             tables.forEach(ddl.schema()::requireNoPendingEvents);
         }
         List<StatementTriggers.Operation> operations = withTriggers.stream()
+                .filter(table -> !ddl.schema().explains())
                 .map(table -> ddl.scope().rows().triggers().begin(table, TriggerDef.Event.TRUNCATE, List.of(), false))
                 .toList();
         ddl.schema().truncate(tables);

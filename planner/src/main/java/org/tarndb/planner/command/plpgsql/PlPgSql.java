@@ -14,6 +14,7 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.plpgsql.Program;
 import org.tarndb.parser.ast.statement.DoBlock;
 import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.script.Highlighter;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SessionLiterals;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -43,7 +44,7 @@ public final class PlPgSql implements RoutineLanguage {
     /** The slot of NEW in a trigger function. OLD and the other trigger variables follow it. */
     static final int NEW = Frame.FOUND + 1;
 
-    private static final Pattern ROW_COUNT = Pattern.compile("(?i)--.*|'[^'\\n]*'|\\b(found|row_count)\\b");
+    private static final Pattern ROW_COUNT = Pattern.compile("(?i)\"?(found|row_count)\"?");
     private static final IntFunction<KeptLiterals> NEW_LITERALS = number -> new SessionLiterals(true);
 
     /** Plans a DO statement. */
@@ -125,9 +126,14 @@ public final class PlPgSql implements RoutineLanguage {
         return Boolean.TRUE.equals(Casts.cast(setting, SqlType.TEXT, SqlType.BOOLEAN));
     }
 
-    /** Returns whether FOUND or ROW_COUNT occurs outside string constants and line comments. */
+    /** Returns whether FOUND or ROW_COUNT is one of the tokens of a program. */
     private static boolean readsRowCount(String code) {
-        return ROW_COUNT.matcher(code).results().anyMatch(match -> match.group(1) != null);
+        return ROW_COUNT.matcher(code).find()
+                && Highlighter.highlight(code).stream()
+                        .anyMatch(token -> ROW_COUNT
+                                .matcher(code)
+                                .region(token.start(), token.end())
+                                .matches());
     }
 
     private static Body compile(Program program, @Nullable Routine routine, BlockScope scope, boolean readsRowCount) {

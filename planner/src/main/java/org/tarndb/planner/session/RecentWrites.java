@@ -1,0 +1,148 @@
+package org.tarndb.planner.session;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.api.Result;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.session.DefaultSessionCatalog.Draw;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.Savepoint;
+import org.tarndb.txn.Transaction;
+
+/**
+ * The latest consecutive small writes of a transaction under {@code online_ddl}. If a migration starts next, they run
+ * again as stages. Not thread-safe.
+ */
+final class RecentWrites {
+    private static final int MAX_WRITES = 200;
+
+    /** An execution of a data statement. */
+    private record Write(
+            DefaultPreparedSql prepared, Parameters parameters, Consumer<Runnable> settings, List<Draw> draws) {}
+
+    private final DefaultSession session;
+    private final StatementExecutor executor;
+    private final StagePlanner stages;
+    private final List<Write> latest = new ArrayList<>();
+
+    private @Nullable Transaction owner;
+    private @Nullable Runnable undo;
+    /** The transaction's {@link Transaction#progress} after the latest write. */
+    private long progress;
+
+    RecentWrites(DefaultSession session, StatementExecutor executor, StagePlanner stages) {
+        this.session = session;
+        this.executor = executor;
+        this.stages = stages;
+    }
+
+    /** Runs a statement as usual in the open transaction, and remembers it if it can be repeated. */
+    Result write(DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
+        Transaction current = session.transaction().current();
+        if (!areLatest() || current != owner || latest.size() == MAX_WRITES) {
+            latest.clear();
+            owner = current;
+            undo = markUndo(current);
+        }
+        long effects = current.lastingEffects();
+        progress = -1;
+        List<Draw> draws = new ArrayList<>();
+        Result result = session.services().catalog().recordingDraws(draws, ordinary);
+        if (current.lastingEffects() == effects) {
+            latest.add(new Write(prepared, context.parameters().copy(), stages.userAndSettings(), draws));
+            markLatest();
+        }
+        return result;
+    }
+
+    /** Returns an action that undoes the statements from now on, and forgets their reads. */
+    static Runnable markUndo(Transaction current) {
+        Savepoint start = current.savepoint();
+        Runnable forgetReads = current.migration().markReads();
+        return () -> {
+            current.rollbackTo(start);
+            forgetReads.run();
+        };
+    }
+
+    /** Returns whether the transaction has done nothing since the writes. */
+    boolean areLatest() {
+        return owner != null && owner.isActive() && owner.progress() == progress;
+    }
+
+    /** Declares that what the transaction has done since the writes has left no effect. */
+    void markLatest() {
+        progress = Objects.requireNonNull(owner).progress();
+    }
+
+    /** Runs an action that has no effects, such as EXPLAIN, without separating the writes from the next DDL. */
+    <T> T keeping(Supplier<T> action) {
+        boolean wereLatest = areLatest();
+        T result = action.get();
+        if (wereLatest && owner != null) {
+            markLatest();
+        }
+        return result;
+    }
+
+    /**
+     * Undoes the writes that immediately precede the start of a migration, and runs them again as stages. Their reads
+     * and their locks would otherwise exclude writers until the commit.
+     */
+    void restage(StatementContext context, BooleanSupplier startsMigration) {
+        Transaction current = owner;
+        if (current == null
+                || latest.isEmpty()
+                || !areLatest()
+                || session.transaction().isMigration()) {
+            return;
+        }
+        List<Write> writes = List.copyOf(latest);
+        Runnable undoWrites = Objects.requireNonNull(undo);
+        latest.clear();
+        owner = null;
+        // As in PostgreSQL, pending checks must keep DDL from altering their table.
+        if (!startsMigration.getAsBoolean()
+                || writes.stream()
+                        .flatMap(write -> write.prepared.planned().targets().stream())
+                        .anyMatch(current::hasDeferredReferences)
+                || !writes.stream()
+                        .allMatch(write -> stages.blockingReason(write.prepared, write.parameters, context) == null)) {
+            return;
+        }
+        undoWrites.run();
+        try {
+            current.startMigration(context.cancellation());
+            writes.forEach(write -> write.settings.accept(() -> session.services()
+                    .catalog()
+                    .reusingDraws(
+                            write.draws,
+                            () -> executor.execute(
+                                    write.prepared,
+                                    write.parameters,
+                                    StatementExecutor.NO_TIMEOUT,
+                                    context.cancellation(),
+                                    StatementExecutor.Mode.NORMAL,
+                                    context,
+                                    0))));
+        } catch (TarnException e) {
+            // The client believes that these statements have succeeded, so the transaction cannot continue.
+            current.rollback();
+            throw e.code().sqlState().matches("(40|0A|57)...")
+                    ? e
+                    : new TarnException(
+                                    ErrorCode.SERIALIZATION_FAILURE,
+                                    "could not repeat an earlier statement of the migration",
+                                    e)
+                            .withDetail(e.primaryMessage() + ".")
+                            .withHint("Retry the transaction.");
+        }
+    }
+}

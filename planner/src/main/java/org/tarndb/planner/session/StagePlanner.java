@@ -1,0 +1,260 @@
+package org.tarndb.planner.session;
+
+import java.util.Collections;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.analyzer.PrivilegeCollector;
+import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.RequiredPrivileges;
+import org.tarndb.planner.analyzer.dml.DmlPlanner;
+import org.tarndb.planner.analyzer.query.QueryCompilation;
+import org.tarndb.planner.analyzer.query.TableLinks;
+import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.exec.modify.TableModify;
+import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.optimizer.statistics.PlanGuards;
+import org.tarndb.planner.prepare.BackfillPlanner;
+import org.tarndb.planner.prepare.PlanVariants;
+import org.tarndb.planner.prepare.PlannedStatement;
+import org.tarndb.planner.prepare.QueryPlanners;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TriggerDef;
+import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.version.TableVersion;
+import org.tarndb.txn.Transaction;
+import org.tarndb.txn.backfill.DataStatement;
+import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.statement.RowEvaluator;
+import org.tarndb.txn.view.ReadView;
+
+/** The planning of a data statement as a stage, and its execution in the session in each round. Not thread-safe. */
+final class StagePlanner {
+    /** A word that may be followed by the name of a table, or that has effects of its own, or a call. */
+    private static final Pattern USES =
+            Pattern.compile("(?is)--[^\\n]*|/\\*.*?\\*/|'[^']*'|\\b(?<effect>execute|notify|pg_notify)\\b"
+                    + "|\\b(?:from|join|update|into)\\s+(?:only\\s+)?(?:[\\w\"]+\\.)?\"?(?<table>\\w+)"
+                    + "|\\b(?<call>\\w+)\"?\\s*\\(");
+
+    /** The analysis of a data statement. */
+    @FunctionalInterface
+    interface Analysis {
+        TableModify plan(QueryPlanner planner);
+
+        static Analysis of(Statement statement) {
+            return planner -> DmlPlanner.plan(statement, planner);
+        }
+    }
+
+    private final DefaultSession session;
+    private final SessionTransaction transaction;
+    private final StatementExecutor executor;
+
+    StagePlanner(DefaultSession session, StatementExecutor executor) {
+        this.session = session;
+        this.transaction = session.transaction();
+        this.executor = executor;
+    }
+
+    /** Returns the number of committed rows, or -1 if other transactions cannot affect the table. */
+    long sharedRows(TableDef table) {
+        TableVersion data = session.engine().database().confirmedVersion().table(table.id());
+        Transaction current = transaction.transactionWithDdl();
+        if (current != null && current.deferredObjectIds().contains(table.id())) {
+            return current.view().estimateRows(table);
+        }
+        return data == null || table.name().isTemporary() ? -1 : data.rows().size();
+    }
+
+    /** Returns why a statement's plan cannot be a stage, or null. */
+    @Nullable
+    String blockingReason(DefaultPreparedSql prepared, Parameters parameters, StatementContext context) {
+        try (Pin pin = session.engine().database().stores().pin()) {
+            plan(Analysis.of(prepared.parsed().statement()), prepared, parameters, transaction.view(), context, false);
+            return null;
+        } catch (BlockingRequiredException e) {
+            return e.reason();
+        }
+    }
+
+    /**
+     * Plans a statement as a stage.
+     *
+     * @param opens whether to lock the views and routines that the statement uses
+     * @throws BlockingRequiredException if its result could not be repaired
+     */
+    DataStatement plan(
+            Analysis statement,
+            DefaultPreparedSql prepared,
+            Parameters parameters,
+            ReadView read,
+            StatementContext caller,
+            boolean opens) {
+        if (parameters.isBatch()) {
+            throw new BlockingRequiredException("It is part of a batch.");
+        }
+        StatementContext context = executor.newContext(parameters, caller.cancellation());
+        try {
+            ReadView view = transaction.forPlanning(read);
+            PrivilegeCollector privileges = new PrivilegeCollector();
+            QueryPlanner queries = new StatementPlanner(
+                            session, prepared.parsed(), view, context, privileges, new PlanGuards(view, context))
+                    .queries();
+            QueryCompilation compilation = QueryPlanners.withoutFastPath(queries);
+            TableModify plan = statement.plan(compilation);
+            PlannedStatement planned = PlannedStatement.of(
+                    plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants());
+            session.identity().authorize(planned.privileges());
+            requireNoOtherEffects(plan, planned);
+            if (opens) {
+                transaction.openDefinitions(planned, true, caller.cancellation());
+            }
+            Body body = new Body(plan, prepared.sql(), parameters);
+            TableLinks links = compilation.links();
+            DataStatement data =
+                    new BackfillPlanner(plan, links, this::sharedRows, context, executor::currentContext).plan(body);
+            boolean inserts = data.kind() == DataStatement.Kind.INSERT;
+            body.hasUnits = !inserts || data.sources().get(0).own() != null;
+            body.mustNotDraw = inserts && body.hasUnits && links.isOrdered();
+            return data;
+        } finally {
+            context.close();
+        }
+    }
+
+    /** The execution of a stage's plan, in the first round and in each repair. */
+    private final class Body implements LongSupplier {
+        private final TableModify plan;
+        private final String sql;
+        private final Parameters parameters;
+        private boolean hasUnits;
+        /** Whether the values of a sequence would have to follow the order of rows that a repair does not see. */
+        private boolean mustNotDraw;
+        /** The results of {@code currval} after the latest run, or null. */
+        private @Nullable Map<Long, Long> drawn;
+
+        Body(TableModify plan, String sql, Parameters parameters) {
+            this.plan = plan;
+            this.sql = sql;
+            this.parameters = parameters;
+        }
+
+        @Override
+        public long getAsLong() {
+            long[] count = {0};
+            DefaultSessionCatalog sequences = session.services().catalog();
+            Runnable run = () -> {
+                Map<Long, Long> before = sequences.currentValues();
+                executor.runInternal(
+                        sql,
+                        executor.currentContext().cancellation(),
+                        parameters,
+                        scope -> count[0] =
+                                plan.run(scope, executor.currentContext()).updateCount());
+                if (mustNotDraw && !before.equals(sequences.currentValues())) {
+                    throw new BlockingRequiredException(BackfillPlanner.DEPENDS_ON_ORDER);
+                }
+            };
+            if (drawn == null) {
+                run.run();
+                drawn = sequences.currentValues();
+            } else if (hasUnits) {
+                sequences.repair(drawn, run);
+            } else {
+                drawn = sequences.repeat(drawn, run);
+            }
+            return count[0];
+        }
+    }
+
+    /** Predicts what the sandbox of a stage would reject, possibly only when a repair meets a row that causes it. */
+    private void requireNoOtherEffects(TableModify plan, PlannedStatement planned) {
+        if (!plan.returning().isEmpty()) {
+            throw new BlockingRequiredException("It returns rows. Remove RETURNING.");
+        }
+        if (planned.targets().size() != 1
+                || planned.written().size() != 1
+                || !planned.asOfNodes().isEmpty()
+                || !planned.snapshotScans().isEmpty()) {
+            throw new BlockingRequiredException(
+                    "It writes through a trigger of a view, locks or writes further rows, or reads another version.");
+        }
+        Catalog catalog = planned.catalog();
+        Set<RoutineDef> seen = new HashSet<>();
+        Set<TriggerDef.Event> events = plan.actions().stream()
+                .filter(action -> action.kind() != TableModify.Action.Kind.NOTHING)
+                .map(action -> TriggerDef.Event.valueOf(action.kind().name()))
+                .collect(Collectors.toCollection(HashSet::new));
+        if (plan.onConflict() != null && plan.onConflict().updateMode() != null) {
+            events.add(TriggerDef.Event.UPDATE);
+        }
+        for (TriggerDef trigger : plan.table().triggers()) {
+            if (!trigger.isEnabled(session.settings().isReplica()) || Collections.disjoint(trigger.events(), events)) {
+                continue;
+            }
+            if (trigger.timing() != TriggerDef.Timing.BEFORE
+                    || !trigger.forEachRow()
+                    || (trigger.function() != null
+                            && hasEffects(catalog.object(trigger.function().id()), catalog, seen))) {
+                throw new BlockingRequiredException("Trigger \"" + trigger.name()
+                        + "\" does more than assign to NEW. Disable it for the statement if it need not fire.");
+            }
+        }
+        for (RequiredPrivileges.Requirement used : planned.privileges().requirements()) {
+            if (hasEffects(used.object(), catalog, seen)) {
+                throw new BlockingRequiredException("It calls " + used.object().describe()
+                        + ", which uses a table. Write the function's query as a subquery.");
+            }
+        }
+    }
+
+    /** Returns whether an object is a routine whose text suggests that it uses a table or has another effect. */
+    private static boolean hasEffects(@Nullable SchemaObject object, Catalog catalog, Set<RoutineDef> seen) {
+        if (!(object instanceof RoutineDef routine) || !seen.add(routine)) {
+            return false;
+        }
+        for (Matcher use = USES.matcher(routine.body().resolve(catalog).text()); use.find(); ) {
+            String name = use.group("table") != null ? use.group("table") : use.group("call");
+            if (use.group("effect") != null
+                    || (name != null
+                            && Stream.of(name, name.toLowerCase(Locale.ROOT))
+                                    .flatMap(spelling -> catalog.objectsWithName(spelling).stream())
+                                    .anyMatch(found -> found instanceof RoutineDef
+                                            ? hasEffects(found, catalog, seen)
+                                            : use.group("table") != null
+                                                    && found.kind().isRelation()))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the current user and settings, with which a stage repeats its work. */
+    RowEvaluator.Settings captureSettings() {
+        transaction.beginNested(executor.currentContext()); // The statements of a stage need an open transaction.
+        Consumer<Runnable> settings = userAndSettings();
+        return (cancellation, action) -> settings.accept(
+                () -> executor.runInternal("a backfill", cancellation, new Parameters(0), scope -> action.run()));
+    }
+
+    /** Returns an executor that runs an action with the current user and settings, later in this transaction. */
+    Consumer<Runnable> userAndSettings() {
+        SessionSettings.Snapshot settings = session.settings().snapshot();
+        long userId = session.triggers().currentUserId();
+        return action ->
+                session.settings().runWith(settings, () -> session.triggers().runAs(userId, action));
+    }
+}

@@ -1,0 +1,72 @@
+package org.tarndb.planner.session;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.tarndb.planner.session.ScheduledDatabase.Connection;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.testkit.Call;
+
+/** Tests of the rounds that bring a backfill up to date, on a virtual clock. */
+class BackfillCatchUpTest {
+    private final ScheduledDatabase database = new ScheduledDatabase();
+    private final Connection migration = database.connect();
+    private final Connection writer = database.connect();
+
+    @AfterEach
+    void close() {
+        database.close();
+    }
+
+    private void tick() {
+        database.scheduler.advance(TimeUnit.MILLISECONDS.toNanos(10));
+        database.scheduler.runUntilIdle();
+    }
+
+    /** The backfill needs a tick for 10 rows, and 300 ticks for all. The writer changes 30 rows in each tick. */
+    @Test
+    void slowsWriterThatOutpacesTheRounds() {
+        writer.run("CREATE TABLE t (id int PRIMARY KEY, n int, copy int)");
+        writer.run("INSERT INTO t SELECT i, 0 FROM generate_series(0, 2999) i");
+        migration.run("SET online_ddl = require");
+        Call<String> backfill = migration.start(
+                "UPDATE t SET copy = n + CASE WHEN id % 10 = 0 THEN 0 * (pg_sleep(0.01) IS NULL)::int ELSE 0 END");
+        int longestWait = 0;
+        for (int first = 0; !backfill.isDone(); first = (first + 30) % 3000) {
+            Call<String> write = writer.start("UPDATE t SET n = n + 1 WHERE id BETWEEN ? AND ?", first, first + 29);
+            int ticks = 0;
+            do {
+                tick();
+                ticks++;
+            } while (!write.isDone());
+            assertEquals("30", write.result());
+            longestWait = Math.max(longestWait, ticks);
+        }
+
+        assertEquals("3000", backfill.result());
+        assertTrue(longestWait < 100, "a write waited for " + longestWait + " ticks");
+        assertEquals("[[true]]", writer.run("SELECT count(*) <= 30 FROM t WHERE copy IS DISTINCT FROM n"));
+        assertEquals("3000", writer.run("UPDATE t SET n = 0"), "the delay has ended");
+    }
+
+    @Test
+    void deferredViolationThatLaterStatementMayRepairIsRetryable() {
+        writer.run("CREATE TABLE parent (id int PRIMARY KEY)");
+        writer.run("CREATE TABLE child (id int REFERENCES parent DEFERRABLE INITIALLY DEFERRED)");
+        writer.run("INSERT INTO parent VALUES (1), (2)");
+        migration.run("SET online_ddl = prefer");
+        for (int id = 1; id <= 2; id++) {
+            migration.run("BEGIN");
+            migration.run("DROP TABLE IF EXISTS missing");
+            migration.run("DELETE FROM parent WHERE id = " + id);
+            if (id == 1) {
+                migration.run("DELETE FROM child WHERE id = 1");
+            }
+            writer.run("INSERT INTO child VALUES (?)", id);
+            migration.fails(id == 1 ? ErrorCode.SERIALIZATION_FAILURE : ErrorCode.FOREIGN_KEY_VIOLATION, "COMMIT");
+        }
+    }
+}
