@@ -65,3 +65,11 @@ CREATE FUNCTION bump() RETURNS int BEGIN ATOMIC SELECT swap(); UPDATE pair SET a
 SELECT bump() FROM generate_series(1, 2) ORDER BY 1;
 --> 11
 --> 21
+
+-- The whole rows EXCLUDED, OLD and NEW
+CREATE TABLE imaged (a int PRIMARY KEY, b int);
+CREATE PROCEDURE images(p imaged) BEGIN ATOMIC
+    INSERT INTO imaged VALUES (1, 2) ON CONFLICT (a) DO UPDATE SET b = 3 WHERE excluded <> p AND excluded.* IS NOT NULL
+    RETURNING old, new.* IS NULL, (new).b; END;
+SELECT pg_get_function_sqlbody('images'::regproc);
+--> BEGIN ATOMIC\n INSERT INTO imaged (a, b)\n   VALUES (1, 2) ON CONFLICT(a) DO UPDATE SET b = 3\n   WHERE ((excluded.* <> images.p) AND (excluded.* IS NOT NULL))\n   RETURNING old.*::imaged AS old,\n     (new.* IS NULL),\n     new.b;\nEND

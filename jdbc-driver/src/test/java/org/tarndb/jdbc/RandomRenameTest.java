@@ -88,7 +88,7 @@ class RandomRenameTest {
             CREATE INDEX i# ON {t} ((({t.r}).{c.x} + {t.b})) WHERE {t.m} = '{'lo}'
             CREATE UNIQUE INDEX i# ON {u} ({f}({u.d}))
             CREATE INDEX i# ON {t} ({t.a}) WHERE ROW(({t.r}).*) IS NOT NULL
-            CREATE TRIGGER g# BEFORE UPDATE ON {u} FOR EACH ROW WHEN (ROW(new.*) <> ROW(old.*)) EXECUTE FUNCTION skip()
+            CREATE TRIGGER g# BEFORE UPDATE ON {u} FOR EACH ROW WHEN (ROW(new.*) IS NULL) EXECUTE FUNCTION skip()
             CREATE FUNCTION r#(p int) RETURNS int BEGIN ATOMIC MERGE INTO {u} w USING {t} z ON z.{t.b} = -p WHEN MATCHED THEN UPDATE SET {u.a} = z.{t.a} RETURNING w.{u.d}; END
             ALTER TABLE {t} ADD CONSTRAINT c# CHECK (({t.r}).{c.y} = '{'lo}' OR {t.b} < 9)
             ALTER TABLE {u} ADD CONSTRAINT c# CHECK ({f}({u.d}) > {g}('a'::text))

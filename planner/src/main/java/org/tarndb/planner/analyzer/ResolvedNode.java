@@ -59,7 +59,10 @@ public final class ResolvedNode {
     /** Whether a name denotes a column of a query, rather than a whole row or a variable. */
     public boolean isColumn;
 
-    /** Whether the name of a FROM item denotes its only column instead of a row. */
+    /** Whether a name denotes a row in the scope of a query. */
+public boolean isRow;
+
+/** Whether the name of a FROM item denotes its only column instead of a row. */
     public boolean isScalar;
 
     /** Whether a select item only lists columns of an aliased join, which does not count as using them. */

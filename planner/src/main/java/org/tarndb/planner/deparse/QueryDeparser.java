@@ -128,8 +128,7 @@ final class QueryDeparser extends Output {
     /** The query of the current INSERT, whose literals remain untyped. */
     private @Nullable Query insertedRows;
 
-    /** The FROM items inside each aliased join, which are visible only there. */
-    private final Map<Join, List<Alias>> hidden = new IdentityHashMap<>();
+    
 
     /** The names to print in the USING clause of each join. */
     private final Map<Join, List<String>> usingNames = new IdentityHashMap<>();
@@ -197,12 +196,12 @@ final class QueryDeparser extends Output {
         } else if (modified != null && tree.of(name).isColumn) {
             return names.quote(name.texts().get(0)) + "." + column;
         }
-        if (owner instanceof RoutineDef routine && !tree.of(name).isColumn && named(name) == null) {
+        if (owner instanceof RoutineDef routine && !tree.of(name).isColumn && named(name) == null && !isImage(name)) {
             List<String> all = name.texts();
             List<String> parts = all.subList(
                     all.size() > 1 && all.get(0).equals(routine.name().name()) ? 1 : 0, all.size());
             if (routine.inputs().stream().noneMatch(input -> input.name().equals(parts.get(0)))) {
-                return print(new ColumnReference(name, name.position())); // A system column, OLD or NEW
+                return print(new ColumnReference(name, name.position())); // A system column
             }
             return parts.size() == 1 ? parameter(parts.get(0)) : "(" + parameter(parts.get(0)) + ")." + column;
         }
@@ -371,7 +370,7 @@ final class QueryDeparser extends Output {
     String wholeRow(QualifiedName table, boolean qualified) {
         Alias source = named(table);
         if (source == null) {
-            return names.quote(table.last().text()) + (depth == 0 ? ".*" : "");
+            return names.quote(table.last().text()) + (depth == 0 || isImage(table) ? ".*" : "");
         }
         return tree.of(table).isScalar
                 ? qualifier(source, qualified) + names.quote(source.columns.get(0))
@@ -561,9 +560,7 @@ final class QueryDeparser extends Output {
         List<String> labels = new ArrayList<>(labelsOf(item));
         Join join = joinOf(item);
         if (join != null) {
-            int first = aliases.size();
             declare(join);
-            hidden.put(join, List.copyOf(aliases.subList(first, aliases.size())));
             // The query cannot refer to the columns that the joined tables have gained.
             List<Expr> selected = selectedBy((DerivedTable) item);
             Iterator<OutputColumn> column = columnsOf(join).iterator();
@@ -947,8 +944,13 @@ final class QueryDeparser extends Output {
     }
 
     boolean isWholeRow(Expression node) {
-        return node instanceof WholeRow || rowSource(node) != null;
-    }
+        return node instanceof WholeRow || rowSource(node) != null || (node instanceof ColumnReference column && isImage(column.name()));
+}
+
+/** Returns whether a name denotes the whole row EXCLUDED, OLD or NEW of a DML statement. */
+private boolean isImage(QualifiedName name) {
+    return tree.of(name).isRow && tree.of(name).source == null && modified != null;
+}
 
     /** Returns the FROM item whose whole row an expression is, or null. */
     private @Nullable Alias rowSource(Expression node) {
@@ -1042,10 +1044,7 @@ final class QueryDeparser extends Output {
             addIf(item.lateral(), "LATERAL ");
             subquery(item.query(), true);
         } else {
-            int size = aliases.size();
-            aliases.addAll(Objects.requireNonNull(hidden.get(join)));
             addIf(pretty, "(").table(join).addIf(pretty, ")");
-            aliases.subList(size, aliases.size()).clear();
         }
         return alias(item);
     }

@@ -91,7 +91,8 @@ record QueryScope(
         ResolvedTree tree = environment.context().tree();
         if (columns != null && relation != null && tree.isComplete()) {
             RowScope.Relation item = Objects.requireNonNull(row.relation(relation));
-            tree.of(relation).source = item.source();
+            tree.of(relation).isRow = true;
+tree.of(relation).source = item.source();
             tree.of(relation).isScalar = item.isScalar();
         }
         OuterRow outer = environment.outer();
