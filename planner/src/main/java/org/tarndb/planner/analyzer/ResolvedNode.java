@@ -60,9 +60,9 @@ public final class ResolvedNode {
     public boolean isColumn;
 
     /** Whether a name denotes a row in the scope of a query. */
-public boolean isRow;
+    public boolean isRow;
 
-/** Whether the name of a FROM item denotes its only column instead of a row. */
+    /** Whether the name of a FROM item denotes its only column instead of a row. */
     public boolean isScalar;
 
     /** Whether a select item only lists columns of an aliased join, which does not count as using them. */

@@ -36,6 +36,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -160,23 +161,48 @@ public final class RowScope implements Scope {
     }
 
     public static RowScope of(NamedTable source, @Nullable TableAlias alias, TableDef table) {
-        int count = table.columns().size();
+        return of(source, alias, table, table, OutputColumn.references(columnsOf(table), 0), hiddenColumnsOf(table));
+    }
+
+    /** Creates the scope of a table or view in FROM. The arguments are those of {@link Relation}. */
+    static RowScope of(
+            NamedTable source,
+            @Nullable TableAlias alias,
+            SchemaObject relation,
+            @Nullable TableDef table,
+            List<OutputColumn> columns,
+            List<Expr> hidden) {
         return new RowScope()
                 .add(
                         new Relation(
                                 alias == null
-                                        ? table.name().name()
+                                        ? relation.name().name()
                                         : alias.name().text(),
-                                alias == null ? table.name().schema() : null,
+                                alias == null ? relation.name().schema() : null,
                                 table,
                                 source,
-                                rename(
-                                        OutputColumn.references(columnsOf(table), 0),
-                                        alias == null ? List.of() : alias.columns()),
-                                List.of(
-                                        new ColumnRef(count, SqlType.BYTEA, false),
-                                        new ColumnRef(count + 1, SqlType.BYTEA, false))),
+                                alias == null ? columns : rename(columns, alias.columns()),
+                                hidden,
+                                relation::rowType),
                         false);
+    }
+
+    /** Returns the encoded key and row that follow the columns in a scan. */
+    static List<Expr> hiddenColumnsOf(TableDef table) {
+        int count = table.columns().size();
+        return List.of(new ColumnRef(count, SqlType.BYTEA, false), new ColumnRef(count + 1, SqlType.BYTEA, false));
+    }
+
+    /** Appends a row of a relation whose columns are all nullable, such as OLD in a trigger's condition. */
+    public RowScope addRow(String name, SchemaObject relation, boolean qualifiedOnly) {
+        List<ResultColumn> columns = Lists.map(
+                relation.columns(),
+                column -> new ResultColumn(column.name(), column.name(), column.type(), true, relation.name())
+                        .withDomain(column.domain()));
+        return add(
+                new Relation(
+                        name, null, null, null, OutputColumn.references(columns, width), List.of(), relation::rowType),
+                qualifiedOnly);
     }
 
     public static List<ResultColumn> columnsOf(TableDef table) {

@@ -14,7 +14,6 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.Select;
-import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -110,23 +109,7 @@ public record WriteTarget(
     }
 
     private static RowScope scope(NamedTable item, SchemaObject relation, List<OutputColumn> columns) {
-        return new RowScope()
-                .add(
-                        new RowScope.Relation(
-                                item.alias() == null
-                                        ? relation.name().name()
-                                        : item.alias().name().text(),
-                                null,
-                                null,
-                                item,
-                                RowScope.rename(
-                                        columns,
-                                        item.alias() == null
-                                                ? List.of()
-                                                : item.alias().columns()),
-                                List.of(),
-                                relation::rowType),
-                        false);
+        return RowScope.of(item, item.alias(), relation, null, columns, List.of());
     }
 
     /** Returns the SELECT of a query if its clauses only filter, sort or lock the rows of one FROM item, or null. */
@@ -225,30 +208,14 @@ public record WriteTarget(
 
     /** Returns the scope of a scan of the table, whose rows satisfy the conditions of the views. */
     public RowScope scanScope(NamedTable item) {
-        int count = table.columns().size();
-        RowScope scope = scope(
-                item,
-                List.of(new ColumnRef(count, SqlType.BYTEA, false), new ColumnRef(count + 1, SqlType.BYTEA, false)));
+        RowScope scope = scope(item, RowScope.hiddenColumnsOf(table));
         views().forEach(view -> scope.where(view.condition));
         return scope;
     }
 
     /** Returns the scope of one table row, under the names of this relation. */
     public RowScope scope(NamedTable item, List<Expr> hidden) {
-        TableAlias alias = item.alias();
-        return new RowScope()
-                .add(
-                        new RowScope.Relation(
-                                alias == null
-                                        ? relation.name().name()
-                                        : alias.name().text(),
-                                alias == null ? relation.name().schema() : null,
-                                table,
-                                item,
-                                alias == null ? columns : RowScope.rename(columns, alias.columns()),
-                                hidden,
-                                relation::rowType),
-                        false);
+        return RowScope.of(item, item.alias(), relation, table, columns, hidden);
     }
 
     /** Records that the statement needs a privilege, which the owner of each view needs on its base. */

@@ -1,12 +1,9 @@
 package org.tarndb.planner.constraint;
 
-import java.util.List;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
-import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
-import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.storage.catalog.SchemaObject;
 
@@ -15,23 +12,7 @@ public final class TriggerConditions {
     private TriggerConditions() {}
 
     public static Expr bind(Expression condition, SchemaObject relation, BindContext context) {
-        List<ResultColumn> columns = relation.columns().stream()
-                .map(column -> new ResultColumn(column.name(), column.name(), column.type(), true, relation.name())
-                        .withDomain(column.domain()))
-                .toList();
-        RowScope scope = new RowScope();
-        for (String name : List.of("old", "new")) {
-            scope.add(
-                    new RowScope.Relation(
-                            name,
-                            null,
-                            null,
-                            null,
-                            OutputColumn.references(columns, scope.width()),
-                            List.of(),
-                            relation::rowType),
-                    false);
-        }
+        RowScope scope = new RowScope().addRow("old", relation, false).addRow("new", relation, false);
         return new ExpressionBinder(context, scope, "trigger WHEN conditions").bindCondition(condition);
     }
 }

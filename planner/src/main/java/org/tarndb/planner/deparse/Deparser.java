@@ -16,12 +16,10 @@ import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
-import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.analyzer.query.PlanContext;
 import org.tarndb.planner.analyzer.query.QueryCompilation;
-import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
@@ -198,22 +196,14 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
 
     /** Returns the columns of a relation, which a trigger's condition qualifies with OLD or NEW. */
     private static RowScope scopeOf(@Nullable SchemaObject owner) {
-        RowScope scope = new RowScope();
         if (owner instanceof DomainDef domain) {
             return RowScope.of(domain.asTable(), null);
         }
-        if (owner == null || !owner.hasRowType()) {
-            return scope;
-        }
-        List<ResultColumn> columns = owner.columns().stream()
-                .map(column -> ResultColumn.of(column.name(), column.type()).withDomain(column.domain()))
-                .toList();
-        for (String name : List.of("\0row", "old", "new")) {
-            List<OutputColumn> values = OutputColumn.references(columns, scope.width());
-            scope.add(
-                    new RowScope.Relation(name, null, null, null, values, List.of(), owner::rowType),
-                    scope.width() > 0);
-        }
-        return scope;
+        return owner == null || !owner.hasRowType()
+                ? new RowScope()
+                : new RowScope()
+                        .addRow("\0row", owner, false)
+                        .addRow("old", owner, true)
+                        .addRow("new", owner, true);
     }
 }

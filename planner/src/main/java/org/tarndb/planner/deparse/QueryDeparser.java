@@ -128,8 +128,6 @@ final class QueryDeparser extends Output {
     /** The query of the current INSERT, whose literals remain untyped. */
     private @Nullable Query insertedRows;
 
-    
-
     /** The names to print in the USING clause of each join. */
     private final Map<Join, List<String>> usingNames = new IdentityHashMap<>();
 
@@ -944,13 +942,15 @@ final class QueryDeparser extends Output {
     }
 
     boolean isWholeRow(Expression node) {
-        return node instanceof WholeRow || rowSource(node) != null || (node instanceof ColumnReference column && isImage(column.name()));
-}
+        return node instanceof WholeRow
+                || rowSource(node) != null
+                || (node instanceof ColumnReference column && isImage(column.name()));
+    }
 
-/** Returns whether a name denotes the whole row EXCLUDED, OLD or NEW of a DML statement. */
-private boolean isImage(QualifiedName name) {
-    return tree.of(name).isRow && tree.of(name).source == null && modified != null;
-}
+    /** Returns whether a name denotes the whole row EXCLUDED, OLD or NEW of a DML statement. */
+    private boolean isImage(QualifiedName name) {
+        return tree.of(name).isRow && tree.of(name).source == null && modified != null;
+    }
 
     /** Returns the FROM item whose whole row an expression is, or null. */
     private @Nullable Alias rowSource(Expression node) {

@@ -92,7 +92,7 @@ record QueryScope(
         if (columns != null && relation != null && tree.isComplete()) {
             RowScope.Relation item = Objects.requireNonNull(row.relation(relation));
             tree.of(relation).isRow = true;
-tree.of(relation).source = item.source();
+            tree.of(relation).source = item.source();
             tree.of(relation).isScalar = item.isScalar();
         }
         OuterRow outer = environment.outer();
