@@ -36,3 +36,20 @@ CREATE FUNCTION one_line(p jsonb) RETURNS jsonb RETURN (SELECT JSON_QUERY(p, '$.
     UNION SELECT k FROM JSON_TABLE(p, '$[*]' PASSING 1 AS v COLUMNS (k jsonb PATH '$', NESTED '$.b' COLUMNS (o FOR ORDINALITY))) j);
 SELECT pg_get_function_sqlbody('one_line'::regproc);
 --> RETURN (SELECT JSON_QUERY(one_line.p, '$."a"' RETURNING jsonb WITHOUT WRAPPER KEEP QUOTES) AS "json_query" FROM unnest(ARRAY[1]) WITH ORDINALITY u(u, ordinality) UNION SELECT j.k FROM JSON_TABLE(one_line.p, '$[*]' AS json_table_path_0 PASSING 1 AS v COLUMNS (k jsonb PATH '$' WITHOUT WRAPPER KEEP QUOTES, NESTED PATH '$."b"' AS json_table_path_1 COLUMNS (o FOR ORDINALITY))) j)
+
+-- The name of a domain or an enum is a cast, unless a function matches exactly or the cast itself needs one.
+CREATE DOMAIN amount AS int CHECK (VALUE > 0);
+CREATE TYPE shade AS ENUM ('dark');
+CREATE FUNCTION amount(bigint, int = 0) RETURNS int RETURN -1;
+CREATE VIEW called_casts AS SELECT amount(1), amount('2') b, amount(3::bigint) c, amount(4::smallint) d, shade('dark'::text);
+SELECT pg_typeof(amount(1)), pg_typeof(shade('dark'));
+--> amount|shade
+SELECT amount(0);
+--> ERROR 23514
+SELECT shade(1);
+--> ERROR 42883
+ALTER DOMAIN amount RENAME TO quantity;
+TABLE called_casts;
+--> 1|2|-1|-1|dark
+SELECT pg_get_viewdef('called_casts');
+-->  SELECT (1)::quantity AS amount,\n    (2)::quantity AS b,\n    amount((3)::bigint) AS c,\n    amount(((4)::smallint)::bigint) AS d,\n    ('dark'::text)::shade AS shade;

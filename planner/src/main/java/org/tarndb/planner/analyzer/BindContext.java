@@ -427,6 +427,13 @@ public final class BindContext {
         this.statement = statement;
     }
 
+    /** Checks the privileges that the SQL needs so far, if a statement is being planned. */
+    public void checkPrivileges() {
+        if (statement != null) {
+            privileges.result().check(statement.session().services().authorizer());
+        }
+    }
+
     /** Sets the guards of a plan that other sessions may share. */
     public void setGuards(PlanGuards guards) {
         this.guards = guards;

@@ -51,6 +51,7 @@ import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.UnaryExpression;
 import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.CastExpr;
@@ -67,10 +68,13 @@ import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.ResolvedCall;
+import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.planner.function.builtin.PgSignatures;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
@@ -354,10 +358,48 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (name.equals("merge_action") && node.arguments().isEmpty()) {
             return binder.mergeAction(node);
         }
+        Cast cast = asCast(node);
+        if (cast != null) {
+            CallKind.rejectAggregateClauses(node);
+            tree.of(node).expansion = List.of(cast);
+            Expr value = binder.bindOperand(cast);
+            return tree.setDomain(node, tree.domainOf(cast), value);
+        }
         boolean isCoalesce = name.equals("coalesce") && !node.arguments().isEmpty();
         Expr result = isCoalesce ? coalesce(node) : scalarCall(name, node);
         CallKind.rejectAggregateClauses(node);
         return isCoalesce ? result : withDomain(node, name, node.arguments(), result);
+    }
+
+    /**
+     * Returns the cast for a call that names a domain or an enum, or null. As in PostgreSQL, the conversion must need no
+     * function, and only a routine with the exact parameter type takes precedence.
+     */
+    private @Nullable Cast asCast(FunctionCall node) {
+        if (node.arguments().size() != 1
+                || context.isStoredSql()
+                || BuiltinFunctions.REGISTRY.contains(node.name().last().text())) {
+            return null;
+        }
+        Expression argument = node.arguments().get(0);
+        SchemaObject named = context.names().find(node.name());
+        if (argument instanceof NamedArgument || !(named instanceof DomainDef || named instanceof TypeDef)) {
+            return null;
+        }
+        TypeName type = new TypeName(node.name(), List.of(), null, false, node.position());
+        SqlType to = context.declare(type).type().unconstrained();
+        SqlType from = binder.bindOperand(argument).type().unconstrained();
+        long given = ParameterTypes.declaration(from)
+                .withDomain(tree.domainOf(argument))
+                .typeOid();
+        boolean isExact = Routines.visible(context.names(), node.name()).stream()
+                .map(RoutineDef::inputs)
+                .anyMatch(inputs -> !inputs.isEmpty()
+                        && inputs.get(0).typeOid() == given
+                        && (inputs.size() == 1 || inputs.get(1).value().expression() != null));
+        boolean converts =
+                from.equals(to) || from.kind() == TypeKind.UNKNOWN || !Coercions.isConvertedByFunction(from, to);
+        return converts && !isExact ? new Cast(argument, type, node.position()) : null;
     }
 
     private Expr scalarCall(String function, FunctionCall node) {

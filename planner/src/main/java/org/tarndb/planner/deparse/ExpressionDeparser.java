@@ -451,7 +451,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                         && operand.type.domain() != null
                         && operand.base().kind() == type.type().kind())
                 || type.type().kind() == TypeKind.ARRAY
-                || (modifier(type) < 0 && !isConvertedByFunction(operand.base(), type.type()));
+                || (modifier(type) < 0 && !Coercions.isConvertedByFunction(operand.base(), type.type()));
         Form form = !relabels ? Form.CALL : isSimple(operand, Form.OTHER, false) ? Form.SIMPLE : Form.OTHER;
         return new Term(
                 form,
@@ -459,21 +459,6 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 null,
                 () -> out.strict(() -> operand(operand.withHiddenCast(), Form.OTHER, false))
                         .add("::" + typeName(type)));
-    }
-
-    private static boolean isConvertedByFunction(SqlType from, SqlType to) {
-        if (Stream.of(from, to)
-                        .allMatch(type ->
-                                type.kind().isNamedOid() || type.equals(SqlType.OID) || type.equals(SqlType.INTEGER))
-                || Stream.of(from, to).allMatch(type -> type.kind() == TypeKind.BIT || type.kind() == TypeKind.VARBIT)
-                || (from.kind() == TypeKind.CIDR && to.kind() == TypeKind.INET)) {
-            return false;
-        }
-        return (!from.kind().isCharacter() && !to.kind().isCharacter())
-                || (to.kind().isCharacter()
-                        && (from.kind() == TypeKind.CHAR
-                                || from.kind() == TypeKind.BOOLEAN
-                                || from.equals(SqlType.NAME)));
     }
 
     /** Returns an argument or operand with the conversion that the binder has recorded. */
@@ -1275,7 +1260,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         }
         return from.kind() != TypeKind.UNKNOWN
                 && TypeOids.of(from) != TypeOids.of(to)
-                && (isConvertedByFunction(from, to)
+                && (Coercions.isConvertedByFunction(from, to)
                         || from.kind().isNetwork()
                         || (from.kind().isCharacter() && (to.equals(SqlType.BYTE_CHAR) || to.equals(SqlType.NAME))));
     }

@@ -3,6 +3,7 @@ package org.tarndb.planner.function;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
@@ -238,5 +239,21 @@ public final class Coercions {
         return kind.isCharacter() || ExtensionType.isString(type)
                 ? TypeKind.TEXT
                 : kind.isBitString() ? TypeKind.VARBIT : kind;
+    }
+
+    /** Returns whether PostgreSQL's cast between two types calls a function, instead of relabeling or reading text. */
+    public static boolean isConvertedByFunction(SqlType from, SqlType to) {
+        if (Stream.of(from, to)
+                        .allMatch(type ->
+                                type.kind().isNamedOid() || type.equals(SqlType.OID) || type.equals(SqlType.INTEGER))
+                || Stream.of(from, to).allMatch(type -> type.kind() == TypeKind.BIT || type.kind() == TypeKind.VARBIT)
+                || (from.kind() == TypeKind.CIDR && to.kind() == TypeKind.INET)) {
+            return false;
+        }
+        return (!from.kind().isCharacter() && !to.kind().isCharacter())
+                || (to.kind().isCharacter()
+                        && (from.kind() == TypeKind.CHAR
+                                || from.kind() == TypeKind.BOOLEAN
+                                || from.equals(SqlType.NAME)));
     }
 }

@@ -262,9 +262,12 @@ public final class QueryCompilation implements QueryPlanner {
                 uses.subList(firstUse, uses.size()),
                 text,
                 context.privileges().result()::check);
-        // A definition must not depend on the history that happens to be retained when it is created or restored.
-        ReadView view =
-                context.isDefinition() ? sources.view() : sources.versions().at(point, sources.view());
+        if (context
+                .isDefinition()) { // It must not depend on the history that is retained when it is created or restored.
+            context.checkPrivileges();
+            return new AsOfVersion(point, sources.view());
+        }
+        ReadView view = sources.versions().at(point, sources.view());
         asOfViews.add(view);
         return new AsOfVersion(point, view);
     }
