@@ -84,10 +84,9 @@ class TarnPreparedStatement extends TarnStatement implements PreparedStatement {
     private int inputIndex(int index) throws SQLException {
         requireOpen();
         BitSet outputs = outputMarkers();
-        int input = outputs.isEmpty() || index < 1
-                ? index - 1
-                : index - 1 - outputs.get(0, index).cardinality();
-        if (input < 0 || input >= parameters.count() || outputs.get(index - 1)) {
+        boolean hasOutputs = !outputs.isEmpty() && index > 0;
+        int input = hasOutputs ? index - 1 - outputs.get(0, index).cardinality() : index - 1;
+        if (input < 0 || input >= parameters.count() || (hasOutputs && outputs.get(index - 1))) {
             throw SqlErrors.of(
                     ErrorCode.INVALID_INDEX,
                     "parameter index " + index + " is out of range for a statement with " + parameters.count()

@@ -84,6 +84,9 @@ public final class RowWriter {
     /** Created when the statement meets a relation with triggers. */
     private @Nullable StatementTriggers triggers;
 
+    /** The last result of {@link #lockTable}. */
+    private @Nullable TableDef readyTable;
+
     private RowCheck rowCheck = RowCheck.NONE;
     /** The table that {@link #rowCheck} was compiled for. */
     private @Nullable TableDef checkedTable;
@@ -388,10 +391,11 @@ public final class RowWriter {
 
     /** Returns whether this statement or a nested one has already written the row with a key. */
     public boolean isModified(TableDef table, byte[] key) {
-        return !table.layout()
-                .sameVersion(
-                        transaction.ownRow(table.id(), key),
-                        view.writeSet().writesOf(table.id()).get(key));
+        return !transaction.isCurrent(view.writeSet())
+                && !table.layout()
+                        .sameVersion(
+                                transaction.ownRow(table.id(), key),
+                                view.writeSet().writesOf(table.id()).get(key));
     }
 
     /** Throws TRIGGERED_DATA_CHANGE if a nested statement, rather than this one, has written the row with a key. */
@@ -461,10 +465,14 @@ public final class RowWriter {
     }
 
     /**
-     * Returns true if the view's row is certainly the newest committed one, which saves reading it again.
+     * Returns true if the view's row, which the transaction has not written, is certainly the newest committed one.
      */
     private boolean isUnchangedInTip(TableDef table, byte[] key) {
-        SortedStore newest = transaction.baseIn(statement.tip(), table.id()).rows();
+        DatabaseVersion tip = statement.tip();
+        if (tip == view.version() && transaction.isCurrent(view.writeSet())) {
+            return true;
+        }
+        SortedStore newest = transaction.baseIn(tip, table.id()).rows();
         SortedStore read = view.writeSet().baseIn(view.version(), table.id()).rows();
         return (newest == read || (newest.hasRuns() && newest.sharesEntry(read, key)))
                 && view.writeSet().writesOf(table.id()).get(key) == null;
@@ -680,9 +688,13 @@ public final class RowWriter {
 
     /** Locks the table for writing and returns its definition, including indexes registered since planning. */
     private TableDef lockTable(TableDef table) {
+        if (table == readyTable && statement.isUnchanged(table)) {
+            return table;
+        }
         TableDef current = statement.lockForWriting(table);
         statement.awaitUniqueIndexes(table.id());
         transaction.beforeRowChange();
+        readyTable = current;
         return current;
     }
 

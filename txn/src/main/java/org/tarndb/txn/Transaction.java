@@ -4,6 +4,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -25,6 +26,7 @@ import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.backfill.Backfills;
 import org.tarndb.txn.backfill.DataStatement;
 import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.ChangesPreparation;
 import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.constraint.ForeignKeyEnforcer;
@@ -471,7 +473,8 @@ public final class Transaction {
     }
 
     public boolean hasChangedSchema() {
-        return !state.changes().catalogChanges().isEmpty() || !state.deferred().isEmpty();
+        return !state.recentChanges().catalogChanges().isEmpty()
+                || !state.deferred().isEmpty();
     }
 
     /** Returns the IDs of the objects whose locks are left to {@link #cutOver}. */
@@ -757,35 +760,34 @@ public final class Transaction {
         commitCancellable(Cancellation.never());
     }
 
-    /** Commits like {@link #commit()}. The cancellation ends only the calls of indexed functions. */
+    /** Commits like {@link #commit()}. The cancellation ends only the cut-over and the calls of indexed functions. */
     public void commitCancellable(Cancellation cancellation) {
         requireActive();
         if (isRunningStatement()) {
             throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "cannot commit while a statement is running");
         }
         try {
-            cutOver(Cancellation.never());
+            cutOver(cancellation);
         } catch (RuntimeException | Error e) {
             rollback();
             throw e;
         }
-        if (state.changes().affectsSharedCatalog()) {
-            context.group.commit(() -> commitAfterCutOver(cancellation));
-        } else {
-            commitAfterCutOver(cancellation);
-        }
-    }
 
-    private void commitAfterCutOver(Cancellation cancellation) {
         NotificationQueue.Batch notifications = state.notifications();
         // A quorum must confirm that this node is still the leader, to which all listeners are connected.
         journalsOutcome |= notifications != null && context.pipeline.isReplicated() && notifications.needsLeader();
         LongAdder outcome = context.aborts;
         boolean own = false;
+        Lock groupLock = state.changes().affectsSharedCatalog() ? context.group.beginCommit() : null;
         try {
             Changes changes = state.changes();
             DatabaseVersion before = context.pipeline.confirmed();
-            PendingCommit commit = prepare(cancellation);
+            PendingCommit commit;
+            try {
+                commit = prepare(cancellation);
+            } finally {
+                endAndFlush(!changes.isEmpty() || journalsOutcome);
+            }
             if (commit != null) {
                 own = commit.transactionId() == state.id();
                 awaitConfirmed(commit, own);
@@ -800,14 +802,24 @@ public final class Transaction {
             }
             outcome = context.commits;
         } finally {
-            if (!own) {
-                state.decideNotifications(outcome == context.commits);
+            try {
+                afterCommit(own, outcome);
+            } finally {
+                if (groupLock != null) {
+                    context.group.endCommit(groupLock, outcome == context.commits);
+                }
             }
-            pin.close();
-            state.releaseMemory();
-            count(outcome);
-            removeUndoneJobs();
         }
+    }
+
+    private void afterCommit(boolean own, LongAdder outcome) {
+        if (!own) {
+            state.decideNotifications(outcome == context.commits);
+        }
+        pin.close();
+        state.releaseMemory();
+        count(outcome);
+        removeUndoneJobs();
     }
 
     private void count(LongAdder outcome) {
@@ -828,37 +840,30 @@ public final class Transaction {
         }
     }
 
-    /** Prepares the commit and releases the locks, before it writes the record. */
-    private @Nullable PendingCommit prepare(Cancellation cancellation) {
-        boolean changed = hasChanges() || journalsOutcome;
+    /** Releases the locks before it writes the record. */
+    private void endAndFlush(boolean hasRecord) {
         try {
-            try {
-                checkDeferredConstraints();
-            } catch (TarnException e) {
-                awaitDefinitions(e, new RunningStatement(state, state.newestToRead(), Cancellation.never()));
-                throw e;
-            }
-            if (hasChanges()) {
-                PendingCommit commit = prepareChanges(cancellation);
-                state.afterPrepare(commit);
-                return commit;
-            }
-            return journalsOutcome
-                    ? context.pipeline.prepare(state.changes(), durability, state, null, catalog())
-                    : lastPendingRead();
+            end();
         } finally {
-            try {
-                end();
-            } finally {
-                if (changed) {
-                    context.pipeline.flush();
-                }
+            if (hasRecord) {
+                context.pipeline.flush();
             }
         }
     }
 
-    /** Prepares the changes, first checking any foreign keys that were added since the rows were written. */
-    private PendingCommit prepareChanges(Cancellation cancellation) {
+    /**
+     * Prepares the commit, first checking any foreign keys that were added since the rows were written. Returns the commit to wait for, if any.
+     */
+    private @Nullable PendingCommit prepare(Cancellation cancellation) {
+        try {
+            checkDeferredConstraints();
+        } catch (TarnException e) {
+            awaitDefinitions(e, new RunningStatement(state, state.newestToRead(), Cancellation.never()));
+            throw e;
+        }
+        if (!hasChanges()) {
+            return journalsOutcome ? context.pipeline.prepare(state.changes(), durability, state) : lastPendingRead();
+        }
         if (context.pipeline.isReplicated()) {
             state.reserveIndexEntries(); // An exhausted heap would stop the node.
         }
@@ -880,7 +885,10 @@ public final class Transaction {
                 commitTimeWriter().fillLateRows(late, cancellation);
             }
             try {
-                return context.pipeline.prepare(state.changes(), durability, state, state.reads(), checked);
+                PendingCommit commit = ChangesPreparation.prepare(
+                        context.pipeline, state.changes(), durability, state, state.reads(), checked, true);
+                state.afterPrepare(commit);
+                return commit;
             } catch (ConcurrentRegistrations.MissedException e) {
                 known = checked;
             } catch (TarnException e) {

@@ -28,6 +28,7 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.commit.Changes;
+import org.tarndb.txn.commit.ChangesPreparation;
 import org.tarndb.txn.commit.ConcurrentRegistrations;
 import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.TableAlteration;
@@ -390,7 +391,8 @@ class OnlineForeignKeyTest {
             fixture.buildIndex();
             assertThrows(
                     ConcurrentRegistrations.MissedException.class,
-                    () -> fixture.db.database.pipeline().prepare(changes, Durability.DEFAULT, null, null, before));
+                    () -> ChangesPreparation.prepare(
+                            fixture.db.database.pipeline(), changes, Durability.DEFAULT, null, null, before, true));
             assertFailed(ErrorCode.FOREIGN_KEY_VIOLATION, writer.submit(writer.transaction::commit));
             fixture.finish(JobPhase.DONE);
         }

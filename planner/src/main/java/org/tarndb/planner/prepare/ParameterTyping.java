@@ -37,8 +37,9 @@ public final class ParameterTyping {
 
     /** Returns whether a plan for the expected types can be used with these parameter values. */
     public static boolean fits(List<SqlType> expected, Parameters parameters) {
-        for (int i = 0; i < Math.min(expected.size(), parameters.count()); i++) {
-            if (mismatchedType(expected.get(i), parameters, i) != null) {
+        for (int i = Math.min(expected.size(), parameters.count()) - 1; i >= 0; i--) {
+            SqlType actual = parameters.type(i);
+            if (actual != null && !fits(actual, expected.get(i))) {
                 return false;
             }
         }

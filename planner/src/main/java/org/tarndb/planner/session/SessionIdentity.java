@@ -175,7 +175,8 @@ final class SessionIdentity {
         }
         UserDef assumed = role == null ? sessionUser : role;
         // A user who is demoted, dropped or no longer a member must not keep the privileges of an assumed role.
-        return assumed.id() == authenticated.id()
+        return assumed == authenticated
+                        || assumed.id() == authenticated.id()
                         || authenticated.isBuiltIn()
                         || new Authorizer(catalog(), authenticated.id()).canSet(assumed.id())
                 ? assumed

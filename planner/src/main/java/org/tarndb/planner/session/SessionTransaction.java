@@ -241,9 +241,13 @@ final class SessionTransaction {
         }
         try {
             if (transaction != null) {
-                commit(transaction, cancellation);
+                beforeCommit(transaction, cancellation);
+                transaction.commitCancellable(cancellation);
             }
         } finally {
+            if (transaction != null) {
+                transaction.rollback();
+            }
             locks.releaseTransactionLocksAfter(0);
         }
     }
@@ -265,27 +269,20 @@ final class SessionTransaction {
         }
     }
 
-    /**
-     * Cuts over, runs the ON COMMIT actions and commits. The transaction ends even on failure.
-     *
-     * @param cancellation ends the wait for the cut-over and the calls of indexed functions; the commit itself cannot be canceled
-     */
-    void commit(Transaction transaction, Cancellation cancellation) {
-        boolean runsActions = !onCommit.isEmpty() && transaction.hasChanges();
-        try {
-            transaction.cutOver(cancellation);
-            if (runsActions) {
-                transaction.execute("COMMIT", Cancellation.never(), scope -> {
-                    TableCommands.runOnCommit(onCommit, scope);
-                    return true;
-                });
-            }
-            transaction.commitCancellable(cancellation);
-        } finally {
-            transaction.rollback();
+    /** Cuts over and runs the ON COMMIT actions. After a failure, the caller must roll back. */
+    void beforeCommit(Transaction transaction, Cancellation cancellation) {
+        if (onCommit.isEmpty() || !transaction.hasChanges()) {
+            return;
         }
-        if (runsActions) {
-            onCommit.keySet().removeIf(id -> database.confirmedVersion().table(id) == null);
+        transaction.cutOver(cancellation);
+        onCommit.keySet()
+                .removeIf(id -> database.confirmedVersion().table(id) == null
+                        && transaction.catalog().table(id) == null);
+        if (!onCommit.isEmpty()) {
+            transaction.execute("COMMIT", Cancellation.never(), scope -> {
+                TableCommands.runOnCommit(onCommit, scope);
+                return true;
+            });
         }
     }
 
@@ -554,7 +551,9 @@ final class SessionTransaction {
         List<RequiredPrivileges.Requirement> used = planned.privileges().requirements();
         for (int i = 0; i < used.size(); i++) {
             SchemaObject object = used.get(i).object();
-            if (planned.asOfNodes().isEmpty() || object.equals(planned.catalog().object(object.id()))) {
+            if (!(object instanceof TableDef)
+                    && (planned.asOfNodes().isEmpty()
+                            || object.equals(planned.catalog().object(object.id())))) {
                 openDefinition(object, isUsed, cancellation);
             }
         }

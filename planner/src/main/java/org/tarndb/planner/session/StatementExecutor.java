@@ -654,7 +654,8 @@ final class StatementExecutor {
                         transaction.beginNested(currentContext()); // Their statements need an open transaction.
                     }
                     if (isImplicit && !transaction.commitsAfterNested()) {
-                        transaction.commit(current, cancellation);
+                        transaction.beforeCommit(current, cancellation);
+                        current.commitCancellable(cancellation);
                     }
                     return result;
                 } catch (RuntimeException | Error e) {

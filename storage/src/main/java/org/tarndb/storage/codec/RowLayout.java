@@ -353,11 +353,14 @@ public final class RowLayout implements RowReader {
 
     /** Returns true if two rows certainly have the same value in a column. Reads no large value. */
     public boolean sameValue(byte[] row, byte[] other, int column) {
-        if (schemaId(row) != schemaId(other)) {
+        int id = schemaId(row);
+        if (id != schemaId(other)) {
             return false;
         }
-        int stored = storedColumn(row, column);
-        return stored < 0 || format(row).sameValue(row, other, stored);
+        OldSchemaReader old = id == schemaId ? null : oldSchemaReader(row);
+        return old == null
+                ? current.sameValue(row, other, column)
+                : old.sources[column] < 0 || old.stored().sameValue(row, other, old.sources[column]);
     }
 
     private int storedColumn(byte[] row, int column) {

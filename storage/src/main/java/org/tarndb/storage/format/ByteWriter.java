@@ -49,10 +49,13 @@ public final class ByteWriter {
 
     /** Appends a signed value as eight big-endian bytes. */
     public ByteWriter putLong(long value) {
-        for (int shift = Long.SIZE - Byte.SIZE; shift >= 0; shift -= Byte.SIZE) {
-            putByte((int) (value >>> shift) & 0xff);
+        if (part.length - length >= Long.BYTES) {
+            length = BigEndian.putLong(part, length, value);
+            return this;
         }
-        return this;
+        byte[] encoded = new byte[Long.BYTES];
+        BigEndian.putLong(encoded, 0, value);
+        return putRaw(encoded);
     }
 
     /** Writes a {@link Varint}. */
@@ -114,8 +117,12 @@ public final class ByteWriter {
 
     /** Returns the output as parts of equal size, except that the last part may be shorter or empty. */
     public List<byte[]> toParts() {
+        byte[] last = Arrays.copyOf(part, length);
+        if (fullParts.isEmpty()) {
+            return List.of(last);
+        }
         List<byte[]> parts = new ArrayList<>(fullParts);
-        parts.add(Arrays.copyOf(part, length));
+        parts.add(last);
         return parts;
     }
 

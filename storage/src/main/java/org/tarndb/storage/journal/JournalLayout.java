@@ -1,7 +1,7 @@
 package org.tarndb.storage.journal;
 
-import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
+import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
 
@@ -76,7 +76,8 @@ final class JournalLayout {
      */
     static int frameChecksum(long salt, long offset, byte[] buffer, int start, int frameBytes) {
         CRC32C crc = new CRC32C();
-        crc.update(ByteBuffer.allocate(16).putLong(salt).putLong(offset).flip());
+        byte[] position = new byte[2 * Long.BYTES];
+        crc.update(position, 0, BigEndian.putLong(position, BigEndian.putLong(position, 0, salt), offset));
         crc.update(buffer, start + LENGTH_OFFSET, frameBytes - LENGTH_OFFSET);
         return (int) crc.getValue();
     }

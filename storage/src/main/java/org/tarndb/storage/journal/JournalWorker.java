@@ -212,7 +212,8 @@ final class JournalWorker {
         }
         statistics = statistics.withBatch(batch.entries().size(), batch.bytes());
         boolean sync = false;
-        for (Entry entry : batch.entries()) {
+        for (int i = 0; i < batch.entries().size(); i++) {
+            Entry entry = batch.entries().get(i);
             if (segments.isFull()) {
                 completeSegment(listener);
             }

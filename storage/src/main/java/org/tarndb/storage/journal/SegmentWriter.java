@@ -1,12 +1,12 @@
 package org.tarndb.storage.journal;
 
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Arrays;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
 
 /** A writer for one segment. Not thread-safe. */
@@ -218,17 +218,16 @@ final class SegmentWriter implements AutoCloseable {
             int frameBytes = JournalLayout.frameBytes(payload.length);
             int start = length;
             reserve(frameBytes);
-            ByteBuffer frame = ByteBuffer.wrap(bytes);
-            frame.putInt(start + JournalLayout.MAGIC_OFFSET, JournalLayout.FRAME_MAGIC);
-            frame.putInt(start + JournalLayout.LENGTH_OFFSET, payload.length);
-            frame.putInt(start + JournalLayout.FLAGS_OFFSET, flags);
-            frame.putLong(start + JournalLayout.CSN_OFFSET, csn);
-            frame.putLong(start + JournalLayout.SYNCED_TO_OFFSET, syncedTo);
+            BigEndian.putInt(bytes, start + JournalLayout.MAGIC_OFFSET, JournalLayout.FRAME_MAGIC);
+            BigEndian.putInt(bytes, start + JournalLayout.LENGTH_OFFSET, payload.length);
+            BigEndian.putInt(bytes, start + JournalLayout.FLAGS_OFFSET, flags);
+            BigEndian.putLong(bytes, start + JournalLayout.CSN_OFFSET, csn);
+            BigEndian.putLong(bytes, start + JournalLayout.SYNCED_TO_OFFSET, syncedTo);
             int payloadStart = start + JournalLayout.FRAME_HEADER_BYTES;
             System.arraycopy(payload, 0, bytes, payloadStart, payload.length);
             Arrays.fill(bytes, payloadStart + payload.length, start + frameBytes, (byte) 0);
             int checksum = JournalLayout.frameChecksum(salt, bufferOffset + start, bytes, start, frameBytes);
-            frame.putInt(start + JournalLayout.CHECKSUM_OFFSET, checksum);
+            BigEndian.putInt(bytes, start + JournalLayout.CHECKSUM_OFFSET, checksum);
             length += frameBytes;
         }
 

@@ -2,6 +2,7 @@ package org.tarndb.storage.run;
 
 import java.util.BitSet;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.Varint;
 import org.tarndb.storage.tree.Keys;
 
@@ -29,9 +30,9 @@ final class Block extends Page {
     /** Decodes the first bytes of an array, which are the contents of a page whose checksum has been verified. */
     Block(byte[] bytes, int length, int handlesPerEntry) {
         int trailer = length - TRAILER_BYTES;
-        size = getInt(bytes, trailer);
-        keys = new byte[getInt(bytes, trailer + Integer.BYTES)];
-        int valueBytes = getInt(bytes, trailer + 2 * Integer.BYTES);
+        size = BigEndian.getInt(bytes, trailer);
+        keys = new byte[BigEndian.getInt(bytes, trailer + Integer.BYTES)];
+        int valueBytes = BigEndian.getInt(bytes, trailer + 2 * Integer.BYTES);
         values = valueBytes == 0 ? Run.NO_VALUE : bytes;
         keyOffsets = new int[size + 1];
         valueOffsets = new int[size + 1];
@@ -111,7 +112,7 @@ final class Block extends Page {
     }
 
     int entriesBefore(int index) {
-        return getInt(values, valueOffsets[index]);
+        return BigEndian.getInt(values, valueOffsets[index]);
     }
 
     PageHandle handle(int index, int number) {

@@ -2,6 +2,7 @@ package org.tarndb.storage.run;
 
 import java.util.Arrays;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.Varint;
 
 /** A reusable encoder for a {@link Block}. Not thread-safe. */
@@ -79,8 +80,8 @@ final class BlockBuilder {
     /** Encodes the block and starts a new one. Returns the encoded length. */
     int finish() {
         System.arraycopy(keys, 0, values, valuesLength, keysLength);
-        int length = Page.putInt(values, valuesLength + keysLength, size);
-        length = Page.putInt(values, Page.putInt(values, length, expandedKeyBytes), valuesLength);
+        int length = BigEndian.putInt(values, valuesLength + keysLength, size);
+        length = BigEndian.putInt(values, BigEndian.putInt(values, length, expandedKeyBytes), valuesLength);
         size = 0;
         expandedKeyBytes = 0;
         valuesLength = 0;

@@ -4,8 +4,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Keys;
 
 /** A cursor over a sorted list of disjoint runs, including their tombstones. It holds one block at a time. */
 public final class RunCursor implements Cursor<byte[]> {
@@ -70,11 +72,8 @@ public final class RunCursor implements Cursor<byte[]> {
         while (low >= high) {
             if (lastBlock) {
                 return false;
-            } else if (block == null) {
-                position(descending ? range.to() : range.from());
-            } else {
-                nextBlock();
             }
+            NotInlined.run(this::nextBlock);
         }
         moveTo(descending ? --high : low++);
         return true;
@@ -130,7 +129,7 @@ public final class RunCursor implements Cursor<byte[]> {
             setWindow(block);
         } else {
             byte[] start = descending ? range.to() : range.from();
-            position(start != null && step() * Arrays.compareUnsigned(start, target) > 0 ? start : target);
+            NotInlined.run(() -> position(start != null && step() * Keys.compare(start, target) > 0 ? start : target));
         }
         if (low < high && descending) {
             high = Math.min(high, block().countBelow(target, true));
@@ -183,6 +182,10 @@ public final class RunCursor implements Cursor<byte[]> {
     }
 
     private void nextBlock() {
+        if (block == null) {
+            position(descending ? range.to() : range.from());
+            return;
+        }
         if (readAhead == null) {
             readAhead = new ReadAhead();
         }

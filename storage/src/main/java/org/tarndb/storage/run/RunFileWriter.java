@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem.OpenMode;
+import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.Crc32c;
 import org.tarndb.storage.format.FileSection;
 
@@ -150,7 +151,7 @@ final class RunFileWriter {
 
     private void addChild(BlockBuilder parent, int entriesBefore, PageHandle... pages) {
         byte[] value = new byte[Integer.BYTES + pages.length * PageHandle.BYTES];
-        Page.putInt(value, 0, entriesBefore);
+        BigEndian.putInt(value, 0, entriesBefore);
         for (int i = 0; i < pages.length; i++) {
             pages[i].write(value, Integer.BYTES + i * PageHandle.BYTES);
         }
@@ -164,7 +165,7 @@ final class RunFileWriter {
 
     /** Writes the first bytes of an array that has room for the suffix. */
     private PageHandle writePage(byte[] page, int length, int suffix) {
-        int stored = Page.putInt(page, length, suffix);
+        int stored = BigEndian.putInt(page, length, suffix);
         PageHandle written = new PageHandle(sizeBytes(), stored, Crc32c.of(page, 0, stored));
         append(page, stored);
         return written;

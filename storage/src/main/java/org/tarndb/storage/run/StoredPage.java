@@ -1,6 +1,7 @@
 package org.tarndb.storage.run;
 
 import java.util.Arrays;
+import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.Crc32c;
 
 /** A part of an array that holds a page as {@link PageCompressor} describes it. */
@@ -20,13 +21,13 @@ record StoredPage(byte[] bytes, int start, int length) {
 
     /** Returns the length of the contents. The checksum must have been verified. */
     int contentLength() {
-        int uncompressed = Page.getInt(bytes, end());
+        int uncompressed = BigEndian.getInt(bytes, end());
         return uncompressed == 0 ? end() - start : uncompressed;
     }
 
     /** Writes the contents to the start of an array, and returns that array. */
     byte[] decompress(byte[] target) {
-        if (Page.getInt(bytes, end()) == 0) {
+        if (BigEndian.getInt(bytes, end()) == 0) {
             System.arraycopy(bytes, start, target, 0, end() - start);
         } else {
             Lz4.decompress(bytes, start, end(), target);
@@ -36,7 +37,7 @@ record StoredPage(byte[] bytes, int start, int length) {
 
     /** Returns an array that starts with the contents. An uncompressed page that fills its array is not copied. */
     byte[] decompress() {
-        boolean isContents = length == bytes.length && Page.getInt(bytes, end()) == 0;
+        boolean isContents = length == bytes.length && BigEndian.getInt(bytes, end()) == 0;
         return isContents ? bytes : decompress(new byte[contentLength()]);
     }
 

@@ -157,7 +157,9 @@ public final class DeadRanges<S> {
             ranges = new SoftReference<>(all);
         }
         Map.Entry<byte[], Range<S>> overlapping = all.floorEntry(range.end);
-        all.subMap(start, range.end).clear();
+        if (overlapping != null && Arrays.compareUnsigned(overlapping.getKey(), start) > 0) {
+            all.subMap(start, range.end).clear();
+        }
         if (overlapping != null && Arrays.compareUnsigned(overlapping.getValue().end, range.end) > 0) {
             all.put(range.end, overlapping.getValue());
         }

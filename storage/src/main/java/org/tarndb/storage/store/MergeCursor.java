@@ -3,6 +3,7 @@ package org.tarndb.storage.store;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunCursor;
@@ -59,11 +60,15 @@ final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representatio
         }
         try {
             return (target == null ? advance() : advanceTo(target))
-                    && (store == null || !isDead() || store.stack().deadRanges.skip(this, direction < 0));
+                    && (store == null || !isDead() || NotInlined.get(this::skipDead));
         } catch (TarnException e) {
             failure = e;
             throw e;
         }
+    }
+
+    private boolean skipDead() {
+        return state().stack().deadRanges.skip(this, direction < 0);
     }
 
     @Override
@@ -184,7 +189,9 @@ final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representatio
     @Override
     public void seek(byte[] target) {
         started = false;
-        cursors.forEach(cursor -> cursor.seek(target));
+        for (int i = 0; i < cursors.size(); i++) {
+            cursors.get(i).seek(target);
+        }
     }
 
     private Cursor<byte[]> current() {

@@ -13,6 +13,9 @@ public final class StoreEditor {
     /** Copying a path for each of this many changes costs less than a tree editor. */
     private static final int MAX_SINGLE_WRITES = 2;
 
+    /** Stands for a previous value that {@link #replace} must look up. Compared by reference. */
+    public static final byte[] UNKNOWN = new byte[0];
+
     private final Representation base;
     /** The memtable while there is no {@link #editor}, which the first changes do not need. */
     private Tree<byte[]> tree;
@@ -48,43 +51,40 @@ public final class StoreEditor {
 
     /** Maps the key to the value, and returns the previous value or null. */
     public byte @Nullable [] put(byte[] key, byte[] value) {
-        byte[] previous = base.resolve(key, write(key, value));
-        size += previous == null ? 1 : 0;
-        return previous;
+        return replace(key, UNKNOWN, value);
     }
 
     /** Removes a key, and returns the previous value or null. */
     public byte @Nullable [] remove(byte[] key) {
-        byte[] previous = base.stack().layered ? get(key) : write(key, null);
-        if (previous != null && base.stack().layered) {
-            write(key, null);
-        }
-        size -= previous == null ? 0 : 1;
-        return previous;
+        return replace(key, UNKNOWN, null);
     }
 
     /** Sets a key whose presence is known, or removes it if the value is null. */
     public void change(byte[] key, boolean present, byte @Nullable [] value) {
-        if (present || value != null) {
-            write(key, value);
-            size += (value == null ? 0 : 1) - (present ? 1 : 0);
-        }
+        replace(key, present ? SortedStore.NO_VALUE : null, value);
     }
 
     /** Adds a key that is known to be absent. */
     public void insert(byte[] key, byte[] value) {
-        write(key, value);
-        size++;
+        replace(key, null, value);
     }
 
     /** Removes a key that is known to be present. */
     public void delete(byte[] key) {
-        write(key, null);
-        size--;
+        replace(key, SortedStore.NO_VALUE, null);
     }
 
-    /** Sets a key, or deletes it if the value is null, and returns its previous entry in the memtable. */
-    byte @Nullable [] write(byte[] key, byte @Nullable [] value) {
+    /**
+     * Sets a key, or removes it if the value is null, and returns the previous value or null.
+     *
+     * @param known the previous value, null if the key is absent, or {@link #UNKNOWN}
+     */
+    public byte @Nullable [] replace(byte[] key, byte @Nullable [] known, byte @Nullable [] value) {
+        // A tombstone is written only for a key that exists.
+        byte[] old = known == UNKNOWN && value == null && base.stack().layered ? get(key) : known;
+        if (old == null && value == null) {
+            return null;
+        }
         byte[] entry = value == null && base.stack().mayContain(key) ? Run.TOMBSTONE : value;
         byte[] previous;
         if (entry != null && editor == null && writes++ < MAX_SINGLE_WRITES) {
@@ -100,7 +100,15 @@ public final class StoreEditor {
             heapBytes += Memtable.entryBytes(key.length, entry) - Memtable.entryBytes(key.length, previous);
             built = null;
         }
-        return previous;
+        old = old == UNKNOWN ? base.resolve(key, previous) : old;
+        size += (value == null ? 0 : 1) - (old == null ? 0 : 1);
+        return old;
+    }
+
+    /** Sets a key, or removes it if the value is null, but leaves the size unchanged. */
+    void write(byte[] key, byte @Nullable [] value) {
+        change(key, true, value);
+        size += value == null ? 1 : 0;
     }
 
     Representation representation() {

@@ -31,11 +31,18 @@ public final class IdMap<V> {
 
     @SuppressWarnings("unchecked") // All stored values have type V.
     public @Nullable V get(long id) {
-        Object found = covers(id) ? root : null;
-        for (int position = shift; position >= 0 && found != null; position -= BITS) {
-            found = child((Object[]) found, (int) (id >>> position) & MASK);
+        if (!covers(id)) {
+            return null;
         }
-        return (V) found;
+        @Nullable Object[] node = root;
+        for (int position = shift; ; position -= BITS) {
+            int slot = (int) (id >>> position) & MASK;
+            Object found = slot < node.length ? node[slot] : null;
+            if (position == 0 || found == null) {
+                return (V) found;
+            }
+            node = (Object[]) found;
+        }
     }
 
     /** Returns a map with an entry set, or removed if the value is null. */

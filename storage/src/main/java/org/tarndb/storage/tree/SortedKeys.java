@@ -139,7 +139,10 @@ abstract class SortedKeys {
         }
         while (low < high) {
             int middle = (low + high) >>> 1;
-            int order = Keys.compare(keyBytes(middle), keyStart(middle), keyEnd(middle), key, 0, key.length);
+            int start = keyStart(middle);
+            int end = keyEnd(middle);
+            int equal = Math.min(skip + Long.BYTES, Math.min(end - start, key.length));
+            int order = Keys.compare(keyBytes(middle), start + equal, end, key, equal, key.length);
             if (order == 0) {
                 return middle;
             } else if (order < 0) {

@@ -24,6 +24,7 @@ final class TreeDiff<V> implements DiffCursor<V> {
     public boolean next() {
         while (!from.atEnd() || !to.atEnd()) {
             if (from.isAtSameNodeAs(to)) {
+                from.passSharedSiblings(to);
                 from.advance();
                 to.advance();
             } else if (from.level() >= 0 || to.level() >= 0) {
@@ -138,6 +139,25 @@ final class TreeDiff<V> implements DiffCursor<V> {
 
         boolean isAtSameNodeAs(DiffSide other) {
             return unopened != null && unopened == other.unopened;
+        }
+
+        /** Moves both sides from a shared node to the last of the shared siblings that follow it. */
+        void passSharedSiblings(DiffSide other) {
+            if (depth == 0 || other.depth == 0) {
+                return;
+            }
+            InnerNode parent = path[depth - 1];
+            InnerNode otherParent = other.path[other.depth - 1];
+            int slot = slots[depth - 1];
+            int otherSlot = other.slots[other.depth - 1];
+            while (slot < parent.keyCount
+                    && otherSlot < otherParent.keyCount
+                    && parent.children[slot + 1] == otherParent.children[otherSlot + 1]) {
+                slot++;
+                otherSlot++;
+            }
+            slots[depth - 1] = slot;
+            other.slots[other.depth - 1] = otherSlot;
         }
 
         byte[] key() {

@@ -39,7 +39,7 @@ public final class Counters {
     /** Skips most writes, for which concurrent readers of one table would contend. */
     void onScan(Instant time) {
         Instant last = lastScan;
-        if (last == null || time.toEpochMilli() > last.toEpochMilli()) {
+        if (last == null || (!time.equals(last) && time.toEpochMilli() > last.toEpochMilli())) {
             lastScan = time;
         }
     }

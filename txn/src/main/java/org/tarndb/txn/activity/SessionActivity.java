@@ -110,8 +110,11 @@ public final class SessionActivity {
     }
 
     private void add(Counters counters, Counter counter, long amount) {
+        if (amount == 0) {
+            return;
+        }
         counters.add(counter, amount);
-        if (countsOwn && amount != 0) {
+        if (countsOwn) {
             ownCounts(counters.tableId)[counter.ordinal()] += amount;
         }
     }

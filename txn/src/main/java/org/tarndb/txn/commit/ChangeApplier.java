@@ -33,7 +33,7 @@ public final class ChangeApplier {
     private final SortSpace sorts;
     private Runnable cancellationCheck = () -> {};
 
-    private ChangeApplier(Changes changes, boolean follower, SortSpace sorts) {
+    ChangeApplier(Changes changes, boolean follower, SortSpace sorts) {
         this.changes = changes;
         this.follower = follower;
         this.sorts = sorts;
@@ -55,11 +55,6 @@ public final class ChangeApplier {
      */
     public static DatabaseVersion apply(DatabaseVersion base, Changes changes, SortSpace sorts) {
         return new ChangeApplier(changes, false, sorts).applyTo(base, PrefetchedRows.NONE);
-    }
-
-    /** Applies the changes, using the reads that were made in advance, by position in the write set. */
-    static DatabaseVersion apply(DatabaseVersion base, Changes changes, @Nullable PrefetchedRows[] prefetched) {
-        return new ChangeApplier(changes, false, SortSpace.HEAP).applyTo(base, prefetched);
     }
 
     /**
@@ -128,19 +123,12 @@ public final class ChangeApplier {
         return version;
     }
 
-    private DatabaseVersion applyTo(DatabaseVersion base, @Nullable PrefetchedRows[] prefetched) {
+    /** Applies the changes, using the reads that were made in advance, by position in the write set. */
+    DatabaseVersion applyTo(DatabaseVersion base, @Nullable PrefetchedRows[] prefetched) {
         DatabaseVersion version = changes.writeSet().hasTruncations() ? truncate(base) : base;
-        for (int i = 0; i < changes.catalogChanges().size(); i++) {
-            if (changes.catalogChanges().get(i) instanceof CatalogChange.AdoptRows adopt
-                    && base.catalog().object(adopt.tableId()) instanceof TableDef table) {
-                version = version.withTable(table.id(), emptyTable(table));
-            }
+        if (!changes.catalogChanges().isEmpty()) {
+            version = changeCatalog(version);
         }
-        for (int i = 0; i < changes.catalogChanges().size(); i++) {
-            CatalogChange change = changes.catalogChanges().get(i);
-            version = separateRows(version, apply(version, change), change.tableId());
-        }
-        changes.requireUnreferenced(version.catalog(), 0);
         WriteSet writeSet = changes.writeSet();
         Set<Long> builtIndexIds = changes.builtIndexIds();
         for (int i = 0; i < writeSet.tableCount(); i++) {
@@ -154,6 +142,21 @@ public final class ChangeApplier {
             }
             version = applyRows(version, table, rows, builtIndexIds, i < prefetched.length ? prefetched[i] : null);
         }
+        return version;
+    }
+
+    private DatabaseVersion changeCatalog(DatabaseVersion base) {
+        DatabaseVersion version = base;
+        for (CatalogChange change : changes.catalogChanges()) {
+            if (change instanceof CatalogChange.AdoptRows adopt
+                    && base.catalog().object(adopt.tableId()) instanceof TableDef table) {
+                version = version.withTable(table.id(), emptyTable(table));
+            }
+        }
+        for (CatalogChange change : changes.catalogChanges()) {
+            version = separateRows(version, apply(version, change), change.tableId());
+        }
+        changes.requireUnreferenced(version.catalog(), 0);
         return version;
     }
 
@@ -192,7 +195,8 @@ public final class ChangeApplier {
         return rows.hasRuns()
                 ? new SpilledRows(table.id(), changes.writeSet(), !follower, sorts, cancellationCheck).prepare(version)
                 : version.withTable(
-                        table.id(), RowChangeApplier.apply(table, before, rows, builtIndexIds, !follower, prefetched));
+                        table.id(),
+                        new RowChangeApplier(table, before, rows, builtIndexIds, !follower, prefetched).apply());
     }
 
     static TarnException tableDroppedError() {

@@ -37,7 +37,7 @@ import org.tarndb.txn.view.WriteSet;
  * <p>Changes that have spilled become {@linkplain SpilledRows layers of runs} outside the latch, which are only linked
  * into the tip under it. The record of such a transaction is in a temporary file.
  */
-final class ChangesPreparation implements Preparation {
+public final class ChangesPreparation implements Preparation {
     /** The largest write set that is applied under the latch, which takes about 0.1 ms. */
     static final long SMALL_ROWS = 64;
     /** The most inverted index entries to apply under the latch (a few milliseconds). A rebase would cost as much. */
@@ -132,7 +132,15 @@ final class ChangesPreparation implements Preparation {
         return total;
     }
 
-    static PendingCommit prepare(
+    /**
+     * Prepares changes. Most of the work for a large transaction is done outside the latch.
+     *
+     * @param reads the read set to validate against the tip, or null
+     * @param checkedCatalog the catalog whose foreign keys the changes were checked against, or null
+     * @throws org.tarndb.storage.error.TarnException SERIALIZATION_FAILURE, UNIQUE_VIOLATION, SCHEMA_CHANGED, or an error of {@link CommitPipeline#prepare(Preparation, ActiveTransaction)}
+     * @throws ConcurrentRegistrations.MissedException if the tip enforces additional foreign keys on the changed tables; nothing is prepared
+     */
+    public static PendingCommit prepare(
             CommitPipeline pipeline,
             Changes changes,
             Durability durability,
@@ -144,7 +152,16 @@ final class ChangesPreparation implements Preparation {
                 pipeline, changes, durability, transaction, reads, checkedCatalog, endsTransaction);
         try {
             preparation.encode(pipeline, changes);
-            return preparation.run(pipeline, endsTransaction ? transaction : null);
+            ActiveTransaction committer = endsTransaction ? transaction : null;
+            for (int round = 0; ; round++) {
+                preparation.beginRound(pipeline, round, committer);
+                try {
+                    return pipeline.prepare(preparation, committer);
+                } catch (TipMovedException e) {
+                    // Retry from the current tip.
+                    continue;
+                }
+            }
         } catch (RuntimeException | Error e) {
             preparation.release();
             throw e;
@@ -178,30 +195,23 @@ final class ChangesPreparation implements Preparation {
         }
     }
 
-    private PendingCommit run(CommitPipeline pipeline, @Nullable ActiveTransaction transaction) {
-        for (int round = 0; ; round++) {
-            if (!spilled.isEmpty()) {
-                prepareSpilled(pipeline.tip());
-            }
-            lastRound = round >= MAX_ROUNDS;
-            mayReadRuns = round >= ROUNDS_WITHOUT_READS;
-            if (reads != null) {
-                reads.validate(pipeline.tip());
-            }
-            if (round == 0) {
-                checkHints(pipeline);
-            }
-            if (small && changes.catalogChanges().isEmpty()) {
-                prefetch(pipeline.tip(), transaction);
-            } else if (!small && !lastRound) {
-                applyOutsideLatch(pipeline);
-            }
-            try {
-                return pipeline.prepare(this, transaction);
-            } catch (TipMovedException e) {
-                // Retry from the current tip.
-                continue;
-            }
+    /** Does the work that needs no latch. */
+    private void beginRound(CommitPipeline pipeline, int round, @Nullable ActiveTransaction transaction) {
+        if (!spilled.isEmpty()) {
+            prepareSpilled(pipeline.tip());
+        }
+        lastRound = round >= MAX_ROUNDS;
+        mayReadRuns = round >= ROUNDS_WITHOUT_READS;
+        if (reads != null) {
+            reads.validate(pipeline.tip());
+        }
+        if (round == 0) {
+            checkHints(pipeline);
+        }
+        if (small && changes.catalogChanges().isEmpty()) {
+            prefetch(pipeline.tip(), transaction);
+        } else if (!small && !lastRound) {
+            applyOutsideLatch(pipeline);
         }
     }
 
@@ -288,7 +298,14 @@ final class ChangesPreparation implements Preparation {
     public DatabaseVersion applyTo(DatabaseVersion tip) {
         requireNoMissedRegistration(tip);
         validate(tip);
-        DatabaseVersion version = applyHeapChanges(tip);
+        for (PrefetchedRows rows : prefetched) {
+            if (rows != null && !rows.appliesTo(tip)) {
+                throw new TipMovedException();
+            }
+        }
+        DatabaseVersion version = small || lastRound || base == null || applied == null
+                ? new ChangeApplier(changes, false, SortSpace.HEAP).applyTo(tip, prefetched)
+                : rebase(base, applied, tip);
         for (int i = 0; i < spilled.size(); i++) {
             version = spilled.get(i).applyTo(version, !lastRound);
             if (version == null) {
@@ -298,17 +315,7 @@ final class ChangesPreparation implements Preparation {
         return version;
     }
 
-    private DatabaseVersion applyHeapChanges(DatabaseVersion tip) {
-        DatabaseVersion from = base;
-        DatabaseVersion computed = applied;
-        if (small || lastRound || from == null || computed == null) {
-            for (PrefetchedRows rows : prefetched) {
-                if (rows != null && !rows.appliesTo(tip)) {
-                    throw new TipMovedException();
-                }
-            }
-            return ChangeApplier.apply(tip, changes, prefetched);
-        }
+    private DatabaseVersion rebase(DatabaseVersion from, DatabaseVersion computed, DatabaseVersion tip) {
         if (!mayReadRuns && writesRuns(tip, from)) {
             throw new TipMovedException();
         }

@@ -113,15 +113,17 @@ final class CommitOrder {
         return limbo;
     }
 
-    /** Prepares a commit at the end of the limbo. Propagates errors from the preparation and the journal. */
+    /** Adds a commit, whose preparation has changed the tip, to the limbo. Propagates errors from the journal. */
     PendingCommit add(
             Preparation preparation,
+            DatabaseVersion changed,
+            long nowNanos,
             Clock clock,
             LongUnaryOperator deadlines,
             @Nullable ActiveTransaction transaction) {
-        long nowNanos = clock.nanoTime();
+
         DatabaseVersion before = tip;
-        DatabaseVersion changed = preparation.applyTo(before);
+
         if (!preparation.isLocal()) {
             limit.check(before, changed);
         }

@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.function.LongUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.ErrorCode;
@@ -19,7 +18,6 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.journal.Journal;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.index.KeyHints;
-import org.tarndb.txn.isolation.ReadSet;
 import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.status.TransactionOutcomes;
 import org.tarndb.txn.status.TransactionStatus;
@@ -156,7 +154,9 @@ public final class CommitPipeline implements Journal.Listener {
                 requireCurrentEpoch(transaction);
                 transaction.abortSignal().throwIfCancelled();
             }
-            PendingCommit commit = order.add(preparation, clock, deadlines, transaction);
+            long nowNanos = clock.nanoTime();
+            DatabaseVersion changed = preparation.applyTo(order.tip());
+            PendingCommit commit = order.add(preparation, changed, nowNanos, clock, deadlines, transaction);
             if (transaction != null) {
                 transaction.setPendingDdl(List.of());
             }
@@ -185,31 +185,9 @@ public final class CommitPipeline implements Journal.Listener {
         latch.unlock();
     }
 
-    /**
-     * Prepares a transaction's changes. Most of the work for a large transaction is done outside the latch.
-     *
-     * @param reads the read set to validate against the tip, or null
-     * @throws TarnException SERIALIZATION_FAILURE, UNIQUE_VIOLATION, SCHEMA_CHANGED, or an error of
-     *     {@link #prepare(Preparation, ActiveTransaction)}
-     */
-    public PendingCommit prepare(
-            Changes changes, Durability durability, @Nullable ActiveTransaction transaction, @Nullable ReadSet reads) {
-        return ChangesPreparation.prepare(this, changes, durability, transaction, reads, null, true);
-    }
-
-    /**
-     * Prepares changes that were checked against the foreign keys of {@code checkedCatalog}.
-     *
-     * @throws ConcurrentRegistrations.MissedException if the tip enforces additional foreign keys on the changed
-     *     tables; nothing is prepared
-     */
-    public PendingCommit prepare(
-            Changes changes,
-            Durability durability,
-            @Nullable ActiveTransaction transaction,
-            @Nullable ReadSet reads,
-            Catalog checkedCatalog) {
-        return ChangesPreparation.prepare(this, changes, durability, transaction, reads, checkedCatalog, true);
+    /** Prepares a transaction's changes. See {@link ChangesPreparation#prepare}. */
+    public PendingCommit prepare(Changes changes, Durability durability, @Nullable ActiveTransaction transaction) {
+        return ChangesPreparation.prepare(this, changes, durability, transaction, null, null, true);
     }
 
     /** Prepares a commit of its own for a transaction that continues. It uses the transaction's temporary space. */
@@ -221,11 +199,6 @@ public final class CommitPipeline implements Journal.Listener {
         } finally {
             flush();
         }
-    }
-
-    /** Prepares changes without validating a read set. */
-    public PendingCommit prepare(Changes changes, Durability durability, @Nullable ActiveTransaction transaction) {
-        return prepare(changes, durability, transaction, null);
     }
 
     boolean isJournaled() {

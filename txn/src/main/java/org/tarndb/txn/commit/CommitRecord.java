@@ -1,6 +1,5 @@
 package org.tarndb.txn.commit;
 
-import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.format.Crc32c;
@@ -76,7 +76,7 @@ public final class CommitRecord {
 
     /** Sets the commit time of a newly encoded record, which is known only under the commit latch. */
     static void setCommitMicros(JournalRecord record, long micros) {
-        ByteBuffer.wrap(record.parts().get(0)).putLong(TIME_OFFSET, micros);
+        BigEndian.putLong(record.parts().get(0), TIME_OFFSET, micros);
     }
 
     /** Returns the commit time in microseconds since 1970. */

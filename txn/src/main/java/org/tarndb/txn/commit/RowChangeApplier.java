@@ -38,13 +38,17 @@ final class RowChangeApplier {
     /** Parallel to the table's indexes once a row affects any. An element is null until a row affects that index. */
     private @Nullable IndexUpdate[] indexes = NO_INDEXES;
 
-    /** A key that no existing row exceeds, or null. The rows of a load then need no search. */
-    private byte @Nullable [] upperBound;
-
     /** Created for the first row that has large values. */
     private LargeValueChanges.@Nullable Applied largeValues;
 
-    private RowChangeApplier(
+    /**
+     * Creates an applier for one call of {@link #apply}.
+     *
+     * @param changes the new row or {@link WriteSet#DELETED}, by row key
+     * @param builtIndexIds the indexes built by the same transaction, whose expressions may fail for a replaced row
+     * @param prefetched the reads made in advance, or null
+     */
+    RowChangeApplier(
             TableDef table,
             TableVersion before,
             TableWrites changes,
@@ -59,68 +63,51 @@ final class RowChangeApplier {
         this.prefetched = prefetched;
     }
 
-    /**
-     * Returns the table version with the changes applied.
-     *
-     * @param changes the new row or {@link WriteSet#DELETED}, by row key
-     * @param builtIndexIds the indexes built by the same transaction, whose expressions may fail for a replaced row
-     * @param prefetched the reads made in advance, or null
-     * @throws TarnException UNIQUE_VIOLATION
-     */
-    static TableVersion apply(
-            TableDef table,
-            TableVersion before,
-            TableWrites changes,
-            Set<Long> builtIndexIds,
-            boolean checksUniqueness,
-            @Nullable PrefetchedRows prefetched) {
-        RowChangeApplier applier =
-                new RowChangeApplier(table, before, changes, builtIndexIds, checksUniqueness, prefetched);
-        TableVersion after = before.withRows(applier.applyToRows());
-        if (applier.largeValues != null) {
-            after = after.withLargeValues(applier.largeValues.build());
+    /** Returns the table version with the changes applied. Throws UNIQUE_VIOLATION. */
+    TableVersion apply() {
+        // The first load of a table can adopt the tree of the write set.
+        boolean adopts = changes.size() > 1 && before.rows().isEmpty();
+        StoreEditor rows = (adopts ? changes.rows().detach() : before.rows()).edit();
+        // The rows of a load usually lie above all existing keys, and then need no search.
+        byte[] upperBound =
+                changes.size() > ChangesPreparation.SMALL_ROWS ? before.rows().upperBound() : null;
+        Cursor<byte[]> cursor = changes.cursor();
+        for (int i = 0; cursor.next(); i++) {
+            byte[] key = cursor.key();
+            byte[] change = cursor.value();
+            byte[] newRow = change == WriteSet.DELETED ? null : change;
+            byte[] stored = newRow == null ? null : LargeValue.detachAll(newRow);
+            byte[] oldRow = null;
+            if (!adopts) {
+                boolean isNew = upperBound != null && Keys.compare(key, upperBound) > 0;
+                byte[] known = isNew ? null : prefetched == null ? StoreEditor.UNKNOWN : prefetched.oldRow(i);
+                oldRow = rows.replace(key, known, stored);
+            } else if (stored != change) {
+                rows.change(key, true, stored);
+            }
+            if (LargeValue.isReferencedBy(oldRow) || LargeValue.isReferencedBy(newRow)) {
+                changeLargeValues(oldRow, newRow);
+            }
+            applyToIndexes(key, oldRow, newRow);
         }
-        for (IndexUpdate index : applier.indexes) {
+        TableVersion after = before.withRows(rows.build());
+        if (largeValues != null) {
+            after = after.withLargeValues(largeValues.build());
+        }
+        for (IndexUpdate index : indexes) {
             after = index == null ? after : after.withIndex(index.finish());
         }
         return after;
     }
 
-    private SortedStore applyToRows() {
-        // The first load of a table can adopt the tree of the write set.
-        boolean adopts = changes.size() > 1 && before.rows().isEmpty();
-        StoreEditor rows = (adopts ? changes.rows().detach() : before.rows()).edit();
-        Cursor<byte[]> cursor = changes.cursor();
-        if (changes.size() > ChangesPreparation.SMALL_ROWS) {
-            upperBound = before.rows().upperBound();
-        }
-        for (int i = 0; cursor.next(); i++) {
-            applyToRow(rows, adopts, i, cursor.key(), cursor.value());
-        }
-        return rows.build();
-    }
-
-    private void applyToRow(StoreEditor rows, boolean adopts, int position, byte[] key, byte[] change) {
-        byte[] newRow = change == WriteSet.DELETED ? null : change;
-        byte[] stored = newRow == null ? null : LargeValue.detachAll(newRow);
-        byte[] oldRow = adopts ? null : replace(rows, position, key, stored);
-        if (adopts && stored != change) {
-            rows.change(key, true, stored);
-        }
-        if (LargeValue.isReferencedBy(oldRow) || LargeValue.isReferencedBy(newRow)) {
-            changeLargeValues(oldRow, newRow);
-        }
-        applyToIndexes(key, oldRow, newRow);
-    }
-
     private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
         // The fill of an online job precedes the entries that are derived from it.
-        boolean onlyFills = !table.entries().isEmpty() && table.layout().sameVersion(oldRow, newRow);
-        for (int i = 0; i < table.entries().size(); i++) {
-            IndexEntries index = table.entries().get(i);
+        List<IndexEntries> all = table.entries();
+        boolean onlyFills = !all.isEmpty() && table.layout().sameVersion(oldRow, newRow);
+        for (int i = 0; i < all.size(); i++) {
+            IndexEntries index = all.get(i);
             if (onlyFills ? index.followsFills() : !index.keepsEntries(oldRow, newRow)) {
-                indexes =
-                        indexes == NO_INDEXES ? new IndexUpdate[table.entries().size()] : indexes;
+                indexes = indexes == NO_INDEXES ? new IndexUpdate[all.size()] : indexes;
                 IndexUpdate update = indexes[i];
                 if (update == null) {
                     update = new IndexUpdate(index);
@@ -136,19 +123,6 @@ final class RowChangeApplier {
             largeValues = new LargeValueChanges.Applied(table, before.largeValues(), checksUniqueness);
         }
         largeValues.add(oldRow, newRow);
-    }
-
-    private byte @Nullable [] replace(StoreEditor rows, int position, byte[] key, byte @Nullable [] newRow) {
-        if (upperBound != null && Keys.compare(key, upperBound) > 0) {
-            rows.change(key, false, newRow);
-            return null;
-        }
-        if (prefetched == null) {
-            return newRow == null ? rows.remove(key) : rows.put(key, newRow);
-        }
-        byte[] oldRow = prefetched.oldRow(position);
-        rows.change(key, oldRow != null, newRow);
-        return oldRow;
     }
 
     private record AddedKey(byte[] key, byte[] rowKey) {}

@@ -20,7 +20,7 @@ public record SortSpace(SortFiles files, MemoryAccount memory, StoreManager stor
 
     private static final long MIN_BYTES = 1 << 20;
 
-    private static final long MIN_SPILL_BYTES = 4 << 10;
+    public static final long MIN_SPILL_BYTES = 4 << 10;
     private static final int SPILL_SHARE_DIVISOR = 16;
 
     /** Sorts entirely on the heap, without spilling or a memory limit. */

@@ -62,7 +62,7 @@ public final class DatabaseGroup {
     }
 
     /**
-     * Adds a database that has just opened. Its copy is the newest one if a crash interrupted {@link #commit}.
+     * Adds a database that has just opened. Its copy is the newest one if a crash interrupted {@link #endCommit}.
      *
      * @throws TarnException OBJECT_NOT_IN_STATE if it was restored from a backup that refers to unknown users, or
      *     UNDEFINED_DATABASE if a new copy has already been dropped
@@ -108,22 +108,26 @@ public final class DatabaseGroup {
         expected.remove(oid);
     }
 
-    /** Runs the commit of a transaction that has changed the shared catalog, and then updates the other copies. */
-    public void commit(Runnable commit) {
-        Lock read = lock.readLock();
-        read.lock();
+    /** Starts the commit of a transaction that has changed the shared catalog. {@link #endCommit} must follow. */
+    public Lock beginCommit() {
+        lock.readLock().lock();
+        if (others.isEmpty()) {
+            return lock.readLock();
+        }
+        lock.readLock().unlock();
+        lock.writeLock().lock();
+        return lock.writeLock();
+    }
+
+    /** Updates the other copies after a successful commit, and releases the result of {@link #beginCommit}. */
+    public void endCommit(Lock held, boolean committed) {
         try {
-            if (others.isEmpty()) {
-                commit.run();
-                return;
+            if (committed && held == lock.writeLock()) {
+                synchronize();
             }
         } finally {
-            read.unlock();
+            held.unlock();
         }
-        holding(lock.writeLock(), () -> {
-            commit.run();
-            synchronize();
-        });
     }
 
     /** Waits for running commits, and throws unless the copy of a database is then up to date. */

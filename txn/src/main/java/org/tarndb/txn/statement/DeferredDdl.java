@@ -28,7 +28,7 @@ public record DeferredDdl(
     public static final DeferredDdl NONE = new DeferredDdl(Collections.emptySortedMap(), Map.of(), List.of(), 0);
 
     public boolean isEmpty() {
-        return locks.isEmpty();
+        return this == NONE || locks.isEmpty();
     }
 
     public boolean covers(long objectId) {

@@ -38,7 +38,7 @@ final class LockEscalation {
 
     /** Returns whether a lock on the table is known to be held in a mode. */
     boolean covers(TableDef table, LockMode mode) {
-        TableState state = tables.get(table.id());
+        TableState state = tables == NO_TABLES ? null : tables.get(table.id());
         return state != null && state.held != null && state.held.covers(mode);
     }
 

@@ -395,19 +395,19 @@ public final class MigrationGuard implements VersionReadView.Guard {
             transaction.checkSandbox(table, false);
             return version;
         }
-        StatementFrame frame = transaction.frame();
-        Cancellation cancellation = frame == null ? Cancellation.never() : frame.cancellation;
-        if (!isShared(table, version)) {
-            beforeRowAccess(id, cancellation);
-            return version;
-        }
         if (owner == null) {
             Read read = find(id);
             if (read != null) {
                 read.position = Math.min(read.position, version.csn());
-            } else if (!transaction.isReadOnly()) {
+            } else if (!transaction.isReadOnly() && isShared(table, version)) {
                 addRead(id, version);
             }
+            return version;
+        }
+        StatementFrame frame = transaction.frame();
+        Cancellation cancellation = frame == null ? Cancellation.never() : frame.cancellation;
+        if (!isShared(table, version)) {
+            beforeRowAccess(id, cancellation);
             return version;
         }
         lockToRead(table, cancellation);

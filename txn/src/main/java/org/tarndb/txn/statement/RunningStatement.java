@@ -52,6 +52,7 @@ import org.tarndb.txn.view.WriteSet;
 public final class RunningStatement {
     private static final TableDef[] NO_TABLES = {};
     private static final int BATCHES_PER_SPILL = 8;
+    private static final int LOCKS_PER_RESERVATION = 16;
     private static final int SEARCHES_BEFORE_BOUND = 16;
     private static final long INDEX_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
     private static final long PARTIAL_LOCK_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
@@ -202,8 +203,13 @@ public final class RunningStatement {
         return planned == unchangedTable;
     }
 
-    private boolean isUnchanged(TableDef planned) {
-        return planned == unchangedTable && catalog() == unchangedIn;
+    /** Returns true if a table is locked for writing, and the catalog has certainly not changed since. */
+    public boolean isUnchanged(TableDef planned) {
+        // An unchanged catalog reveals nothing about the tip, so the transaction need not depend on it.
+        return planned == unchangedTable
+                && transaction.withOwnChanges(
+                                transaction.context().pipeline.tip().catalog())
+                        == unchangedIn;
     }
 
     /** Returns whether {@link #lockForWriting(TableDef)} has accepted a table. */
@@ -249,10 +255,10 @@ public final class RunningStatement {
             transaction.migration().beforeRowAccess(tableId, cancellation);
         }
         int lockCount = transaction.owner().heldCount();
-        lock(LockKey.table(tableId), mode);
-        lockCountAfterTables =
-                transaction.hasStatementLocks() ? transaction.owner().heldCount() : -1;
-        if (transaction.owner().heldCount() == lockCount) {
+        lock(LockKey.table(tableId), mode, LockWait.DEFAULT);
+        int newCount = transaction.owner().heldCount();
+        lockCountAfterTables = transaction.hasStatementLocks() ? newCount : -1;
+        if (newCount == lockCount) {
             return true;
         }
         long requiredCsn = transaction.context().exclusiveCommits.requiredCsn(tableId, readVersion.csn());
@@ -477,7 +483,9 @@ public final class RunningStatement {
         if (transaction.isInSandbox() || (recorder != null && recorder.intercept(key, mode))) {
             return true;
         }
-        transaction.reserveMemory(0);
+        if ((transaction.owner().heldCount() + 1) % LOCKS_PER_RESERVATION == 0) {
+            transaction.reserveMemory(0);
+        }
         if (keyMovesStart != null) {
             keyMovesStart.get(); // The garbage collector clears a soft reference that has not been used for a while.
         }
@@ -872,8 +880,10 @@ public final class RunningStatement {
 
     /** Adds the latest rows to the write set, and spills it if it is large. Fails like {@link #setWriteSet}. */
     public void endBatch() {
-        if (changes().writeSet() != changesAtStart.writeSet()) {
-            setWriteSet(changes().writeSet());
+        boolean hadBatch = transaction.hasBatch();
+        WriteSet rows = changes().writeSet();
+        if (rows != changesAtStart.writeSet() && (hadBatch || rows.bytes() > SortSpace.MIN_SPILL_BYTES)) {
+            setWriteSet(rows);
         }
     }
 

@@ -20,6 +20,7 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.codec.RowLayout;
+import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.KeyDictionary;
@@ -259,7 +260,7 @@ public final class TransactionState extends ActiveTransaction {
     /** Returns all changes so far. This ends the batch, so a call for each row makes a large statement slower. */
     public Changes changes() {
         if (batch != null) {
-            changes = changes.withWriteSet(batch.build());
+            changes = changes.withWriteSet(NotInlined.get(batch::build));
             batch = null;
         }
         return changes;
@@ -287,6 +288,11 @@ public final class TransactionState extends ActiveTransaction {
     /** See {@link WriteSet#baseIn}. */
     public TableVersion baseIn(DatabaseVersion version, long tableId) {
         return changes.writeSet().baseIn(version, tableId);
+    }
+
+    /** Returns whether a write set still has all row changes of the transaction. */
+    public boolean isCurrent(WriteSet writeSet) {
+        return batch == null && changes.writeSet() == writeSet;
     }
 
     boolean hasBatch() {
@@ -429,7 +435,7 @@ public final class TransactionState extends ActiveTransaction {
                 changes.writeSet().isEmpty() ? VersionReadView.NO_INDEXES : writeSetIndexes(),
                 reads,
                 stale,
-                deferred.rewrites().isEmpty() && deferred.stages().isEmpty() ? Map.of() : copies(),
+                deferred == DeferredDdl.NONE ? Map.of() : copies(),
                 migration);
     }
 
@@ -507,13 +513,13 @@ public final class TransactionState extends ActiveTransaction {
     boolean canRestartCheaply() {
         return frame != null
                 && isInStatement()
-                && batch == null
-                && changes.writeSet() == frame.changes().writeSet()
+                && isCurrent(frame.changes().writeSet())
                 && !frame.hasRunNestedStatement();
     }
 
     boolean hasStatementLocks() {
-        return isInStatement() && owner.heldCount() > statementLockCount();
+        int before = statementLockCount();
+        return before >= 0 && owner.heldCount() > before;
     }
 
     /** Releases the locks of a statement that is about to restart. */

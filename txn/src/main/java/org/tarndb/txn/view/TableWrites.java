@@ -4,6 +4,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
@@ -153,35 +154,57 @@ public final class TableWrites {
 
     /** Returns an ascending cursor over all changes. */
     public Cursor<byte[]> cursor() {
-        return array == null ? rows().cursor(KeyRange.all()) : new ArrayCursor(array);
+        return cursor(KeyRange.all(), false);
+    }
+
+    Cursor<byte[]> cursor(KeyRange range, boolean descending) {
+        return array == null ? rows().cursor(range, descending) : new ArrayCursor(array, range, descending);
     }
 
     /** Returns the changes as a store. */
     public SortedStore rows() {
         SortedStore rows = store;
-        if (rows == null) {
-            StoreEditor editor = SortedStore.empty().edit();
-            for (Cursor<byte[]> row = cursor(); row.next(); ) {
-                editor.insert(row.key(), row.value());
-            }
-            rows = editor.build();
-            store = rows;
+        return rows != null ? rows : NotInlined.get(this::buildStore);
+    }
+
+    private SortedStore buildStore() {
+        StoreEditor editor = SortedStore.empty().edit();
+        for (Cursor<byte[]> row = cursor(); row.next(); ) {
+            editor.insert(row.key(), row.value());
         }
+        SortedStore rows = editor.build();
+        store = rows;
         return rows;
     }
 
     private static final class ArrayCursor implements Cursor<byte[]> {
         private final byte[][] array;
-        private int position = -WIDTH;
 
-        ArrayCursor(byte[][] array) {
+        // The positions in the range are those from low to just before high.
+        private final int low;
+        private final int high;
+
+        private final int step;
+        private int position;
+
+        ArrayCursor(byte[][] array, KeyRange range, boolean descending) {
             this.array = array;
+            this.low = range.from() == null ? 0 : positionAfter(range.from(), !range.fromInclusive());
+            this.high = range.to() == null ? array.length : positionAfter(range.to(), range.toInclusive());
+            this.step = descending ? -WIDTH : WIDTH;
+            this.position = descending ? high : low - WIDTH;
+        }
+
+        /** Returns the position after the keys that are less than a key, or less than or equal. */
+        private int positionAfter(byte[] key, boolean orEqual) {
+            int found = find(array, key);
+            return found < 0 ? ~found : orEqual ? found + WIDTH : found;
         }
 
         @Override
         public boolean next() {
-            position += WIDTH;
-            return position < array.length;
+            position += step;
+            return position >= low && position < high;
         }
 
         @Override
@@ -211,8 +234,9 @@ public final class TableWrites {
 
         @Override
         public void seek(byte[] target) {
-            int found = find(array, target);
-            position = (found < 0 ? ~found : found) - WIDTH;
+            position = step < 0
+                    ? Math.min(high, positionAfter(target, true))
+                    : Math.max(low, positionAfter(target, false)) - WIDTH;
         }
     }
 }

@@ -61,7 +61,7 @@ final class VersionTableView implements TableView {
                 : version.rows().cursor(range, descending);
         return writes.isEmpty()
                 ? new PlainRowCursor(rows)
-                : new MergingRowCursor(rows, writes.rows().cursor(range, descending), descending);
+                : new MergingRowCursor(rows, writes.cursor(range, descending), descending);
     }
 
     /** Returns whether the transaction has written or deleted the row. */

@@ -1,0 +1,30 @@
+package org.tarndb.storage.format;
+
+/**
+ * Big-endian numbers in byte arrays. With a byte buffer, the interpreter makes six calls for each number, and the JIT
+ * compiler needs several times as long for each caller.
+ */
+public final class BigEndian {
+    private BigEndian() {}
+
+    public static int getInt(byte[] bytes, int offset) {
+        return bytes[offset] << 24
+                | (bytes[offset + 1] & 0xFF) << 16
+                | (bytes[offset + 2] & 0xFF) << 8
+                | (bytes[offset + 3] & 0xFF);
+    }
+
+    /** Writes an integer, and returns the offset after it. */
+    public static int putInt(byte[] bytes, int offset, int value) {
+        bytes[offset] = (byte) (value >> 24);
+        bytes[offset + 1] = (byte) (value >> 16);
+        bytes[offset + 2] = (byte) (value >> 8);
+        bytes[offset + 3] = (byte) value;
+        return offset + Integer.BYTES;
+    }
+
+    /** Writes a long, and returns the offset after it. */
+    public static int putLong(byte[] bytes, int offset, long value) {
+        return putInt(bytes, putInt(bytes, offset, (int) (value >> Integer.SIZE)), (int) value);
+    }
+}
