@@ -3,13 +3,18 @@ package org.tarndb.jdbc;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.regex.Pattern;
+import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Keeps the path of a write short enough to follow in a debugger. */
@@ -32,5 +37,32 @@ class StatementPathTest {
                     .toList();
             assertTrue(!frames.isEmpty() && frames.size() <= 6, frames::toString);
         }
+    }
+
+    /** HotSpot inlines hot methods of up to 325 bytes. Its copies of these would delay a new JVM by seconds. */
+    @ParameterizedTest
+    @CsvSource({
+        "storage/tree/Keys, compare",
+        "storage/tree/SortedKeys, find",
+        "storage/store/StoreEditor, replace",
+        "storage/store/DeadRanges, skip",
+        "storage/run/RunCursor, enter",
+        "txn/commit/RowChangeApplier, apply",
+        "planner/exec/scan/ScanOperator, read"
+    })
+    void sharedLoopIsTooLargeToInline(String type, String method) {
+        StringWriter listing = new StringWriter();
+        PrintWriter out = new PrintWriter(listing, true);
+        String url = String.valueOf(getClass().getResource("/org/tarndb/" + type + ".class"));
+        ToolProvider.findFirst("javap").orElseThrow().run(out, out, "-p", "-c", url);
+
+        int lastOffset = Stream.of(listing.toString().split("\\R\\R", -1))
+                .filter(member -> member.lines().anyMatch(line -> line.contains(" " + method + "(")))
+                .flatMap(member ->
+                        Pattern.compile("(?m)^ +(\\d+): [a-z]").matcher(member).results())
+                .mapToInt(offset -> Integer.parseInt(offset.group(1)))
+                .max()
+                .orElseThrow();
+        assertTrue(lastOffset >= 325, "last offset: " + lastOffset);
     }
 }

@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Keys;
@@ -72,8 +71,11 @@ public final class RunCursor implements Cursor<byte[]> {
         while (low >= high) {
             if (lastBlock) {
                 return false;
+            } else if (block == null) {
+                position(descending ? range.to() : range.from());
+            } else {
+                nextBlock();
             }
-            NotInlined.run(this::nextBlock);
         }
         moveTo(descending ? --high : low++);
         return true;
@@ -129,7 +131,7 @@ public final class RunCursor implements Cursor<byte[]> {
             setWindow(block);
         } else {
             byte[] start = descending ? range.to() : range.from();
-            NotInlined.run(() -> position(start != null && step() * Keys.compare(start, target) > 0 ? start : target));
+            position(start != null && step() * Keys.compare(start, target) > 0 ? start : target);
         }
         if (low < high && descending) {
             high = Math.min(high, block().countBelow(target, true));
@@ -165,8 +167,7 @@ public final class RunCursor implements Cursor<byte[]> {
         int number = target == null ? first(runs.size()) : Run.countBefore(runs, target);
         if (descending
                 && target != null
-                && (number == runs.size()
-                        || Arrays.compareUnsigned(runs.get(number).firstKey(), target) > 0)) {
+                && (number == runs.size() || Keys.compare(runs.get(number).firstKey(), target) > 0)) {
             number--;
         } else if (!descending
                 && !range.fromInclusive()
@@ -174,7 +175,13 @@ public final class RunCursor implements Cursor<byte[]> {
                 && Arrays.equals(runs.get(number).lastKey(), range.from())) {
             number++;
         }
-        enterRun(number, target);
+        enter(Level.RUN, number, target);
+    }
+
+    private enum Level {
+        RUN,
+        PARTITION,
+        BLOCK
     }
 
     private int first(int count) {
@@ -182,19 +189,15 @@ public final class RunCursor implements Cursor<byte[]> {
     }
 
     private void nextBlock() {
-        if (block == null) {
-            position(descending ? range.to() : range.from());
-            return;
-        }
         if (readAhead == null) {
             readAhead = new ReadAhead();
         }
         if (index != null && isValid(blockNumber + step(), index.size)) {
-            enterBlock(index, blockNumber + step());
+            enter(Level.BLOCK, blockNumber + step(), null);
         } else if (root != null && isValid(partition + step(), root.size)) {
-            enterPartition(root, partition + step(), null);
+            enter(Level.PARTITION, partition + step(), null);
         } else {
-            enterRun(runNumber + step(), null);
+            enter(Level.RUN, runNumber + step(), null);
         }
     }
 
@@ -202,39 +205,31 @@ public final class RunCursor implements Cursor<byte[]> {
         return number >= 0 && number < count;
     }
 
-    private void enterRun(int number, byte @Nullable [] target) {
-        if (!isValid(number, runs.size()) || isPastRange(runs.get(number))) {
-            low = high;
-            lastBlock = true;
-            return;
+    /** Moves to a run, or to a partition or block of the current run, and descends to the block for a target or to the first one. */
+    // Not split up: the JIT compiler would otherwise compile the reading of pages again for each caller.
+    private void enter(Level level, int child, byte @Nullable [] target) {
+        int number = child;
+        if (level == Level.RUN) {
+            if (!isValid(number, runs.size()) || isPastRange(runs.get(number))) {
+                low = high;
+                lastBlock = true;
+                return;
+            }
+            root = useCache ? runs.get(number).root() : runs.get(number).readRoot();
+            runNumber = number;
+            number = target == null ? first(root.size) : root.childFor(target);
         }
-        Run run = runs.get(number);
-        Block entered = useCache ? run.root() : run.readRoot();
-        runNumber = number;
-        root = entered;
-        enterPartition(entered, target == null ? first(entered.size) : entered.childFor(target), target);
-    }
-
-    private boolean isPastRange(Run run) {
-        byte[] end = descending ? range.from() : range.to();
-        int order =
-                end == null ? -1 : step() * Arrays.compareUnsigned(descending ? run.lastKey() : run.firstKey(), end);
-        return order > 0 || (order == 0 && !(descending ? range.fromInclusive() : range.toInclusive()));
-    }
-
-    private void enterPartition(Block parent, int number, byte @Nullable [] target) {
         Run run = runs.get(runNumber);
-        // Point just before the child until it is read, so that a retry after an error cannot skip it.
-        index = null;
-        partition = number - step();
-        Block entered = useCache ? run.index(parent, number, fillsCache(run)) : run.readIndex(parent, number);
-        partition = number;
-        index = entered;
-        enterBlock(entered, target == null ? first(entered.size) : entered.childFor(target));
-    }
-
-    private void enterBlock(Block parent, int number) {
-        Run run = runs.get(runNumber);
+        if (level != Level.BLOCK) {
+            Block parent = Objects.requireNonNull(root);
+            // Point just before the child until it is read, so that a retry after an error cannot skip it.
+            index = null;
+            partition = number - step();
+            index = useCache ? run.index(parent, number, fillsCache(run)) : run.readIndex(parent, number);
+            partition = number;
+            number = target == null ? first(index.size) : index.childFor(target);
+        }
+        Block parent = Objects.requireNonNull(index);
         boolean cached = parent.children[number] != null;
         blockNumber = number - step();
         Block entered = useCache
@@ -243,6 +238,12 @@ public final class RunCursor implements Cursor<byte[]> {
         blockNumber = number;
         loadedBytes += cached ? 0 : entered.heapBytes();
         setWindow(entered);
+    }
+
+    private boolean isPastRange(Run run) {
+        byte[] end = descending ? range.from() : range.to();
+        int order = end == null ? -1 : step() * Keys.compare(descending ? run.lastKey() : run.firstKey(), end);
+        return order > 0 || (order == 0 && !(descending ? range.fromInclusive() : range.toInclusive()));
     }
 
     private boolean fillsCache(Run run) {

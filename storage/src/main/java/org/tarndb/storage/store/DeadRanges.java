@@ -9,6 +9,7 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Keys;
 import org.tarndb.storage.tree.Tree;
 
 /**
@@ -64,8 +65,7 @@ public final class DeadRanges<S> {
         /** Ends the jump at a key, if it would pass that key. */
         public void stopAt(byte[] key) {
             int direction = descending ? -1 : 1;
-            if (direction * Arrays.compareUnsigned(position, key) < 0
-                    && direction * Arrays.compareUnsigned(key, target) < 0) {
+            if (direction * Keys.compare(position, key) < 0 && direction * Keys.compare(key, target) < 0) {
                 target = key;
             }
         }
@@ -107,20 +107,27 @@ public final class DeadRanges<S> {
     private volatile byte @Nullable [] latestStart;
 
     /** Moves a scan from a dead entry to the next live one. Returns false if there is none. */
+    // Not split up: the JIT compiler would otherwise compile the jumps again for each scan.
     public boolean skip(Scan<S> scan, boolean descending) {
+        assert scan.isDead();
         byte[] first = scan.key();
         byte[] last = first;
         boolean jumped = false;
         long steps = Arrays.equals(first, latestStart) ? MIN_ENTRIES - 1 : 0;
         boolean found;
         while ((found = scan.advance()) && scan.isDead()) {
+            if (++steps < MIN_ENTRIES) {
+                continue;
+            }
+            last = scan.key();
             // Searching at growing intervals bounds the cost of ranges that turn out to be outdated.
-            if (++steps >= MIN_ENTRIES) {
-                last = scan.key();
-                byte[] target = Long.bitCount(steps) == 1 ? findTarget(scan, last, descending) : last;
-                if (target != last) {
-                    scan.seek(target);
-                    last = target;
+            Map.Entry<byte[], Range<S>> range = Long.bitCount(steps) == 1 ? rangeBefore(last, !descending) : null;
+            if (range != null && Keys.compare(last, range.getValue().end) < 0) {
+                Jump jump = new Jump(last, descending ? range.getKey() : range.getValue().end, descending);
+                scan.verify(range.getValue().state, jump);
+                if (jump.target != last) {
+                    scan.seek(jump.target);
+                    last = jump.target;
                     jumped = true;
                     steps = 0;
                 }
@@ -134,17 +141,6 @@ public final class DeadRanges<S> {
         return found;
     }
 
-    /** Returns the key at which to continue, or the position itself. */
-    private byte[] findTarget(Scan<S> scan, byte[] position, boolean descending) {
-        Map.Entry<byte[], Range<S>> range = rangeBefore(position, !descending);
-        if (range == null || Arrays.compareUnsigned(position, range.getValue().end) >= 0) {
-            return position;
-        }
-        Jump jump = new Jump(position, descending ? range.getKey() : range.getValue().end, descending);
-        scan.verify(range.getValue().state, jump);
-        return jump.target;
-    }
-
     private synchronized Map.@Nullable Entry<byte[], Range<S>> rangeBefore(byte[] key, boolean inclusive) {
         TreeMap<byte[], Range<S>> all = ranges == null ? null : ranges.get();
         return all == null ? null : inclusive ? all.floorEntry(key) : all.lowerEntry(key);
@@ -153,14 +149,14 @@ public final class DeadRanges<S> {
     private synchronized void add(byte[] start, Range<S> range) {
         TreeMap<byte[], Range<S>> all = ranges == null ? null : ranges.get();
         if (all == null || all.size() >= MAX_RANGES) {
-            all = new TreeMap<>(Arrays::compareUnsigned);
+            all = new TreeMap<>(Keys::compare);
             ranges = new SoftReference<>(all);
         }
         Map.Entry<byte[], Range<S>> overlapping = all.floorEntry(range.end);
-        if (overlapping != null && Arrays.compareUnsigned(overlapping.getKey(), start) > 0) {
+        if (overlapping != null && Keys.compare(overlapping.getKey(), start) > 0) {
             all.subMap(start, range.end).clear();
         }
-        if (overlapping != null && Arrays.compareUnsigned(overlapping.getValue().end, range.end) > 0) {
+        if (overlapping != null && Keys.compare(overlapping.getValue().end, range.end) > 0) {
             all.put(range.end, overlapping.getValue());
         }
         all.put(start, range);

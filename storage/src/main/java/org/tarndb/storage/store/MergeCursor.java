@@ -3,7 +3,6 @@ package org.tarndb.storage.store;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Run;
 import org.tarndb.storage.run.RunCursor;
@@ -60,15 +59,11 @@ final class MergeCursor implements Cursor<byte[]>, DeadRanges.Scan<Representatio
         }
         try {
             return (target == null ? advance() : advanceTo(target))
-                    && (store == null || !isDead() || NotInlined.get(this::skipDead));
+                    && (store == null || !isDead() || store.stack().deadRanges.skip(this, direction < 0));
         } catch (TarnException e) {
             failure = e;
             throw e;
         }
-    }
-
-    private boolean skipDead() {
-        return state().stack().deadRanges.skip(this, direction < 0);
     }
 
     @Override

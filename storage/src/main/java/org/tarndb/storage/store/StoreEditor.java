@@ -79,7 +79,9 @@ public final class StoreEditor {
      *
      * @param known the previous value, null if the key is absent, or {@link #UNKNOWN}
      */
+    // Not split up: the JIT compiler would otherwise compile the updates of trees again for each caller.
     public byte @Nullable [] replace(byte[] key, byte @Nullable [] known, byte @Nullable [] value) {
+        assert value != UNKNOWN;
         // A tombstone is written only for a key that exists.
         byte[] old = known == UNKNOWN && value == null && base.stack().layered ? get(key) : known;
         if (old == null && value == null) {
@@ -100,7 +102,10 @@ public final class StoreEditor {
             heapBytes += Memtable.entryBytes(key.length, entry) - Memtable.entryBytes(key.length, previous);
             built = null;
         }
-        old = old == UNKNOWN ? base.resolve(key, previous) : old;
+        if (old == UNKNOWN) {
+            old = previous == null && base.stack().layered ? base.stack().get(key) : previous;
+            old = old == Run.TOMBSTONE ? null : old;
+        }
         size += (value == null ? 0 : 1) - (old == null ? 0 : 1);
         return old;
     }

@@ -1,6 +1,5 @@
 package org.tarndb.storage.tree;
 
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 
@@ -186,7 +185,7 @@ final class TreeDiff<V> implements DiffCursor<V> {
             if (bytes == otherBytes && index == other.index) {
                 return 0;
             }
-            return Arrays.compareUnsigned(
+            return Keys.compare(
                     bytes,
                     leaf.keyStart(index),
                     leaf.keyEnd(index),
@@ -234,7 +233,7 @@ final class TreeDiff<V> implements DiffCursor<V> {
             }
             InnerNode inner = path[depth - 1];
             int slot = slots[depth - 1];
-            return slot < inner.size() - 1 && Arrays.compareUnsigned(inner.keys[slot], end) <= 0;
+            return slot < inner.size() - 1 && Keys.compare(inner.keys[slot], end) <= 0;
         }
 
         /** Skips the current entry or unopened subtree. */
@@ -278,7 +277,7 @@ final class TreeDiff<V> implements DiffCursor<V> {
 
         private boolean isPastRange(byte[] lowest) {
             byte[] to = range.to();
-            return to != null && Arrays.compareUnsigned(lowest, to) > 0;
+            return to != null && Keys.compare(lowest, to) > 0;
         }
 
         private void moveTo(Node node) {

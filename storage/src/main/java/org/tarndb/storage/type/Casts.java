@@ -145,7 +145,7 @@ public final class Casts {
     }
 
     private static @Nullable Object convert(Object value, SqlType from, SqlType to, ZoneId zone, TextStyle style) {
-        if (style.equals(TextStyle.DEFAULT) || !dependsOnStyle(from, to)) {
+        if (style.isDefault() || !dependsOnStyle(from, to)) {
             return convert(value, from, to, zone);
         }
         if (from instanceof NestedType source && to instanceof NestedType target) {

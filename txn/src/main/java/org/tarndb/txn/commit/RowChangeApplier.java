@@ -64,6 +64,7 @@ final class RowChangeApplier {
     }
 
     /** Returns the table version with the changes applied. Throws UNIQUE_VIOLATION. */
+    // Not split up: the JIT compiler would otherwise compile this loop again for each caller.
     TableVersion apply() {
         // The first load of a table can adopt the tree of the write set.
         boolean adopts = changes.size() > 1 && before.rows().isEmpty();

@@ -113,17 +113,11 @@ final class ScanOperator implements Operator {
     @Nullable
     Batch next(long maxRejected) {
         for (long rejected = 0; ; ) {
-            context.cancellation().throwIfCancelled();
             int count = read();
-            report(count);
             if (count == 0) {
                 return null;
             }
-            context.onRowsRead(count);
             Batch batch = decode(count);
-            if (count == blockRows) {
-                blockRows = Math.min(blockRows * growth, Batch.CAPACITY);
-            }
             rejected += count;
             if (batch.size() > 0 || rejected >= maxRejected) {
                 return batch;
@@ -144,7 +138,9 @@ final class ScanOperator implements Operator {
     }
 
     /** Reads the next block, advancing to the next range if necessary. Returns the row count, or 0 at the end. */
+    // Not split up: the JIT compiler would otherwise compile the cursors again for each operator above the scan.
     private int read() {
+        context.cancellation().throwIfCancelled();
         rows = new byte[blockRows][];
         keys = stepKeys == null ? keys : new byte[blockRows][];
         int count = 0;
@@ -163,6 +159,13 @@ final class ScanOperator implements Operator {
             } else {
                 step = stepBytes * GROWTH > Batch.MAX_BYTES ? 1 : Math.min(MAX_STEP, step * GROWTH);
             }
+        }
+        report(count);
+        if (count > 0) {
+            context.onRowsRead(count);
+        }
+        if (count == blockRows) {
+            blockRows = Math.min(blockRows * growth, Batch.CAPACITY);
         }
         return count;
     }
