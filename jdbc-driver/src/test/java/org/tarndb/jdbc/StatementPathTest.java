@@ -48,6 +48,7 @@ class StatementPathTest {
         "storage/store/DeadRanges, skip",
         "storage/run/RunCursor, enter",
         "txn/commit/RowChangeApplier, apply",
+        "txn/commit/RowChangeApplier, applyToIndexes",
         "planner/exec/scan/ScanOperator, read"
     })
     void sharedLoopIsTooLargeToInline(String type, String method) {

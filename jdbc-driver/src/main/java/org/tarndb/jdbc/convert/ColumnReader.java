@@ -117,20 +117,20 @@ public final class ColumnReader {
                 Map.entry(
                         InputStream.class,
                         (reader, rows, column) -> new ByteArrayInputStream(reader.readBytes(rows, column))));
-    }
 
-    private static final DateTimeFormatter LOCAL_TIMESTAMP = new DateTimeFormatterBuilder()
-            .append(DateTimeFormatter.ISO_LOCAL_DATE)
-            .appendLiteral('T')
-            .append(DateTimeFormatter.ISO_LOCAL_TIME)
-            .toFormatter(Locale.ROOT);
-    private static final DateTimeFormatter OFFSET_TIMESTAMP = new DateTimeFormatterBuilder()
-            .append(LOCAL_TIMESTAMP)
-            .optionalStart()
-            .appendLiteral(' ')
-            .optionalEnd()
-            .appendOffset("+HH:mm", "Z")
-            .toFormatter(Locale.ROOT);
+        static final DateTimeFormatter LOCAL_TIMESTAMP = new DateTimeFormatterBuilder()
+                .append(DateTimeFormatter.ISO_LOCAL_DATE)
+                .appendLiteral('T')
+                .append(DateTimeFormatter.ISO_LOCAL_TIME)
+                .toFormatter(Locale.ROOT);
+        static final DateTimeFormatter OFFSET_TIMESTAMP = new DateTimeFormatterBuilder()
+                .append(LOCAL_TIMESTAMP)
+                .optionalStart()
+                .appendLiteral(' ')
+                .optionalEnd()
+                .appendOffset("+HH:mm", "Z")
+                .toFormatter(Locale.ROOT);
+    }
 
     private final SqlType type;
     private final TypeKind kind;
@@ -554,15 +554,15 @@ public final class ColumnReader {
             return LocalDate.parse(iso).atStartOfDay();
         }
         return hasOffset(iso)
-                ? OffsetDateTime.parse(iso, OFFSET_TIMESTAMP).toLocalDateTime()
-                : LocalDateTime.parse(iso, LOCAL_TIMESTAMP);
+                ? OffsetDateTime.parse(iso, Conversions.OFFSET_TIMESTAMP).toLocalDateTime()
+                : LocalDateTime.parse(iso, Conversions.LOCAL_TIMESTAMP);
     }
 
     /** Parses a timestamp with an offset, which defaults to that of {@code zone}. */
     private static OffsetDateTime parseOffsetTimestamp(String text, ZoneId zone) {
         String iso = toIso8601(text);
         if (iso.indexOf('T') >= 0 && hasOffset(iso)) {
-            TemporalAccessor parsed = OFFSET_TIMESTAMP.parse(iso);
+            TemporalAccessor parsed = Conversions.OFFSET_TIMESTAMP.parse(iso);
             return OffsetDateTime.from(parsed);
         }
         return parseTimestamp(text).atZone(zone).toOffsetDateTime();

@@ -101,20 +101,40 @@ final class RowChangeApplier {
         return after;
     }
 
+    // Not split up: the JIT compiler would otherwise compile the updates of indexes into the loop over the rows.
     private void applyToIndexes(byte[] key, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
         // The fill of an online job precedes the entries that are derived from it.
         List<IndexEntries> all = table.entries();
         boolean onlyFills = !all.isEmpty() && table.layout().sameVersion(oldRow, newRow);
         for (int i = 0; i < all.size(); i++) {
             IndexEntries index = all.get(i);
-            if (onlyFills ? index.followsFills() : !index.keepsEntries(oldRow, newRow)) {
-                indexes = indexes == NO_INDEXES ? new IndexUpdate[all.size()] : indexes;
-                IndexUpdate update = indexes[i];
-                if (update == null) {
-                    update = new IndexUpdate(index);
-                    indexes[i] = update;
+            if (onlyFills ? !index.followsFills() : index.keepsEntries(oldRow, newRow)) {
+                continue;
+            }
+            indexes = indexes == NO_INDEXES ? new IndexUpdate[all.size()] : indexes;
+            IndexUpdate started = indexes[i];
+            IndexUpdate update = started == null ? new IndexUpdate(index) : started;
+            indexes[i] = update;
+            boolean covered = update.version.cursor().covers(key);
+            LargeValues values = before.largeValues();
+            boolean indexed = covered && !update.newlyBuilt;
+            if (!index.isInverted()) {
+                EntryChange change = EntryChange.of(index, values, key, oldRow, newRow, indexed, !checksUniqueness);
+                if (change != null) {
+                    update.apply(key, change, covered);
                 }
-                update.apply(key, oldRow, newRow);
+            } else if (covered) {
+                EntryChange.forEach(
+                        index,
+                        values,
+                        key,
+                        oldRow,
+                        newRow,
+                        indexed,
+                        !checksUniqueness,
+                        change -> update.apply(key, change, true));
+            } else if (newRow != null && checksUniqueness && index.isComputed()) {
+                index.checkForWrite(key, values.attach(index, newRow));
             }
         }
     }
@@ -157,31 +177,7 @@ final class RowChangeApplier {
                     : null;
         }
 
-        void apply(byte[] rowKey, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
-            boolean covered = version.cursor().covers(rowKey);
-            LargeValues values = before.largeValues();
-            boolean indexed = covered && !newlyBuilt;
-            if (!index.isInverted()) {
-                EntryChange change = EntryChange.of(index, values, rowKey, oldRow, newRow, indexed, !checksUniqueness);
-                if (change != null) {
-                    apply(rowKey, change, covered);
-                }
-            } else if (covered) {
-                EntryChange.forEach(
-                        index,
-                        values,
-                        rowKey,
-                        oldRow,
-                        newRow,
-                        indexed,
-                        !checksUniqueness,
-                        change -> apply(rowKey, change, true));
-            } else if (newRow != null && checksUniqueness && index.isComputed()) {
-                index.checkForWrite(rowKey, values.attach(index, newRow));
-            }
-        }
-
-        private void apply(byte[] rowKey, EntryChange change, boolean covered) {
+        void apply(byte[] rowKey, EntryChange change, boolean covered) {
             byte[] removed = change.removedKey();
             byte[] written = change.writtenKey();
             if (covered && removed != null) {
