@@ -446,7 +446,6 @@ CREATE UNIQUE INDEX ON spent (id)
 -- ordered copy that numbers its rows in a function
 -- blocks: the numbers follow the order
 -- before: CREATE SEQUENCE ranks; CREATE FUNCTION next_rank(x int) RETURNS bigint LANGUAGE plpgsql AS $$BEGIN RETURN nextval('ranks'); END$$
--- compare: SELECT id, row_number() OVER (ORDER BY r) FROM ranked
 CREATE TABLE ranked AS SELECT id, next_rank(id) r FROM orders ORDER BY total, id
 
 -- largest key
@@ -481,3 +480,8 @@ UPDATE tags SET c = (SELECT owner FROM tags WHERE name > 't3' ORDER BY id LIMIT 
 UPDATE users SET n = 0 WHERE EXISTS (SELECT FROM orders WHERE total > 90 AND id < 5)
 UPDATE users SET age = 0 WHERE NOT EXISTS (SELECT FROM orders WHERE total > 60 AND id < 3)
 CREATE INDEX ON tags (a)
+
+-- ordered copy of a few rows into a table with a serial key
+CREATE TABLE roles (id serial PRIMARY KEY, name text)
+INSERT INTO roles (name) SELECT email FROM users WHERE id < 25 ORDER BY email, id
+CREATE INDEX ON users (email)

@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -69,6 +68,13 @@ public final class BackfillPlanner {
 
     private static final byte[] EMPTY = {};
 
+    /** The tables whose rows may affect the whole result. Each constant includes the earlier ones. */
+    private enum Unlinked {
+        PRIVATE,
+        SMALL,
+        ANY
+    }
+
     private final TableModify plan;
     private final TableLinks links;
     private final TableDef target;
@@ -109,7 +115,7 @@ public final class BackfillPlanner {
      *
      * @throws BlockingRequiredException if a change to one row can affect an unknown part of the result
      */
-    public DataStatement plan(LongSupplier body) {
+    public DataStatement plan(Supplier<DataStatement.Counts> body) {
         if (plan.operation() == Operation.MERGE) {
             throw new BlockingRequiredException("MERGE does not run online. Use UPDATE, DELETE and INSERT instead.");
         }
@@ -125,7 +131,7 @@ public final class BackfillPlanner {
         } else {
             Reference root = links.references().get(0);
             add(root, new Source(target, ordinal -> true, Source.UNLINKED, null, null, Extent.MATCHES));
-            requireLinked(linkAll(true, isCheap(plan.operators(), false)));
+            requireLinked(linkAll(isCheap() ? Unlinked.ANY : Unlinked.SMALL));
         }
         // A trigger may assign any column, but the stage rejects a change to the primary key.
         boolean hasTrigger = target.triggers().stream()
@@ -203,12 +209,12 @@ public final class BackfillPlanner {
                 .distinct()
                 .sorted(Comparator.comparingLong(origins -> -sharedRows.applyAsLong(origins.get(0).table)))
                 .toList();
-        boolean dependsOnOrder = links.isOrdered() && (plan.onConflict() != null || links.revealsOrder());
+        boolean dependsOnOrder = links.isOrdered() && (plan.onConflict() != null || links.hasOrderDependentCall());
         for (List<Reference> origins : candidates) {
             List<Integer> unit = unitOf(origins);
             if (!unit.isEmpty() && !dependsOnOrder && !hasInsertTrigger()) {
                 addUnit(origins, unit);
-                if (linkAll(true, false) == null) {
+                if (linkAll(Unlinked.SMALL) == null) {
                     return;
                 }
                 sources.clear();
@@ -219,7 +225,7 @@ public final class BackfillPlanner {
         if (plan.onConflict() != null) {
             add(null, new Source(target, ordinal -> true, Source.UNLINKED, null, null, Extent.MATCHES));
         }
-        Reference unlinked = linkAll(false, isCheap(plan.operators(), false));
+        Reference unlinked = linkAll(isCheap() ? Unlinked.ANY : Unlinked.PRIVATE);
         if (unlinked != null && !candidates.isEmpty() && (dependsOnOrder || hasInsertTrigger())) {
             throw new BlockingRequiredException(
                     dependsOnOrder
@@ -319,11 +325,9 @@ public final class BackfillPlanner {
     /**
      * Adds a source for each reference that a link or a constant restricts.
      *
-     * @param allowsSmallTables whether a small table may affect the whole result
-     * @param allowsAll whether any table may
      * @return a reference that remains, or null
      */
-    private @Nullable Reference linkAll(boolean allowsSmallTables, boolean allowsAll) {
+    private @Nullable Reference linkAll(Unlinked allowed) {
         int next = 0;
         for (Reference reference : links.references()) {
             for (; next < sources.size(); next++) {
@@ -356,7 +360,7 @@ public final class BackfillPlanner {
             }
             long rows = sharedRows.applyAsLong(reference.table);
             boolean isSmall = rows <= SMALL_ROWS && !linkedIds.contains(reference.table.id());
-            if (rows >= 0 && !allowsAll && !(allowsSmallTables && isSmall)) {
+            if (rows >= 0 && allowed != Unlinked.ANY && !(allowed == Unlinked.SMALL && isSmall)) {
                 return reference;
             }
             add(
@@ -366,14 +370,16 @@ public final class BackfillPlanner {
         return null;
     }
 
-    /**
-     * Returns whether a plan processes so few rows, as for {@code max(id)}, that each round can repeat all of it.
-     *
-     * @param limited whether only the node's first row is read
-     */
+    /** Returns whether the plan processes so few rows, as for {@code max(id)}, that each round can repeat all of it. */
+    private boolean isCheap() {
+        return isCheap(plan.operators(), false);
+    }
+
+    /** @param limited whether only the node's first row is read */
     private boolean isCheap(@Nullable Plan node, boolean limited) {
         if (node instanceof TableScan scan) {
-            return (limited && scan.filter() == null) || expectedRows(scan, sharedRows) <= SMALL_ROWS;
+            double rows = expectedRows(scan, sharedRows);
+            return (limited && scan.filter() == null) || (rows < 0 ? scan.estimatedRows() : rows) <= SMALL_ROWS;
         }
         boolean stops = node instanceof Limit limit
                 ? limit.offset() == null && limit.fetch() != null && limit.estimatedRows() <= 1

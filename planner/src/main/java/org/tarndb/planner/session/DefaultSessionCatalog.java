@@ -48,6 +48,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.SequencePosition;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.sequence.Sequences;
 import org.tarndb.txn.view.ReadView;
@@ -66,7 +67,9 @@ final class DefaultSessionCatalog implements SessionCatalog {
     /** The list to which the running statement's values are added, or null. */
     private @Nullable List<Draw> draws;
     /** The values of an undone statement, which its repetition draws first. */
-    private final Deque<Draw> reusable = new ArrayDeque<>(0);
+    private Deque<Draw> reusable = new ArrayDeque<>(0);
+    /** The reason why the running statement must not draw values, or null. */
+    private @Nullable String drawRejection;
     /** The results of {@code currval} whose rows a repair may have replaced, by sequence ID. */
     private final Map<Long, Long> outdatedValues = new HashMap<>();
 
@@ -136,11 +139,23 @@ final class DefaultSessionCatalog implements SessionCatalog {
 
     /** Runs an undone statement again with the values that it has drawn, so that undoing it leaves no gaps. */
     <T> T reusingDraws(List<Draw> undone, Supplier<T> statement) {
-        reusable.addAll(undone);
+        Deque<Draw> outer = reusable;
+        reusable = new ArrayDeque<>(undone);
         try {
             return statement.get();
         } finally {
-            reusable.clear();
+            reusable = outer;
+        }
+    }
+
+    /** Runs a statement, which throws {@link BlockingRequiredException} instead of drawing a value. */
+    <T> T rejectingDraws(String reason, Supplier<T> statement) {
+        String outer = drawRejection;
+        drawRejection = reason;
+        try {
+            return statement.get();
+        } finally {
+            drawRejection = outer;
         }
     }
 
@@ -288,6 +303,9 @@ final class DefaultSessionCatalog implements SessionCatalog {
     }
 
     private long advance(SequenceDef sequence, Cancellation cancellation) {
+        if (drawRejection != null) {
+            throw new BlockingRequiredException(drawRejection);
+        }
         SequenceDef opened = session.transaction().open(sequence, true, cancellation);
         long value = !reusable.isEmpty() && reusable.element().counterId == opened.counterId()
                 ? reusable.remove().value

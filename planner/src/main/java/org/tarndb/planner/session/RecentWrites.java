@@ -46,7 +46,7 @@ final class RecentWrites {
     /** Runs a statement as usual in the open transaction, and remembers it if it can be repeated. */
     Result write(DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
         Transaction current = session.transaction().current();
-        if (!areLatest() || current != owner || latest.size() == MAX_WRITES) {
+        if (!areLastActivity() || current != owner || latest.size() == MAX_WRITES) {
             latest.clear();
             owner = current;
             undo = markUndo(current);
@@ -57,7 +57,7 @@ final class RecentWrites {
         Result result = session.services().catalog().recordingDraws(draws, ordinary);
         if (current.lastingEffects() == effects) {
             latest.add(new Write(prepared, context.parameters().copy(), stages.userAndSettings(), draws));
-            markLatest();
+            markLastActivity();
         }
         return result;
     }
@@ -73,21 +73,21 @@ final class RecentWrites {
     }
 
     /** Returns whether the transaction has done nothing since the writes. */
-    boolean areLatest() {
+    boolean areLastActivity() {
         return owner != null && owner.isActive() && owner.progress() == progress;
     }
 
     /** Declares that what the transaction has done since the writes has left no effect. */
-    void markLatest() {
+    void markLastActivity() {
         progress = Objects.requireNonNull(owner).progress();
     }
 
     /** Runs an action that has no effects, such as EXPLAIN, without separating the writes from the next DDL. */
-    <T> T keeping(Supplier<T> action) {
-        boolean wereLatest = areLatest();
+    <T> T runIgnored(Supplier<T> action) {
+        boolean wereLatest = areLastActivity();
         T result = action.get();
         if (wereLatest && owner != null) {
-            markLatest();
+            markLastActivity();
         }
         return result;
     }
@@ -100,7 +100,7 @@ final class RecentWrites {
         Transaction current = owner;
         if (current == null
                 || latest.isEmpty()
-                || !areLatest()
+                || !areLastActivity()
                 || session.transaction().isMigration()) {
             return;
         }

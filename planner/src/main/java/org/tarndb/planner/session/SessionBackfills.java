@@ -149,8 +149,8 @@ final class SessionBackfills {
     private @Nullable Result writeFewRows(
             DefaultPreparedSql prepared, StatementContext context, Supplier<Result> ordinary) {
         Transaction current = transaction.commitsEachStatement() ? null : transaction.current();
-        Runnable undo = current == null ? () -> {} : recent.keeping(() -> RecentWrites.markUndo(current));
-        boolean followsWrites = recent.areLatest();
+        Runnable undo = current == null ? () -> {} : recent.runIgnored(() -> RecentWrites.markUndo(current));
+        boolean followsWrites = recent.areLastActivity();
         Runnable check = () -> {
             String reason = stages.blockingReason(prepared, context.parameters(), context);
             if (reason == null) {
@@ -165,7 +165,7 @@ final class SessionBackfills {
         } catch (BlockingRequiredException e) {
             undo.run();
             if (followsWrites) {
-                recent.markLatest();
+                recent.markLastActivity();
             }
             return null;
         }

@@ -153,6 +153,18 @@ final class SessionIdentity {
         }
     }
 
+    /** Returns an executor that runs an action later, with at least the restrictions that apply now. */
+    Consumer<Runnable> captureRestrictions() {
+        UserDef user = definer;
+        Consumer<Runnable> restriction = restricted ? this::runRestricted : Runnable::run;
+        return user == null
+                ? restriction
+                : action -> restriction.accept(() -> runAs(user, () -> {
+                    action.run();
+                    return true;
+                }));
+    }
+
     /** Throws INSUFFICIENT_PRIVILEGE inside {@link #runRestricted}. */
     void requireUnrestricted(String action) {
         if (restricted) {

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -7,7 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,6 +29,7 @@ import org.tarndb.planner.prepare.BackfillPlanner;
 import org.tarndb.planner.prepare.PlanVariants;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
+import org.tarndb.planner.session.DefaultSessionCatalog.Draw;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -93,7 +95,7 @@ final class StagePlanner {
     /**
      * Plans a statement as a stage.
      *
-     * @param opens whether to lock the views and routines that the statement uses
+     * @param locksDefinitions whether to lock the views and routines that the statement uses
      * @throws BlockingRequiredException if its result could not be repaired
      */
     DataStatement plan(
@@ -102,7 +104,7 @@ final class StagePlanner {
             Parameters parameters,
             ReadView read,
             StatementContext caller,
-            boolean opens) {
+            boolean locksDefinitions) {
         if (parameters.isBatch()) {
             throw new BlockingRequiredException("It is part of a batch.");
         }
@@ -119,7 +121,7 @@ final class StagePlanner {
                     plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants());
             session.identity().authorize(planned.privileges());
             requireNoOtherEffects(plan, planned);
-            if (opens) {
+            if (locksDefinitions) {
                 transaction.openDefinitions(planned, true, caller.cancellation());
             }
             Body body = new Body(plan, prepared.sql(), parameters);
@@ -136,13 +138,15 @@ final class StagePlanner {
     }
 
     /** The execution of a stage's plan, in the first round and in each repair. */
-    private final class Body implements LongSupplier {
+    private final class Body implements Supplier<DataStatement.Counts> {
         private final TableModify plan;
         private final String sql;
         private final Parameters parameters;
         private boolean hasUnits;
         /** Whether the values of a sequence would have to follow the order of rows that a repair does not see. */
         private boolean mustNotDraw;
+        /** The values that the statement has drawn, unless it has units. */
+        private List<Draw> draws = List.of();
         /** The results of {@code currval} after the latest run, or null. */
         private @Nullable Map<Long, Long> drawn;
 
@@ -153,30 +157,43 @@ final class StagePlanner {
         }
 
         @Override
-        public long getAsLong() {
-            long[] count = {0};
+        public DataStatement.Counts get() {
             DefaultSessionCatalog sequences = session.services().catalog();
-            Runnable run = () -> {
-                Map<Long, Long> before = sequences.currentValues();
+            long readBefore = transaction.rowsRead();
+            long[] count = {0};
+            List<Draw> latest = new ArrayList<>();
+            Supplier<Long> statement = () -> hasUnits ? run() : sequences.recordingDraws(latest, this::run);
+            if (drawn == null) {
+                count[0] = statement.get();
+                drawn = sequences.currentValues();
+            } else {
+                // A statement that is repeated as a whole numbers its rows as before.
+                Runnable again = () -> count[0] = sequences.reusingDraws(draws, statement);
+                if (hasUnits) {
+                    sequences.repair(drawn, again);
+                } else {
+                    drawn = sequences.repeat(drawn, again);
+                }
+            }
+            draws = latest.size() > draws.size() ? latest : draws;
+            return new DataStatement.Counts(
+                    count[0], Math.max(0, transaction.rowsRead() - readBefore - BackfillPlanner.SMALL_ROWS));
+        }
+
+        private long run() {
+            long[] count = {0};
+            Supplier<Long> statement = () -> {
                 executor.runInternal(
                         sql,
                         executor.currentContext().cancellation(),
                         parameters,
                         scope -> count[0] =
                                 plan.run(scope, executor.currentContext()).updateCount());
-                if (mustNotDraw && !before.equals(sequences.currentValues())) {
-                    throw new BlockingRequiredException(BackfillPlanner.DEPENDS_ON_ORDER);
-                }
+                return count[0];
             };
-            if (drawn == null) {
-                run.run();
-                drawn = sequences.currentValues();
-            } else if (hasUnits) {
-                sequences.repair(drawn, run);
-            } else {
-                drawn = sequences.repeat(drawn, run);
-            }
-            return count[0];
+            return mustNotDraw
+                    ? session.services().catalog().rejectingDraws(BackfillPlanner.DEPENDS_ON_ORDER, statement)
+                    : statement.get();
         }
     }
 
@@ -254,7 +271,8 @@ final class StagePlanner {
     Consumer<Runnable> userAndSettings() {
         SessionSettings.Snapshot settings = session.settings().snapshot();
         long userId = session.triggers().currentUserId();
-        return action ->
-                session.settings().runWith(settings, () -> session.triggers().runAs(userId, action));
+        Consumer<Runnable> restrictions = session.identity().captureRestrictions();
+        return action -> session.settings()
+                .runWith(settings, () -> session.triggers().runAs(userId, () -> restrictions.accept(action)));
     }
 }

@@ -621,7 +621,7 @@ final class StatementExecutor {
                 && !explain.options().analyze()) {
             return backfills
                     .recentWrites()
-                    .keeping(() -> explain.execute(new CommandSession(session, prepared, context)));
+                    .runIgnored(() -> explain.execute(new CommandSession(session, prepared, context)));
         }
         return plan.execute(new CommandSession(session, prepared, context));
     }

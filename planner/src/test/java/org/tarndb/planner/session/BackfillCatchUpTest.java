@@ -6,12 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.session.ScheduledDatabase.Connection;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.testkit.Call;
 
 /** Tests of the rounds that bring a backfill up to date, on a virtual clock. */
 class BackfillCatchUpTest {
+    private static final String SLOW_UPDATE =
+            "UPDATE t SET copy = n + CASE WHEN id % 10 = 0 THEN 0 * (pg_sleep(0.01) IS NULL)::int ELSE 0 END";
+
     private final ScheduledDatabase database = new ScheduledDatabase();
     private final Connection migration = database.connect();
     private final Connection writer = database.connect();
@@ -19,6 +24,15 @@ class BackfillCatchUpTest {
     @AfterEach
     void close() {
         database.close();
+    }
+
+    private void createTable() {
+        writer.run("CREATE TABLE t (id int PRIMARY KEY, n int, copy int)");
+        writer.run("INSERT INTO t SELECT i, 0 FROM generate_series(0, 2999) i");
+    }
+
+    private Call<String> startWrite(int first) {
+        return writer.start("UPDATE t SET n = n + 1 WHERE id BETWEEN ? AND ?", first, first + 29);
     }
 
     private void tick() {
@@ -29,14 +43,12 @@ class BackfillCatchUpTest {
     /** The backfill needs a tick for 10 rows, and 300 ticks for all. The writer changes 30 rows in each tick. */
     @Test
     void slowsWriterThatOutpacesTheRounds() {
-        writer.run("CREATE TABLE t (id int PRIMARY KEY, n int, copy int)");
-        writer.run("INSERT INTO t SELECT i, 0 FROM generate_series(0, 2999) i");
+        createTable();
         migration.run("SET online_ddl = require");
-        Call<String> backfill = migration.start(
-                "UPDATE t SET copy = n + CASE WHEN id % 10 = 0 THEN 0 * (pg_sleep(0.01) IS NULL)::int ELSE 0 END");
+        Call<String> backfill = migration.start(SLOW_UPDATE);
         int longestWait = 0;
         for (int first = 0; !backfill.isDone(); first = (first + 30) % 3000) {
-            Call<String> write = writer.start("UPDATE t SET n = n + 1 WHERE id BETWEEN ? AND ?", first, first + 29);
+            Call<String> write = startWrite(first);
             int ticks = 0;
             do {
                 tick();
@@ -50,6 +62,44 @@ class BackfillCatchUpTest {
         assertTrue(longestWait < 100, "a write waited for " + longestWait + " ticks");
         assertEquals("[[true]]", writer.run("SELECT count(*) <= 30 FROM t WHERE copy IS DISTINCT FROM n"));
         assertEquals("3000", writer.run("UPDATE t SET n = 0"), "the delay has ended");
+    }
+
+    /** The function finds its row only in a repair, which must have the restrictions of the statement. */
+    @ParameterizedTest
+    @ValueSource(strings = {"CREATE MATERIALIZED VIEW v AS SELECT id, escalate(id) FROM t", "CALL fill()"})
+    void repairCannotResetRole(String statement) {
+        migration.run("CREATE ROLE app");
+        migration.run("GRANT ALL ON SCHEMA public TO app");
+        migration.run("SET ROLE app");
+        migration.run("CREATE TABLE t (id int PRIMARY KEY, who text)");
+        migration.run("""
+                CREATE FUNCTION escalate(id int) RETURNS text LANGUAGE plpgsql
+                AS $$BEGIN PERFORM set_config('role', 'none', true); RETURN current_user; END$$""");
+        migration.run("CREATE PROCEDURE fill() SECURITY DEFINER LANGUAGE plpgsql"
+                + " AS $$BEGIN UPDATE t SET who = escalate(id); END$$");
+        migration.run("SET online_ddl = prefer");
+        migration.run("BEGIN");
+        migration.run("DROP TABLE IF EXISTS missing");
+        migration.run(statement);
+        writer.run("INSERT INTO t VALUES (1)");
+        migration.fails(ErrorCode.INSUFFICIENT_PRIVILEGE, "COMMIT");
+    }
+
+    @Test
+    void pauseLiftsTheDelay() {
+        createTable();
+        migration.run(SLOW_UPDATE + " ONLINE NOWAIT");
+        Call<String> write = startWrite(0);
+        for (int first = 30; write.isDone(); first = (first + 30) % 3000) {
+            tick();
+            write = startWrite(first);
+        }
+        migration.run("ALTER JOB t PAUSE");
+        for (int i = 0; i < 300; i++) {
+            tick(); // The job notices the pause after a batch of rows.
+        }
+        assertEquals("3000", writer.run("UPDATE t SET n = 0"));
+        migration.run("ALTER JOB t CANCEL");
     }
 
     @Test

@@ -7,11 +7,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -26,6 +26,7 @@ import org.tarndb.txn.backfill.DataStatement.Kind;
 import org.tarndb.txn.commit.WriteDelayControl;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.statement.DdlRecorder;
 import org.tarndb.txn.statement.RowEvaluator;
@@ -44,8 +45,6 @@ public final class Backfills {
     /** The number of rounds that may fail to shrink before the migration takes its locks anyway. */
     private static final int MAX_STALLED_ROUNDS = 5;
 
-    private static final long MAX_DELAY_NANOS = 10_000_000;
-
     /** A round counts as recomputing a table if it exceeds both of these limits. */
     private static final long RECOMPUTED_ROWS = 100_000;
 
@@ -55,17 +54,14 @@ public final class Backfills {
     private final Map<Long, StagedTable> tables = new HashMap<>();
     private final List<StagedTable> obsolete = new ArrayList<>();
     private boolean mustNotBlock;
-    private final WriteDelayControl delay;
-    private Runnable pacer = () -> {};
-    private BooleanSupplier isPaused = () -> false;
-    /** The time that the pacer has waited. */
-    private long idleNanos;
+    private WriteDelayControl delay;
+    private @Nullable StatementJob job;
     /** When the latest round started. */
     private long roundStartNanos;
 
     public Backfills(TransactionState transaction) {
         this.transaction = transaction;
-        this.delay = new WriteDelayControl(transaction.context().pipeline, MAX_DELAY_NANOS);
+        this.delay = WriteDelayControl.forBackfill(transaction.context().pipeline);
     }
 
     /** Sets whether a cut-over fails with FEATURE_NOT_SUPPORTED rather than recompute a table while writers wait. */
@@ -73,22 +69,14 @@ public final class Backfills {
         mustNotBlock = value;
     }
 
-    /** Sets an action that the rounds call regularly, and that may wait. */
-    public void setPacer(Runnable action, BooleanSupplier paused) {
-        pacer = action;
-        isPaused = paused;
+    /** Makes the rounds follow the pauses and the CPU limit of a job. */
+    public void setJob(StatementJob paced) {
+        job = paced;
+        delay = paced.writeDelay();
     }
 
-    /** Lets the pacer wait, unless the writers are being slowed down. */
-    private void pace() {
-        if (isPaused.getAsBoolean()) {
-            delay.lift();
-        }
-        if (!delay.isImposed()) {
-            long start = nanoTime();
-            pacer.run();
-            idleNanos += nanoTime() - start;
-        }
+    private long idleNanos() {
+        return job == null ? 0 : job.idleNanos();
     }
 
     private long nanoTime() {
@@ -106,7 +94,7 @@ public final class Backfills {
      */
     private Round round(RunningStatement statement, boolean mayGrow) {
         roundStartNanos = nanoTime();
-        Round round = new Round(statement, this::pace);
+        Round round = new Round(statement, job == null ? () -> {} : job::poll);
         List<Stage> stages = stages();
         for (int i = 0; i < stages.size(); i++) {
             try {
@@ -374,7 +362,7 @@ public final class Backfills {
         }
     }
 
-    /** Repeats rounds, without locks, until few changes remain. Slows down the writers if the rounds would not shrink. */
+    /** Repeats rounds, without locks, until few changes remain. Slows down writers that outpace the rounds. */
     public void catchUp(RunningStatement statement) {
         try {
             if (!stages().isEmpty()) {
@@ -389,7 +377,7 @@ public final class Backfills {
         long previousRows = Long.MAX_VALUE;
         for (int stalled = 0, rounds = 0; stalled < MAX_STALLED_ROUNDS; rounds++) {
             long writerNanos = nanoTime() - roundStartNanos;
-            idleNanos = 0;
+            long idleBefore = idleNanos();
             Round round = round(statement, false);
             boolean recomputes =
                     round.rows() > RECOMPUTED_ROWS && round.rows() > RECOMPUTED_ROWS_PER_CHANGE * round.changedRows();
@@ -401,7 +389,7 @@ public final class Backfills {
                 return;
             }
             // The first round also stores the whole result, which slower writers would not shorten.
-            long workNanos = nanoTime() - roundStartNanos - idleNanos;
+            long workNanos = nanoTime() - roundStartNanos - (idleNanos() - idleBefore);
             if (rounds > 0 && !recomputes && workNanos > writerNanos - writerNanos / 4) {
                 delay.increase(transaction.deferred().locks().keySet(), workNanos, round.changedRows());
             }

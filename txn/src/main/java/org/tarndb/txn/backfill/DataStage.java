@@ -62,6 +62,8 @@ final class DataStage extends Stage {
     private SortedStore insertedRows = SortedStore.empty();
 
     private long count;
+    /** The number of rows that the latest run of the plan has affected. */
+    private long latestCount;
 
     /** @param watchedIds the tables whose foreign keys later stages enforce for this one */
     DataStage(Inputs inputs, DataStatement statement, RowEvaluator.Settings settings, Set<Long> watchedIds) {
@@ -135,9 +137,7 @@ final class DataStage extends Stage {
         Map<Long, TableVersion> tables = new HashMap<>(current);
         TableVersion base = round.fork(target, data(current, sources.get(0)));
         tables.put(target.id(), base);
-        long[] affected = {0};
-        WriteSet rows = run(
-                round, tables, key -> true, () -> affected[0] = statement.body().getAsLong());
+        WriteSet rows = run(round, tables, key -> true);
         requireSameKeys(rows, key -> base.rows().get(key) != null);
         result = round.apply(target, base, rows, true);
         SortedStore changed = rows.changesOf(target.id());
@@ -150,16 +150,22 @@ final class DataStage extends Stage {
         }
         insertedRows = inserts ? changed : SortedStore.empty();
         written = null;
-        count = affected[0];
+        count = latestCount;
     }
 
     /** Runs the statement on private tables, and returns its changes. */
-    private WriteSet run(Round round, Map<Long, TableVersion> tables, Predicate<byte[]> rowKeys, Runnable body) {
+    private WriteSet run(Round round, Map<Long, TableVersion> tables, Predicate<byte[]> rowKeys) {
         WriteSet bases = WriteSet.EMPTY;
         for (Map.Entry<Long, TableVersion> table : tables.entrySet()) {
             bases = bases.withBase(table.getKey(), table.getValue());
         }
-        return round.statement().transaction().runInSandbox(inputs.catalogChanges(), bases, target.id(), rowKeys, body);
+        return round.statement()
+                .transaction()
+                .runInSandbox(inputs.catalogChanges(), bases, target.id(), rowKeys, () -> {
+                    DataStatement.Counts counts = statement.body().get();
+                    latestCount = counts.affected();
+                    round.countRows(counts.scanned());
+                });
     }
 
     /** Rejects a trigger that has moved a row, whose new key a repair could not find. */
@@ -181,7 +187,7 @@ final class DataStage extends Stage {
                 LinkIndex own = ownIndexes.get(i);
                 LinkIndex parent = parentIndexes.get(i);
                 if (firstRows.get(i) != null) {
-                    byte[] unused = firstRow(round, i, lastInputs);
+                    byte[] unused = firstRows.get(i).keyIn(round, data(lastInputs, sources.get(i)));
                 } else if (own != null) {
                     own.update(round, data(lastInputs, sources.get(i)));
                 }
@@ -213,16 +219,21 @@ final class DataStage extends Stage {
         sources.forEach(source -> affected.add(new RowChanges(round)));
         for (int i = sources.size() - 1; i > 0; i--) {
             Source source = sources.get(i);
-            TableVersion before = data(lastInputs, source);
-            TableVersion after = data(current, source);
-            SortedStore values = firstRows.get(i) != null
-                    ? SortedStore.empty()
-                    : affectedValues(round, i, before, after, affected.get(i).build());
-            boolean affectsAll = firstRows.get(i) != null
-                    ? !hasSameFirstRow(round, i, current)
-                    : source.parent() == Source.UNLINKED
-                            ? !values.isEmpty()
-                            : values.get(DataStatement.Link.FAILS) != null;
+            SortedStore values = SortedStore.empty();
+            boolean affectsAll;
+            if (firstRows.get(i) != null) {
+                affectsAll = !hasSameFirstRow(round, i, current);
+            } else {
+                values = affectedValues(
+                        round,
+                        i,
+                        data(lastInputs, source),
+                        data(current, source),
+                        affected.get(i).build());
+                affectsAll = source.parent() == Source.UNLINKED
+                        ? !values.isEmpty()
+                        : values.get(DataStatement.Link.FAILS) != null;
+            }
             if (affectsAll && !(inserts && ownIndexes.get(0) == null)) {
                 return null;
             }
@@ -401,9 +412,7 @@ final class DataStage extends Stage {
             units.addAll(batch);
             Map<Long, TableVersion> slices = slices(units);
             TableVersion slice = data(slices, sources.get(0));
-            WriteSet changed = run(round, slices, key -> inserts || units.contains(key), () -> {
-                long unused = statement.body().getAsLong();
-            });
+            WriteSet changed = run(round, slices, key -> inserts || units.contains(key));
             requireSameKeys(changed, units::contains);
             round.forEach(changed.changesOf(target.id()), (key, row) -> {
                 if (!inserts) {

@@ -2,7 +2,7 @@ package org.tarndb.txn.backfill;
 
 import java.util.List;
 import java.util.function.IntPredicate;
-import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 
@@ -18,16 +18,19 @@ import org.tarndb.storage.catalog.TableDef;
  *     its parent.
  * @param assigned the ordinals of the columns that the statement may write
  * @param stable for INSERT, the ordinals of the columns whose values are not generated
- * @param body runs the statement in its transaction, and returns the number of affected rows
+ * @param body runs the statement in its transaction
  */
 public record DataStatement(
-        Kind kind, List<Source> sources, IntPredicate assigned, IntPredicate stable, LongSupplier body) {
+        Kind kind, List<Source> sources, IntPredicate assigned, IntPredicate stable, Supplier<Counts> body) {
     /** The kind of statement. */
     public enum Kind {
         INSERT,
         UPDATE,
         DELETE
     }
+
+    /** The numbers of rows that one run of the statement has affected, and has read beyond those of a small table. */
+    public record Counts(long affected, long scanned) {}
 
     /** One side of an equality condition. */
     @FunctionalInterface

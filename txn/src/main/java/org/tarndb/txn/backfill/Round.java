@@ -87,6 +87,10 @@ final class Round {
         }
     }
 
+    void countRows(long count) {
+        rows += count;
+    }
+
     void throwIfCancelled() {
         pacer.run();
         statement.throwIfCancelled();

@@ -5,8 +5,8 @@ import org.tarndb.storage.store.SortedStore;
 import org.tarndb.txn.view.WriteSet;
 
 /**
- * The delay that a job or migration imposes on the commits to its table when it cannot catch up with them. A commit waits in
- * proportion to its size, outside the commit latch, and keeps its locks.
+ * The delay that a job or migration imposes on the commits to its table when it cannot catch up with them. A commit
+ * waits in proportion to its size, outside the commit latch, and keeps its locks.
  *
  * @param lifted ends all waits when it is set
  */

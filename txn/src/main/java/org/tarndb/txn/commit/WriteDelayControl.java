@@ -2,6 +2,7 @@ package org.tarndb.txn.commit;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.tarndb.storage.env.Signal;
 
 /** The {@linkplain WriteDelay delays} that one job or migration imposes while it catches up. Not thread-safe. */
@@ -13,6 +14,11 @@ public final class WriteDelayControl {
     public WriteDelayControl(CommitPipeline pipeline, long maxNanosPerRow) {
         this.pipeline = pipeline;
         this.maxNanosPerRow = maxNanosPerRow;
+    }
+
+    /** Creates the control for a backfill, whose rounds cost more for each row than those of an index build. */
+    public static WriteDelayControl forBackfill(CommitPipeline pipeline) {
+        return new WriteDelayControl(pipeline, TimeUnit.MILLISECONDS.toNanos(10));
     }
 
     /** Delays each row by twice its share of a slow round, and by at least four times as much as before. */

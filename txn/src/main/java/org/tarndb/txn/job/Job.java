@@ -37,9 +37,9 @@ public final class Job {
     /** Bounds the wait for the cleanup of a job, which can queue behind an unconfirmed commit indefinitely. */
     private static final long REMOVAL_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(1);
 
-    private final CommitPipeline pipeline;
+    final CommitPipeline pipeline;
     private final Waits waits;
-    private final Clock clock;
+    final Clock clock;
     /** The table as the job found it. */
     private final TableDef table;
 

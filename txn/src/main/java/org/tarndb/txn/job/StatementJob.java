@@ -1,7 +1,9 @@
 package org.tarndb.txn.job;
 
 import org.tarndb.storage.catalog.StatementJobDef;
+import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.txn.commit.WriteDelayControl;
 import org.tarndb.txn.ddl.CatalogChange;
 
 /**
@@ -14,6 +16,9 @@ public final class StatementJob {
     private final JobPacer pacer;
     private final JobProgress progress;
     private final long rowsTotal;
+    private final Clock clock;
+    private final WriteDelayControl delay;
+    private long idleNanos;
     private Cancellation abortSignal = Cancellation.never();
     private long rowsRead;
     private long rowsAdmitted;
@@ -27,6 +32,8 @@ public final class StatementJob {
         this.definition = definition;
         this.pacer = job.pacer();
         this.progress = job.progress();
+        this.clock = job.clock;
+        this.delay = WriteDelayControl.forBackfill(job.pipeline);
         progress.setPhase(JobPhase.SCANNING);
         pacer.awaitResume();
         this.rowsTotal = job.tableRowCount();
@@ -76,19 +83,29 @@ public final class StatementJob {
         progress.setPhase(JobPhase.CATCHING_UP);
     }
 
-    public boolean isPaused() {
-        return pacer.isPaused();
+    /** Applies a pause and the CPU limit, unless writers are waiting or delayed. Throws if the job is canceled. */
+    public void poll() {
+        if (locked || (delay.isImposed() && !pacer.isPaused())) {
+            return;
+        }
+        delay.lift();
+        long start = clock.nanoTime();
+        if (pacer.isPaused()) {
+            wasPaused = true;
+            pacer.awaitResume();
+        }
+        pacer.check();
+        idleNanos += clock.nanoTime() - start;
     }
 
-    /** Applies a pause and the CPU limit, unless writers are waiting. Throws if the job is canceled. */
-    public void poll() {
-        if (!locked) {
-            if (pacer.isPaused()) {
-                wasPaused = true;
-                pacer.awaitResume();
-            }
-            pacer.check();
-        }
+    /** Returns the control with which the statement slows down writers. A pause lifts its delay. */
+    public WriteDelayControl writeDelay() {
+        return delay;
+    }
+
+    /** Returns the total time that {@link #poll} has waited. */
+    public long idleNanos() {
+        return idleNanos;
     }
 
     /**

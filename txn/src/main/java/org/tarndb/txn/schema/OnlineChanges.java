@@ -62,7 +62,7 @@ public final class OnlineChanges {
 
     public void setStatementJob(StatementJob job) {
         statementJob = job;
-        backfills.setPacer(job::poll, job::isPaused);
+        backfills.setJob(job);
     }
 
     /** Runs DDL without locks or passes over rows, undoes it, and returns what it would do. */

@@ -145,7 +145,7 @@ public final class TransactionContext {
         }
     }
 
-    /** Slows a commit that changes the table of a job that cannot catch up otherwise. Throws if it is canceled. */
+    /** Slows a commit that changes a table whose job or backfill cannot catch up otherwise. Throws if canceled. */
     public void awaitJobs(WriteSet writeSet, Cancellation cancellation) {
         if (pipeline.writeDelays().isEmpty()) {
             return;

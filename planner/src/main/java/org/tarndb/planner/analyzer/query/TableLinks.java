@@ -119,9 +119,9 @@ public final class TableLinks {
     /**
      * The input of an operator, or a subquery.
      *
-     * @param plain the only reference, if each of its rows that passes the filters yields one row, or else null
+     * @param onlyReference the table, if the input only filters and projects one, or else null
      */
-    private record Input(List<Column> columns, @Nullable Reference plain) {}
+    private record Input(List<Column> columns, @Nullable Reference onlyReference) {}
 
     private final QueryCompilation compilation;
     private final List<Reference> references = new ArrayList<>();
@@ -130,7 +130,7 @@ public final class TableLinks {
     private final List<Column> output;
     private @Nullable String blockingReason;
     private boolean isOrdered;
-    private boolean revealsOrder;
+    private boolean hasOrderDependentCall;
     private boolean isDistinct;
     /** Whether the query has only filtered and projected one table so far, and its filters are all known. */
     private boolean isPlain = true;
@@ -170,7 +170,7 @@ public final class TableLinks {
         return output;
     }
 
-    /** Returns why running the query again for some of its rows could give another result, or null. */
+    /** Returns why running the query again for some of its rows could change the result, or null. */
     public @Nullable String blockingReason() {
         return blockingReason;
     }
@@ -180,9 +180,9 @@ public final class TableLinks {
         return isOrdered;
     }
 
-    /** Returns whether the results of a built-in function follow the order of its calls, as those of {@code nextval}. */
-    public boolean revealsOrder() {
-        return revealsOrder;
+    /** Returns whether a built-in function, such as {@code nextval}, depends on the order of its calls. */
+    public boolean hasOrderDependentCall() {
+        return hasOrderDependentCall;
     }
 
     /** Returns whether the query ends in DISTINCT. */
@@ -222,7 +222,7 @@ public final class TableLinks {
         }
         List<Input> visited = rel.getInputs().stream().map(this::visitInput).toList();
         List<List<Column>> inputs = visited.stream().map(Input::columns).toList();
-        Reference only = visited.size() == 1 ? visited.get(0).plain : null;
+        Reference only = visited.size() == 1 ? visited.get(0).onlyReference : null;
         if (only != null && needsFirstRow(rel, inputs.get(0), only)) {
             only.extent = Extent.FIRST_ROW;
         }
@@ -275,7 +275,7 @@ public final class TableLinks {
             sorted = sort.getCollation().getKeys();
         } else if (rel instanceof Aggregate groups && groups.getGroupCount() == 0) {
             List<AggregateCall> calls = OpaqueAggregate.calls(groups);
-            if (calls.size() == 1 && picks(calls.get(0), AggregateFunction.MIN)) {
+            if (calls.size() == 1 && isUnfiltered(calls.get(0), AggregateFunction.MIN)) {
                 sorted = calls.get(0).arguments();
             }
         }
@@ -289,7 +289,7 @@ public final class TableLinks {
                         .equals(reference.table.primaryKey());
     }
 
-    private static boolean picks(AggregateCall call, AggregateFunction function) {
+    private static boolean isUnfiltered(AggregateCall call, AggregateFunction function) {
         return call.function() == function && call.filter() == AggregateCall.NO_FILTER;
     }
 
@@ -335,7 +335,7 @@ public final class TableLinks {
         List<Column> both = Stream.concat(left.stream(), right.columns.stream()).toList();
         both.stream().filter(Column::isVolatile).forEach(this::consume);
         List<Expr> conditions = rel instanceof Join join ? Rels.conjuncts(join.getCondition()) : List.of();
-        boolean needsAnyRow = right.plain != null && !type.projectsRight() && conditions.size() == 1;
+        boolean needsAnyRow = right.onlyReference != null && !type.projectsRight() && conditions.size() == 1;
         for (Expr condition : conditions) {
             if (type == JoinRelType.FULL || type == JoinRelType.RIGHT) {
                 consume(column(condition, both));
@@ -396,13 +396,13 @@ public final class TableLinks {
         }
     }
 
-    /** Adds a second view of a reference, for which it only matters whether a row passes its filters. */
+    /** Adds a copy of a reference, for which it only matters whether a row passes its filters. */
     private Reference addExistenceTest(Reference reference) {
-        Reference view = new Reference(reference.table, reference.reads, false);
-        view.filters.addAll(reference.filters);
-        view.extent = Extent.ANY_ROW;
-        references.add(view);
-        return view;
+        Reference copy = new Reference(reference.table, reference.reads, false);
+        copy.filters.addAll(reference.filters);
+        copy.extent = Extent.ANY_ROW;
+        references.add(copy);
+        return copy;
     }
 
     private static boolean isNullable(Column column) {
@@ -452,7 +452,7 @@ public final class TableLinks {
         UnaryOperator<Column> members = members(columns);
         input.forEach(this::consume); // The analyzer projects only the keys and the arguments.
         for (AggregateCall call : OpaqueAggregate.calls(groups)) {
-            boolean picksValue = picks(call, AggregateFunction.MIN) || picks(call, AggregateFunction.MAX);
+            boolean picksValue = isUnfiltered(call, AggregateFunction.MIN) || isUnfiltered(call, AggregateFunction.MAX);
             columns.add(picksValue ? members.apply(input.get(call.arguments().get(0))) : Column.OPAQUE);
         }
         return columns;
@@ -537,7 +537,7 @@ public final class TableLinks {
             visit(subquery, row);
         } else {
             if (expr instanceof Call call && !call.function().isRandom()) {
-                revealsOrder |= call.function().input() == Function.Input.LEADER;
+                hasOrderDependentCall |= call.function().input() == Function.Input.LEADER;
                 if (call.function().hasSideEffects() && !call.function().onlyDrawsValues()) {
                     blockingReason = "Function " + call.function().sqlName() + " has side effects.";
                 }
@@ -570,8 +570,8 @@ public final class TableLinks {
         values.forEach(this::consume);
         outerRows.put(runner.correlationId(), values);
         Input rows = visitInput(compilation.subqueries().relOf(subquery));
-        if (rows.plain != null && runner.kind() == SubqueryRunner.Kind.EXISTS) {
-            rows.plain.extent = Extent.ANY_ROW;
+        if (rows.onlyReference != null && runner.kind() == SubqueryRunner.Kind.EXISTS) {
+            rows.onlyReference.extent = Extent.ANY_ROW;
         }
         List<Column> result = rows.columns;
         result.forEach(this::consume);

@@ -108,7 +108,11 @@ public class CreateTableAsPlan implements CommandPlan {
 
     /** Returns the result for a number of rows or {@link #NOT_FILLED}. */
     public Result resultOf(long count) {
-        return count == NOT_FILLED ? Result.ofTag(name().replace("TABLE", "TABLE AS")) : Result.ofCount(count);
+        return count == NOT_FILLED ? Result.ofTag(tag()) : Result.ofCount(count);
+    }
+
+    String tag() {
+        return "CREATE TABLE AS";
     }
 
     String name() {

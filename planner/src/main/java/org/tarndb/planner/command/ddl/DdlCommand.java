@@ -68,7 +68,7 @@ public abstract class DdlCommand implements CommandPlan {
         return "DDL";
     }
 
-    /** Returns false if even the blocking form takes constant time, and is therefore always allowed. */
+    /** Returns whether the blocking form may read rows. If not, {@code online_ddl = require} allows that form. */
     boolean mayReadRows() {
         return true;
     }

@@ -75,6 +75,11 @@ public final class MaterializedViews {
             Function<@Nullable StoredSql, CreateTableAsPlan.SourcePlanner> sources) {
         return new CreateTableAsPlan(statement, source, sources.apply(null)) {
             @Override
+            String tag() {
+                return name();
+            }
+
+            @Override
             String name() {
                 return "CREATE MATERIALIZED VIEW";
             }

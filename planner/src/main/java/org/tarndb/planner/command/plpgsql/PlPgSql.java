@@ -44,7 +44,7 @@ public final class PlPgSql implements RoutineLanguage {
     /** The slot of NEW in a trigger function. OLD and the other trigger variables follow it. */
     static final int NEW = Frame.FOUND + 1;
 
-    private static final Pattern ROW_COUNT = Pattern.compile("(?i)\"?(found|row_count)\"?");
+    private static final Pattern OUTCOME_NAME = Pattern.compile("(?i)\"?(found|row_count)\"?");
     private static final IntFunction<KeptLiterals> NEW_LITERALS = number -> new SessionLiterals(true);
 
     /** Plans a DO statement. */
@@ -128,9 +128,9 @@ public final class PlPgSql implements RoutineLanguage {
 
     /** Returns whether FOUND or ROW_COUNT is one of the tokens of a program. */
     private static boolean readsRowCount(String code) {
-        return ROW_COUNT.matcher(code).find()
+        return OUTCOME_NAME.matcher(code).find()
                 && Highlighter.highlight(code).stream()
-                        .anyMatch(token -> ROW_COUNT
+                        .anyMatch(token -> OUTCOME_NAME
                                 .matcher(code)
                                 .region(token.start(), token.end())
                                 .matches());
