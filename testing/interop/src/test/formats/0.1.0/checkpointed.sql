@@ -102,7 +102,15 @@ CREATE TRIGGER instead INSTEAD OF INSERT ON counted FOR EACH ROW EXECUTE FUNCTIO
 CREATE TRIGGER parsed BEFORE INSERT ON audit FOR EACH ROW
     EXECUTE FUNCTION tsvector_update_trigger(words, 'pg_catalog.simple', entry);
 
+CREATE TYPE span AS (low int, dropped int, high int);
+CREATE TABLE joined (unused int, id int);
+INSERT INTO joined VALUES (0, 1);
+CREATE VIEW spans AS SELECT ROW(k, 2, 3)::span AS s FROM (joined CROSS JOIN (SELECT 1) one) j (u, k);
+CREATE TABLE adopted AS SELECT i AS id, 0 AS n FROM generate_series(1, 2500) i;
+
 -- The tables of the unfinished jobs.
+CREATE TABLE bumped AS SELECT i AS id, i AS n FROM generate_series(1, 1500) i;
+/*tarn UPDATE bumped SET n = n + 1 ONLINE NOWAIT WITH (max_rows_per_second = 2) */;
 CREATE TABLE indexed AS SELECT i AS id, 'code ' || i AS code FROM generate_series(1, 1500) i;
 CREATE TABLE rewritten (id int PRIMARY KEY, amount int CHECK (amount > 0), document text);
 CREATE INDEX ON rewritten (amount);

@@ -6,6 +6,10 @@ ALTER TABLE migrated ADD FOREIGN KEY (customer_id) REFERENCES customer /*tarn ON
 /*tarn CHECKPOINT */;
 
 -- The crashed database has the remaining changes only in its journal.
+UPDATE adopted SET n = n + id /*tarn ONLINE */;
+/*tarn DELETE FROM adopted WHERE id % 2 = 0 ONLINE NOWAIT WITH (max_rows_per_second = 2) */;
+ALTER TYPE span DROP ATTRIBUTE dropped;
+ALTER TABLE joined DROP unused;
 CREATE ROLE format_scratch;
 GRANT format_readers TO format_user WITH ADMIN OPTION;
 GRANT SELECT, UPDATE ON customer TO format_user WITH GRANT OPTION;

@@ -165,8 +165,14 @@ class FormatCompatibilityTest {
             query(connection, "SET DATABASE archive '" + files.resolve("backups") + "'");
             run(connection, release.resolve("checkpointed.sql"), "tarn");
             await(connection, "SELECT min(rows_done) > 0 FROM information_schema.tarn_jobs WHERE phase <> 'done'");
-            query(connection, "CHECKPOINT");
-            query(connection, "BACKUP TO '" + files.resolve("backups") + "'");
+            try (Connection migration = DriverManager.getConnection("jdbc:tarn:" + closed)) {
+                // The backup contains the shadow table of a migration that never commits.
+                migration.setAutoCommit(false);
+                query(migration, "SET online_ddl = prefer; UPDATE adopted SET n = -1");
+                query(migration, "SELECT max(n) FROM adopted");
+                query(connection, "CHECKPOINT");
+                query(connection, "BACKUP TO '" + files.resolve("backups") + "'");
+            }
             run(connection, release.resolve("journaled.sql"), "tarn");
             addServerObjects(connection, closed, files.resolve("lake"));
             await(connection, "SELECT archived_csn = confirmed_csn FROM information_schema.tarn_database");
@@ -200,7 +206,17 @@ class FormatCompatibilityTest {
         query(connection, "ALTER DATABASE other SET lock_timeout = '5s'; COMMENT ON DATABASE other IS 'a database'");
         query(connection, "ALTER USER format_user IN DATABASE other SET lock_timeout = '6s'");
         try (Connection other = connectToOther(database.toString())) {
-            query(other, "CREATE TABLE t AS SELECT 'other' AS name");
+            // With this many tables, the first checkpoint writes a base, in which the second overrides one table.
+            for (int i = 0; i < 100; i++) {
+                query(other, "CREATE TABLE idle" + i + " (id int)");
+            }
+            for (String sql : List.of(
+                    "CREATE TABLE t AS SELECT 'base' AS name",
+                    "CHECKPOINT",
+                    "UPDATE t SET name = 'other'",
+                    "CHECKPOINT")) {
+                query(other, sql);
+            }
         }
     }
 
