@@ -5,6 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.jdbc.convert.ArrayValue;
 import org.tarndb.jdbc.convert.ColumnReader;
 import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.planner.api.ResultColumn;
@@ -23,8 +24,9 @@ final class ResultLayout {
     private ResultLayout(TarnConnection connection, List<ResultColumn> columns) {
         this.columns = columns;
         this.readers = new ColumnReader[columns.size()];
+        ArrayValue.Owner owner = connection.valueOwner();
         for (int i = 0; i < readers.length; i++) {
-            readers[i] = ColumnReader.of(columns.get(i).type(), connection.valueOwner());
+            readers[i] = ColumnReader.of(columns.get(i).type(), owner);
         }
     }
 

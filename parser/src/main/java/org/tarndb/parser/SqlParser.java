@@ -1,6 +1,5 @@
 package org.tarndb.parser;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
@@ -27,6 +26,7 @@ import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
 import org.tarndb.parser.grammar.PlParser;
 import org.tarndb.parser.grammar.PlTokens;
 import org.tarndb.parser.grammar.QueryParentheses;
+import org.tarndb.parser.grammar.ShortcutPredictor;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
 
@@ -36,8 +36,6 @@ public final class SqlParser {
     /** Bounds the memory of the parse tree, which takes a few hundred bytes per token. */
     private static final int MAX_TOKENS =
             (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 1024);
-
-    private static final int EXPECTED_TOKENS = 100;
 
     /**
      * Parses one statement, optionally followed by semicolons.
@@ -129,6 +127,7 @@ public final class SqlParser {
 
     /** Uses ANTLR's two-stage strategy: fast SLL prediction first, and full LL prediction only if that fails. */
     private static <T> T parseTwoStage(Parser parser, Supplier<T> production) {
+        parser.setInterpreter(new ShortcutPredictor(parser));
         parser.removeErrorListeners();
         parser.setErrorHandler(new BailErrorStrategy());
         parser.getInterpreter().setPredictionMode(PredictionMode.SLL);
@@ -143,18 +142,15 @@ public final class SqlParser {
 
     /** Returns all tokens. Any keyword after a dot is an identifier. */
     private static List<Token> visibleTokens(SqlTokens sql, SourceText source) {
-        List<Token> tokens = new ArrayList<>(Math.min(sql.text().length() / 2, EXPECTED_TOKENS));
-        int previous = Token.INVALID_TYPE;
-        while (previous != Token.EOF) {
-            Token token = sql.consume();
-
-            if (tokens.size() == MAX_TOKENS) {
+        List<Token> tokens = sql.inspected();
+        for (int i = 0, previous = Token.INVALID_TYPE; previous != Token.EOF; i++) {
+            Token token = i < tokens.size() ? tokens.get(i) : sql.inspect();
+            if (i == MAX_TOKENS) {
                 throw ParseException.tooComplex(source.position(token));
             }
             if (previous == TarnLexer.DOT && Keywords.isKeyword(token.getType())) {
                 ((WritableToken) token).setType(TarnLexer.IDENTIFIER);
             }
-            tokens.add(token);
             previous = token.getType();
         }
         return tokens;

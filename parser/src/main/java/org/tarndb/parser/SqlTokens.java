@@ -1,7 +1,7 @@
 package org.tarndb.parser;
 
-import java.util.ArrayDeque;
-import java.util.Queue;
+import java.util.ArrayList;
+import java.util.List;
 import org.antlr.v4.runtime.Token;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.Tokenizer;
@@ -11,27 +11,30 @@ import org.tarndb.parser.grammar.Tokenizer;
  * them, so the text is tokenized only once. Each of the two may read an instance once, in that order. Not thread-safe.
  */
 public final class SqlTokens {
+    private static final int EXPECTED_TOKENS = 100;
+
     private final String text;
     private final TarnLexer lexer;
-    private final Queue<Token> inspected = new ArrayDeque<>();
+    private final List<Token> tokens;
 
     public SqlTokens(String text) {
         this.text = text;
         this.lexer = Tokenizer.lexer(text);
+        this.tokens = new ArrayList<>(Math.min(text.length() / 2, EXPECTED_TOKENS));
     }
 
     public String text() {
         return text;
     }
 
-    /** Returns the next token that has not been inspected, and keeps it for {@link #consume}. */
+    /** Returns the next token that has not been inspected, and adds it to {@link #inspected}. */
     Token inspect() {
         Token token = lexer.nextVisibleToken();
-        inspected.add(token);
+        tokens.add(token);
         return token;
     }
 
-    Token consume() {
-        return inspected.isEmpty() ? lexer.nextVisibleToken() : inspected.remove();
+    List<Token> inspected() {
+        return tokens;
     }
 }

@@ -33,7 +33,7 @@ public record Identifier(String text, boolean quoted, Position position) impleme
     /** Returns the longest prefix of whole characters that has at most {@code maxBytes} bytes in UTF-8. */
     public static String truncate(String name, int maxBytes) {
         int bytes = 0;
-        for (int i = 0; i < name.length(); ) {
+        for (int i = 0; name.length() > maxBytes / 3 && i < name.length(); ) {
             int c = name.codePointAt(i);
             bytes += c < 0x80 ? 1 : c < 0x800 ? 2 : c < 0x10000 ? 3 : 4;
             if (bytes > maxBytes) {

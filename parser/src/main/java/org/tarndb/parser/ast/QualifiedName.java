@@ -62,6 +62,6 @@ public record QualifiedName(
 
     @Override
     public String toString() {
-        return String.join(".", texts());
+        return isSimple() ? last().text() : String.join(".", texts());
     }
 }

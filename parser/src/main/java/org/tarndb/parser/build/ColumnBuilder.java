@@ -39,9 +39,9 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
                 builders,
                 builders.names.identifier(context.identifier()),
                 context.typeName(),
-                context.columnStorage().stream()
-                        .map(builders.alterTable()::storage)
-                        .toList(),
+                AstBuilder.each(
+                        context.columnStorage(),
+                        storage -> builders.alterTable().storage(storage)),
                 context.columnOption(),
                 context);
     }

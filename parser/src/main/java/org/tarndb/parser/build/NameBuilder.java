@@ -4,6 +4,7 @@ import java.util.List;
 import org.antlr.v4.runtime.Token;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
@@ -59,7 +60,14 @@ final class NameBuilder {
     }
 
     QualifiedName qualified(QualifiedNameContext context) {
-        return new QualifiedName(identifiers(context.identifier()), source.position(context));
+        Position position = source.position(context);
+        Token first = context.getStart();
+        List<Identifier> parts = switch (context.getChildCount()) {
+            case 1 -> List.of(identifier(first));
+            case 3 -> List.of(identifier(first), identifier(context.getStop()));
+            default -> identifiers(context.identifier());
+        };
+        return new QualifiedName(parts, position);
     }
 
     List<QualifiedName> qualified(List<QualifiedNameContext> contexts) {

@@ -316,9 +316,8 @@ final class OperatorChain {
                     ? new InQuery(withoutRecordCast(left), builders.queries.subquery(in.subquery()), negated, position)
                     : new InList(
                             withoutRecordCast(left),
-                            builders.expressions.list(in.expressionList()).stream()
-                                    .map(OperatorChain::withoutRecordCast)
-                                    .toList(),
+                            AstBuilder.each(
+                                    builders.expressions.list(in.expressionList()), OperatorChain::withoutRecordCast),
                             negated,
                             position);
         }

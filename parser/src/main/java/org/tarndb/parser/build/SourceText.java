@@ -20,6 +20,9 @@ public final class SourceText {
     /** The code point indexes of the characters that take two chars. ANTLR counts offsets in code points. */
     private final int[] supplementary;
 
+    /** The latest position. Nested nodes often start at the same token. */
+    private Position latest = new Position(1, 1, 0);
+
     public SourceText(String text) {
         this.text = text;
         this.supplementary = new int[text.length() - text.codePointCount(0, text.length())];
@@ -37,7 +40,10 @@ public final class SourceText {
         int codePoints = Math.max(0, token.getStartIndex());
         int found = Arrays.binarySearch(supplementary, codePoints);
         int offset = codePoints + (found < 0 ? -found - 1 : found);
-        return new Position(token.getLine(), token.getCharPositionInLine() + 1, offset);
+        if (offset != latest.offset()) {
+            latest = new Position(token.getLine(), token.getCharPositionInLine() + 1, offset);
+        }
+        return latest;
     }
 
     /** The parameter is an interface, so that the bytecode verifier does not load the context class of each caller. */

@@ -9,9 +9,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of the parse tree's nodes. Most have one child, but ANTLR's own class makes room for ten, and creates
- * an iterator for each access.
+ * an iterator for each access. The field {@code children} is null until there is a second child.
  */
 public class CompactContext extends ParserRuleContext {
+    private @Nullable ParseTree first;
+
     public CompactContext() {}
 
     public CompactContext(@Nullable ParserRuleContext parent, int invokingState) {
@@ -20,12 +22,11 @@ public class CompactContext extends ParserRuleContext {
 
     @Override
     public <T extends ParseTree> T addAnyChild(T child) {
-        if (getChildCount() == 0) {
-            children = List.of(child);
+        if (first == null) {
+            first = child;
             return child;
         }
-        if (children.size() == 1) {
-            ParseTree first = children.get(0);
+        if (children == null) {
             children = new ArrayList<>(4);
             children.add(first);
         }
@@ -38,16 +39,32 @@ public class CompactContext extends ParserRuleContext {
         if (getChildCount() > 1) {
             super.removeLastChild();
         } else {
-            children = List.of();
+            first = null;
+            children = null;
         }
     }
 
     @Override
+    public int getChildCount() {
+        return children != null ? children.size() : first == null ? 0 : 1;
+    }
+
+    @Override
+    public @Nullable ParseTree getChild(int index) {
+        return index == 0 ? first : super.getChild(index);
+    }
+
+    /** Returns the children, which the caller must not modify. */
+    public List<ParseTree> children() {
+        return children != null ? children : first == null ? List.of() : List.of(first);
+    }
+
+    @Override
     public <T extends ParseTree> @Nullable T getChild(Class<? extends T> type, int index) {
-        int found = 0;
-        for (int i = 0; i < getChildCount(); i++) {
-            if (type.isInstance(children.get(i)) && found++ == index) {
-                return type.cast(children.get(i));
+        for (int i = 0, found = 0, count = getChildCount(); i < count; i++) {
+            ParseTree child = i == 0 ? first : children.get(i);
+            if (type.isInstance(child) && found++ == index) {
+                return type.cast(child);
             }
         }
         return null;
@@ -55,9 +72,8 @@ public class CompactContext extends ParserRuleContext {
 
     @Override
     public @Nullable TerminalNode getToken(int type, int index) {
-        int found = 0;
-        for (int i = 0; i < getChildCount(); i++) {
-            if (children.get(i) instanceof TerminalNode token
+        for (int i = 0, found = 0, count = getChildCount(); i < count; i++) {
+            if ((i == 0 ? first : children.get(i)) instanceof TerminalNode token
                     && token.getSymbol().getType() == type
                     && found++ == index) {
                 return token;
@@ -67,12 +83,22 @@ public class CompactContext extends ParserRuleContext {
     }
 
     @Override
+    public List<TerminalNode> getTokens(int type) {
+        if (children != null) {
+            return super.getTokens(type);
+        }
+        TerminalNode token = getToken(type, 0);
+        return token == null ? List.of() : List.of(token);
+    }
+
+    @Override
     public <T extends ParserRuleContext> List<T> getRuleContexts(Class<? extends T> type) {
         List<T> found = List.of();
-        for (int i = 0; i < getChildCount(); i++) {
-            if (type.isInstance(children.get(i))) {
-                found = found.isEmpty() ? new ArrayList<>(children.size() - i) : found;
-                found.add(type.cast(children.get(i)));
+        for (int i = 0, count = getChildCount(); i < count; i++) {
+            ParseTree child = i == 0 ? first : children.get(i);
+            if (type.isInstance(child)) {
+                found = found.isEmpty() ? new ArrayList<>(count - i) : found;
+                found.add(type.cast(child));
             }
         }
         return found;

@@ -18,11 +18,11 @@ import org.antlr.v4.runtime.WritableToken;
 public final class QueryParentheses {
 
     private final List<? extends Token> tokens;
-    private final int[] closing;
+    /** The index of the token that closes each parenthesis. Empty until it is needed. */
+    private int[] closing = {};
 
     private QueryParentheses(List<? extends Token> tokens) {
         this.tokens = tokens;
-        this.closing = new int[tokens.size()];
     }
 
     /**
@@ -31,16 +31,22 @@ public final class QueryParentheses {
      * @param tokens the tokens without comments and whitespace
      */
     public static void mark(List<? extends Token> tokens) {
-        QueryParentheses parentheses = new QueryParentheses(tokens);
-        parentheses.findClosing();
-        parentheses.markAll();
+        new QueryParentheses(tokens).markAll();
+    }
+
+    private int closing(int open) {
+        if (closing.length == 0) {
+            findClosing();
+        }
+        return closing[open];
     }
 
     private void findClosing() {
+        closing = new int[tokens.size()];
         Arrays.fill(closing, tokens.size());
         Deque<Integer> open = new ArrayDeque<>();
         for (int i = 0; i < tokens.size(); i++) {
-            if (type(i) == TarnLexer.LPAREN) {
+            if (type(i) == TarnLexer.LPAREN || type(i) == TarnLexer.QUERY_LPAREN) {
                 open.push(i);
             } else if (type(i) == TarnLexer.RPAREN && !open.isEmpty()) {
                 closing[open.pop()] = i;
@@ -61,7 +67,7 @@ public final class QueryParentheses {
         return switch (type(open + 1)) {
             case TarnLexer.SELECT, TarnLexer.TABLE, TarnLexer.WITH -> true;
             case TarnLexer.VALUES -> startsRow(type(open + 2));
-            case TarnLexer.QUERY_LPAREN -> continuesQuery(type(closing[open + 1] + 1), opensArgumentList(open));
+            case TarnLexer.QUERY_LPAREN -> continuesQuery(type(closing(open + 1) + 1), opensArgumentList(open));
             default -> false;
         };
     }

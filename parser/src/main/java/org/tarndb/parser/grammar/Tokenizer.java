@@ -1,6 +1,10 @@
 package org.tarndb.parser.grammar;
 
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import org.antlr.v4.runtime.CharStreams;
+import org.antlr.v4.runtime.CodePointBuffer;
+import org.antlr.v4.runtime.CodePointCharStream;
 import org.antlr.v4.runtime.CommonTokenStream;
 
 /** The lexer entry point. Tokenizing never fails; invalid input produces error tokens. */
@@ -17,8 +21,23 @@ public final class Tokenizer {
 
     /** Returns a lexer that produces the tokens of a text on demand. */
     public static TarnLexer lexer(String text) {
-        TarnLexer lexer = new TarnLexer(CharStreams.fromString(text));
+        // For Latin-1 text, this saves two copies.
+
+        TarnLexer lexer = new TarnLexer(
+                isLatin1(text)
+                        ? CodePointCharStream.fromBuffer(
+                                CodePointBuffer.withBytes(ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1))))
+                        : CharStreams.fromString(text));
         lexer.removeErrorListeners();
         return lexer;
+    }
+
+    private static boolean isLatin1(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) > 0xFF) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -78,13 +78,17 @@ public final class Rexes {
     public static RexNode toRex(Expr expr) {
         RelDataType type = TypeMapping.toCalcite(expr.type());
         if (expr instanceof ColumnRef column) {
-            return new RexInputRef(column.index(), type);
+            return reference(column.index(), type);
         }
         List<RexNode> operands = toRex(Exprs.children(expr));
         // Calcite creates its own ANDs and ORs, and only calls of the same class are equal.
         return expr instanceof Logical
                 ? BUILDER.makeCall(type, operator(expr), operands)
                 : new ExprCall(type, operator(expr), operands);
+    }
+
+    public static RexNode reference(int field, RelDataType type) {
+        return TypeMapping.position(field, type).reference();
     }
 
     private static SqlOperator operator(Expr expr) {
@@ -114,7 +118,7 @@ public final class Rexes {
 
     public static Expr toExpr(RexNode node) {
         if (node instanceof RexInputRef input) {
-            return new ColumnRef(input.getIndex(), TypeMapping.fromCalcite(node.getType()), true);
+            return TypeMapping.position(input.getIndex(), node.getType()).column();
         }
         if (node instanceof RexLiteral literal) {
             return new Literal(SqlType.BOOLEAN, literal.getValueAs(Boolean.class));

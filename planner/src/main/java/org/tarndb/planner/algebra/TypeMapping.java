@@ -2,12 +2,12 @@ package org.tarndb.planner.algebra;
 
 import com.google.common.collect.ImmutableList;
 import java.lang.ref.WeakReference;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
-import java.util.stream.IntStream;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeDigest;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -15,10 +15,13 @@ import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rel.type.RelDataTypeFieldImpl;
 import org.apache.calcite.rel.type.RelDataTypeImpl;
 import org.apache.calcite.rel.type.RelDataTypeSystem;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
 import org.apache.calcite.sql.type.SqlTypeMappingRule;
 import org.apache.calcite.sql.type.SqlTypeName;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -40,8 +43,20 @@ public final class TypeMapping {
     /** Calcite compares types by identity. An entry lasts as long as its value, which refers to the key. */
     private static final Map<Object, WeakReference<OpaqueType>> OPAQUE = new WeakHashMap<>();
 
-    private static final List<String> FIELD_NAMES =
-            IntStream.range(0, 256).mapToObj(i -> "$" + i).toList();
+    /** The number of leading positions whose fields and references are shared by all relations. */
+    private static final int SHARED_POSITIONS = 1024;
+
+    private static final Positions BOOLEAN_POSITIONS = new Positions();
+
+    /** The objects that denote a column of some type at some position. */
+    record Position(RelDataTypeField field, RexInputRef reference, ColumnRef column) {
+        Position(int index, RelDataType type) {
+            this(
+                    new RelDataTypeFieldImpl("$" + index, index, type),
+                    new RexInputRef(index, type),
+                    new ColumnRef(index, fromCalcite(type), true));
+        }
+    }
 
     private TypeMapping() {}
 
@@ -66,6 +81,31 @@ public final class TypeMapping {
         return type.getSqlTypeName() == SqlTypeName.BOOLEAN ? SqlType.BOOLEAN : ((OpaqueType) type).type;
     }
 
+    static Position position(int index, RelDataType type) {
+        Positions positions =
+                type instanceof OpaqueType opaque ? opaque.positions : type == BOOLEAN ? BOOLEAN_POSITIONS : null;
+        return positions == null ? new Position(index, type) : positions.get(index, type);
+    }
+
+    /** The positions of one type that have been used. A race only creates equal objects. */
+    private static final class Positions {
+        private volatile @Nullable Position[] known = {};
+
+        Position get(int index, RelDataType type) {
+            @Nullable Position[] all = known;
+            Position position = index < all.length ? all[index] : null;
+            if (position == null) {
+                position = new Position(index, type);
+                if (index < SHARED_POSITIONS) {
+                    all = index < all.length ? all : Arrays.copyOf(all, 2 * index + 1);
+                    all[index] = position;
+                    known = all;
+                }
+            }
+            return position;
+        }
+    }
+
     public static RelDataType rowType(List<SqlType> types) {
         return structType(List.of(), types, TypeMapping::toCalcite);
     }
@@ -88,9 +128,7 @@ public final class TypeMapping {
                 ImmutableList.builderWithExpectedSize(leading.size() + columns.size());
         fields.addAll(leading);
         for (int i = 0; i < columns.size(); i++) {
-            int index = leading.size() + i;
-            String name = index < FIELD_NAMES.size() ? FIELD_NAMES.get(index) : "$" + index;
-            fields.add(new RelDataTypeFieldImpl(name, index, type.apply(columns.get(i))));
+            fields.add(position(leading.size() + i, type.apply(columns.get(i))).field);
         }
         return new RowType(fields.build());
     }
@@ -132,6 +170,8 @@ public final class TypeMapping {
 
         @SuppressWarnings("UnusedVariable") // Keeps the entry in the map.
         private final Object version;
+
+        private final Positions positions = new Positions();
 
         OpaqueType(SqlType type, Object version) {
             this.version = version;

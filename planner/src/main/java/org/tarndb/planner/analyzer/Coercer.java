@@ -9,6 +9,7 @@ import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.regex.Pattern;
@@ -38,6 +39,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.SqlType;
@@ -54,8 +56,8 @@ public final class Coercer {
 
     private final BindContext context;
     private final ParameterTypes parameters;
-    private final Set<Expr> typedFields = Collections.newSetFromMap(new IdentityHashMap<>(0));
-    private final IdentityHashMap<Expr, Expr> wholeRows = new IdentityHashMap<>(0);
+    private Set<Expr> typedFields = Set.of();
+    private Map<Expr, Expr> wholeRows = Map.of();
     private final List<RoutineDef> called = new ArrayList<>(0);
     private @Nullable EvaluationContext definingStatement;
 
@@ -188,9 +190,11 @@ public final class Coercer {
     }
 
     public List<Expr> coerce(List<Expr> exprs, List<SqlType> types) {
-        return IntStream.range(0, exprs.size())
-                .mapToObj(i -> coerce(exprs.get(i), types.get(i)))
-                .toList();
+        List<Expr> coerced = new ArrayList<>(exprs.size());
+        for (int i = 0; i < exprs.size(); i++) {
+            coerced.add(coerce(exprs.get(i), types.get(i)));
+        }
+        return coerced;
     }
 
     private Expr parse(@Nullable Object text, SqlType type) {
@@ -203,7 +207,9 @@ public final class Coercer {
             expr = new CastExpr(new Literal(SqlType.TEXT, text), type);
         } else if (expr == null) {
             Object value = Casts.cast(text, SqlType.UNKNOWN, type, ZoneOffset.UTC);
-            if (RegconfigType.UNACCENT.equals(value) && !text.equals(Long.toString(RegconfigType.UNACCENT.oid()))) {
+            if (value instanceof NamedOid
+                    && RegconfigType.UNACCENT.equals(value)
+                    && !text.equals(Long.toString(RegconfigType.UNACCENT.oid()))) {
                 context.useUnaccent((String) text);
             }
             if (!type.dependsOnZone()) {
@@ -327,7 +333,7 @@ public final class Coercer {
         if (tree().isComplete()) {
             tree().of(node).target = ParameterTypes.declaration(type);
         }
-        return StatementErrors.locate(node, () -> coerce(expr, type));
+        return expr.type().equals(type) ? expr : StatementErrors.locate(node, () -> coerce(expr, type));
     }
 
     /** Checks that a value can be stored in a column. The value is converted to the column's type during execution. */
@@ -353,6 +359,7 @@ public final class Coercer {
     /** Records whether a field of a row constructor has a type. An untyped literal can become a field of any type. */
     void addField(Expr field) {
         if (field.type().equals(SqlType.TEXT)) {
+            typedFields = typedFields.isEmpty() ? Collections.newSetFromMap(new IdentityHashMap<>()) : typedFields;
             typedFields.add(field);
         }
     }
@@ -371,6 +378,7 @@ public final class Coercer {
     /** Records the columns of a whole row that has no named type. */
     void addWholeRow(Expr row, List<OutputColumn> columns) {
         columns.forEach(column -> addField(column.expr()));
+        wholeRows = wholeRows.isEmpty() ? new IdentityHashMap<>() : wholeRows;
         wholeRows.put(row, RowScope.rowOf(columns));
     }
 

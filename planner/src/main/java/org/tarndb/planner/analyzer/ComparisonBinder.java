@@ -5,11 +5,12 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.Between;
@@ -261,11 +262,15 @@ final class ComparisonBinder {
         if (node.values().size() == 1) {
             return compare("=", node.operand(), node.values().get(0));
         }
-        node.values().forEach(value -> recordRowValues("=", node.operand(), value));
-        if (node.values().stream().allMatch(value -> areRows(node.operand(), value))) {
+        int rows = 0;
+        for (Expression value : node.values()) {
+            recordRowValues("=", node.operand(), value);
+            rows += areRows(node.operand(), value) ? 1 : 0;
+        }
+        if (rows == node.values().size()) {
             return rowIn(node);
         }
-        if (node.values().stream().anyMatch(value -> areRows(node.operand(), value))) {
+        if (rows > 0) {
             // Only the row constructors in the list are compared by field.
             Expr any = Logical.or(node.values().stream()
                     .map(value -> compare("=", node.operand(), value))
@@ -273,26 +278,24 @@ final class ComparisonBinder {
             BindContext.checkLimit(Exprs.size(any), BindContext.MAX_EXPANSION, "terms in IN");
             return any;
         }
-        List<Expression> nodes =
-                Stream.concat(Stream.of(node.operand()), node.values().stream()).toList();
+        List<Expression> nodes = Lists.concat(List.of(node.operand()), node.values());
         List<Expr> all = withDomain(nodes, binder.bindOperands(nodes));
-        if (all.stream().anyMatch(Coercer::isUnknown)) {
+        if (Lists.anyMatch(all, Coercer::isUnknown)) {
             resolveList(all);
         }
         convertToCommonType(all, node);
+        Set<SqlType> types = new LinkedHashSet<>(Exprs.types(all));
         // A literal gets a type in each comparison, and a time becomes an interval only as the operand of an operator.
-        if (Coercer.isUnknown(all.get(0))
-                || (all.stream().anyMatch(value -> value.type().kind() == TypeKind.TIME)
-                        && all.stream().anyMatch(value -> value.type().kind() == TypeKind.INTERVAL))) {
+        if (Coercer.isUnknown(all.get(0)) || (hasKind(types, TypeKind.TIME) && hasKind(types, TypeKind.INTERVAL))) {
             return Logical.or(all.stream()
                     .skip(1)
                     .map(value -> context.call("=", List.of(all.get(0), value)))
                     .toList());
         }
-        Exprs.types(all).stream().distinct().forEach(type -> {
+        for (SqlType type : types) {
             context.overload("=", List.of(all.get(0).type(), type));
             requireSimilar(all.get(0).type(), type);
-        });
+        }
         if (all.get(0).type().isVector()
                 && all.stream()
                                 .skip(1)
@@ -305,16 +308,28 @@ final class ComparisonBinder {
         return reuse(values.get(0), operand -> new InSet(operand, values.subList(1, values.size())));
     }
 
+    private static boolean hasKind(Set<SqlType> types, TypeKind kind) {
+        for (SqlType type : types) {
+            if (type.kind() == kind) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns the operand of IN and the values that use no columns. */
+    private static List<Expr> withConstants(List<Expr> all) {
+        return Lists.concat(
+                List.of(all.get(0)), Lists.filter(all.subList(1, all.size()), value -> !Exprs.usesColumns(value)));
+    }
+
     /**
      * Converts the values without columns in an IN list, if there are several, to their common type with the operand,
      * which comes first. Unlike a separate comparison, this can round a number or remove trailing spaces.
      */
     private void convertToCommonType(List<Expr> all, InList node) {
         List<Expr> values = all.subList(1, all.size());
-        List<SqlType> types = Stream.concat(
-                        Stream.of(all.get(0)), values.stream().filter(value -> !Exprs.usesColumns(value)))
-                .map(Expr::type)
-                .toList();
+        List<SqlType> types = Exprs.types(withConstants(all));
         SqlType common = types.size() > 2 ? Coercions.findCommonType(types) : null;
         for (int i = 0; common != null && i < values.size(); i++) {
             Expr value = values.get(i);
@@ -353,9 +368,7 @@ final class ComparisonBinder {
         boolean adapts = operand instanceof ParameterRef
                 && Coercer.isUnknown(operand)
                 && !context.parameters().awaitsType(operand);
-        List<Expr> shared = Stream.concat(
-                        Stream.of(operand), all.stream().skip(1).filter(value -> adapts || !Exprs.usesColumns(value)))
-                .toList();
+        List<Expr> shared = adapts ? all : withConstants(all);
         SqlType common = shared.size() > 2 ? Coercions.findCommonType(Exprs.types(shared)) : null;
         if (common != null) {
             int start = operand instanceof Literal && shared.size() < all.size() ? 1 : 0;

@@ -19,6 +19,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.FieldChecks;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
@@ -90,6 +91,9 @@ public final class DomainBinder {
      */
     public static void requireSameArrays(
             String operator, List<Expr> values, List<DomainDef.@Nullable Use> domains, BindContext context) {
+        if (Lists.noneMatch(values, value -> value.type().kind() == TypeKind.ARRAY)) {
+            return;
+        }
         Map<Long, String> types = new LinkedHashMap<>();
         for (int i = 0; i < values.size() && types.size() < 2; i++) {
             SqlType type = values.get(i).type();

@@ -58,7 +58,7 @@ public final class ExpressionBinder {
     private final Scope scope;
     private final String clause;
     private final Coercer coercer;
-    private final Map<Expression, String> subqueryLabels = new IdentityHashMap<>(2);
+    private Map<Expression, String> subqueryLabels = Map.of();
     /** The number of set-returning calls so far, which detects such calls inside conditional constructs. */
     private int setReturningCalls;
 
@@ -156,9 +156,11 @@ public final class ExpressionBinder {
     }
 
     List<DomainDef.@Nullable Use> domainsOf(List<Expression> nodes) {
-        return nodes.stream()
-                .<DomainDef.@Nullable Use>map(context.tree()::domainOf)
-                .toList();
+        List<DomainDef.@Nullable Use> domains = new ArrayList<>(nodes.size());
+        for (int i = 0; i < nodes.size(); i++) {
+            domains.add(context.tree().domainOf(nodes.get(i)));
+        }
+        return domains;
     }
 
     /** Binds a select list or a RETURNING clause, expanding {@code *}. */
@@ -463,6 +465,7 @@ public final class ExpressionBinder {
         if (subquery.columns().size() != 1) {
             throw errorAt(node, ErrorCode.SYNTAX_ERROR, "subquery must return only one column");
         }
+        subqueryLabels = subqueryLabels.isEmpty() ? new IdentityHashMap<>() : subqueryLabels;
         subqueryLabels.put(node, subquery.columns().get(0).label());
         return subquery;
     }

@@ -23,6 +23,7 @@ import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
@@ -155,7 +156,7 @@ public final class LockClauses {
     }
 
     private static List<LockClause> clausesOf(List<Request> requests) {
-        return requests.stream().map(Request::clause).toList();
+        return Lists.map(requests, Request::clause);
     }
 
     /** Returns the clauses for a subquery. Even an unlocked one is merged, because it may refer to a locked row. */

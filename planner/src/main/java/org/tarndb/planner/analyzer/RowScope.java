@@ -2,6 +2,8 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import com.google.common.cache.Cache;
+import com.google.common.cache.CacheBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -126,11 +128,14 @@ public final class RowScope implements Scope {
         }
     }
 
+    private static final Cache<TableDef, List<OutputColumn>> REFERENCES =
+            CacheBuilder.newBuilder().weakKeys().build();
+
     private static final Set<String> TABLE_COLUMNS = Set.of("ctid", "tableoid", "xmin");
 
-    private final List<Relation> relations = new ArrayList<>();
+    private final List<Relation> relations = new ArrayList<>(1);
     /** The columns that need no qualifier, in the order of {@code *}. */
-    private final List<OutputColumn> visible = new ArrayList<>();
+    private final List<OutputColumn> visible = new ArrayList<>(0);
 
     private final JoinTree joinTree = new JoinTree();
 
@@ -367,6 +372,16 @@ public final class RowScope implements Scope {
             throw undefinedColumn(name, relation.columns);
         }
         return column;
+    }
+
+    /** Returns references to the columns of a table. All statements share them. */
+    public static List<OutputColumn> references(TableDef table) {
+        List<OutputColumn> references = REFERENCES.getIfPresent(table);
+        if (references == null) {
+            references = List.copyOf(OutputColumn.references(columnsOf(table), 0));
+            REFERENCES.put(table, references);
+        }
+        return references;
     }
 
     private static boolean isTableColumn(QualifiedName name) {

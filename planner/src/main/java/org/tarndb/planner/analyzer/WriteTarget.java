@@ -47,7 +47,7 @@ public record WriteTarget(
             Set.of(ErrorCode.GROUPING_ERROR, ErrorCode.WINDOWING_ERROR, ErrorCode.FEATURE_NOT_SUPPORTED);
 
     public static WriteTarget of(TableDef table) {
-        return new WriteTarget(table, table, null, OutputColumn.references(RowScope.columnsOf(table), 0), Literal.TRUE);
+        return new WriteTarget(table, table, null, RowScope.references(table), Literal.TRUE);
     }
 
     /**

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.modify.RowAssembler;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.Catalog;
@@ -67,7 +68,7 @@ public final class TableChecks {
     private final @Nullable WeakReference<Catalog> catalog;
 
     private TableChecks(TableDef table, EvaluationContext context) {
-        catalog = table.checks().stream().anyMatch(check -> check.condition().callsRoutines())
+        catalog = Lists.anyMatch(table.checks(), check -> check.condition().callsRoutines())
                 ? new WeakReference<>(CheckCondition.catalogOf(context))
                 : null;
         for (CheckDef check : table.rowChecks()) {
@@ -78,16 +79,20 @@ public final class TableChecks {
         checks.sort(
                 Comparator.comparing((Check check) -> check.def.notNull() ? check.def.column(table) : Integer.MAX_VALUE)
                         .thenComparing(check -> check.def.name(), SqlType.TEXT::compare));
-        table.indexes().stream()
-                .filter(IndexDef::unique)
-                .forEach(index -> zonedKeys.addAll(zonedKeys(table, index.name(), index.shape())));
+        for (IndexDef index : table.indexes()) {
+            if (index.unique()) {
+                zonedKeys.addAll(zonedKeys(table, index.name(), index.shape()));
+            }
+        }
     }
 
     /** Throws FEATURE_NOT_SUPPORTED if the session's zone would change the entry of a row in a new unique index. */
     public static void checkZonedKeys(
             TableDef table, String index, IndexShape shape, Supplier<ReadView> view, EvaluationContext context) {
         ZoneId zone = context.session().zone();
-        if (!shape.unique() || TimeZones.redefinedBy(zone).isEmpty()) {
+        if (!shape.unique()
+                || !shape.isComputed()
+                || TimeZones.redefinedBy(zone).isEmpty()) {
             return;
         }
         for (ZonedKey key : zonedKeys(table, index, shape)) {

@@ -1,7 +1,6 @@
 package org.tarndb.planner.exec;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.vector.Batch;
@@ -16,23 +15,17 @@ public final class BatchBuilder {
     private static final int ELEMENT_BYTES = 16;
 
     private final List<SqlType> types;
-    private ColumnVector[] columns;
+    /** Null until it is needed, because the last batch is followed by none. */
+    private ColumnVector @Nullable [] vectors;
+
     private int capacity = INITIAL_ROWS;
     private int size;
     private long bytes;
 
     public BatchBuilder(List<SqlType> types) {
         this.types = types;
-        this.columns = newColumns(types, capacity);
     }
 
-    private static ColumnVector[] newColumns(List<SqlType> types, int capacity) {
-        ColumnVector[] vectors = new ColumnVector[types.size()];
-        for (int i = 0; i < vectors.length; i++) {
-            vectors[i] = ColumnVector.of(types.get(i).representation(), capacity);
-        }
-        return vectors;
-    }
     /** Returns the types followed by BIGINT, for rows that carry a hash code or a row or group number. */
     public static List<SqlType> withNumber(List<SqlType> types) {
         List<SqlType> all = new ArrayList<>(types);
@@ -57,10 +50,17 @@ public final class BatchBuilder {
     }
     /** Returns the vectors, which are replaced when the buffer grows. */
     public ColumnVector[] columns() {
-        return columns;
+        if (vectors == null) {
+            vectors = new ColumnVector[types.size()];
+            for (int i = 0; i < vectors.length; i++) {
+                vectors[i] = ColumnVector.of(types.get(i).representation(), capacity);
+            }
+        }
+        return vectors;
     }
     /** Adds a row of boxed values. */
     public void add(@Nullable Object[] row) {
+        ColumnVector[] columns = columns();
         for (int i = 0; i < columns.length; i++) {
             columns[i].set(size, row[i]);
         }
@@ -73,29 +73,33 @@ public final class BatchBuilder {
     }
     /** Copies values into the current row, starting at {@code firstColumn}. */
     public void copyColumns(int firstColumn, ColumnVector[] source, int position) {
+        ColumnVector[] columns = columns();
         for (int i = 0; i < source.length; i++) {
             columns[firstColumn + i].copy(size, source[i], position);
         }
     }
     /** Sets a column of the current row. Call {@link #endRow} when all columns are set. */
     public void set(int column, @Nullable Object value) {
-        columns[column].set(size, value);
+        columns()[column].set(size, value);
     }
 
     public void endRow() {
+        ColumnVector[] columns = columns();
         for (int i = 0; i < columns.length; i++) {
             Object value = columns[i] instanceof ObjectVector objects ? objects.values()[size] : null;
             bytes += ELEMENT_BYTES + (value == null ? 0 : types.get(i).heapBytes(value));
         }
         if (++size == capacity) {
             capacity = Math.addExact(capacity, capacity / 2 + INITIAL_ROWS);
-            columns = columns.clone();
-            Arrays.setAll(columns, i -> columns[i].grow(capacity));
+            vectors = new ColumnVector[columns.length];
+            for (int i = 0; i < columns.length; i++) {
+                vectors[i] = columns[i].grow(capacity);
+            }
         }
     }
     /** Returns the rows added so far, without copying them. Later additions do not affect the batch. */
     public Batch view() {
-        return Batch.of(columns, size);
+        return Batch.of(columns(), size);
     }
     /** Returns the rows added so far and resets the builder. */
     public Batch build() {
@@ -111,7 +115,7 @@ public final class BatchBuilder {
     public void clear() {
         if (size > 0) {
             capacity = size == Batch.CAPACITY ? size + 1 : INITIAL_ROWS;
-            columns = newColumns(types, capacity);
+            vectors = null;
             size = 0;
             bytes = 0;
         }

@@ -47,7 +47,7 @@ public record InSet(Expr operand, List<Expr> items) implements Expr {
         for (Expr item : in.items()) {
             boolean constant = item instanceof Literal || item instanceof ParameterRef;
             boolean sameType = item.type().equals(SqlType.UNKNOWN)
-                    || ComparisonType.of(type, item.type()).equals(commonType);
+                    || ComparisonType.of(type, item.type()).target().equals(commonType.target());
             if (!constant || !sameType) {
                 return ExprCompiler.compile(toDisjunction(in));
             }

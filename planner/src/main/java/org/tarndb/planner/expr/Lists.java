@@ -41,6 +41,15 @@ public final class Lists {
         return passed;
     }
 
+    /** Returns a modifiable list with the elements of two lists. */
+    public static <T> List<T> concat(List<? extends T> first, List<? extends T> second) {
+        List<T> both = new ArrayList<>(first.size() + second.size());
+        for (int i = 0; i < first.size() + second.size(); i++) {
+            both.add(i < first.size() ? first.get(i) : second.get(i - first.size()));
+        }
+        return both;
+    }
+
     public static <T> boolean anyMatch(List<T> list, Predicate<? super T> test) {
         return hasOutcome(list, test, true);
     }

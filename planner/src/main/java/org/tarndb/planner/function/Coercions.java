@@ -185,7 +185,11 @@ public final class Coercions {
     /** Returns the common type, or null if there is none. */
     public static @Nullable SqlType findCommonType(List<SqlType> types) {
         SqlType common = commonCandidate(types);
-        if (types.stream().allMatch(type -> convertsWithinCategory(type, common))) {
+        int converted = 0;
+        while (converted < types.size() && convertsWithinCategory(types.get(converted), common)) {
+            converted++;
+        }
+        if (converted == types.size()) {
             return common;
         }
         // Different OID alias types compare as OIDs.
@@ -211,7 +215,10 @@ public final class Coercions {
             return candidate;
         }
         Collation collation = Collation.of(types);
-        boolean sameModifiers = types.stream().map(collation::passTo).allMatch(collation.passTo(candidate)::equals);
+        boolean sameModifiers = true;
+        for (int i = 0; sameModifiers && i < types.size(); i++) {
+            sameModifiers = collation.passTo(candidate).equals(collation.passTo(types.get(i)));
+        }
         return collation.passTo(sameModifiers ? candidate : candidate.unconstrained());
     }
 

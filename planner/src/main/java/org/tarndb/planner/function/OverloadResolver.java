@@ -73,7 +73,12 @@ final class OverloadResolver {
         if (candidates.size() > 1) {
             throw ambiguous();
         }
-        return candidates.isEmpty() ? null : overloads.get(all.indexOf(candidates.get(0)));
+        for (int i = 0; !candidates.isEmpty() && i < all.size(); i++) {
+            if (all.get(i) == candidates.get(0)) {
+                return overloads.get(i);
+            }
+        }
+        return null;
     }
 
     TarnException ambiguous() {

@@ -78,10 +78,10 @@ public record PlannedStatement(
                 view.catalog(),
                 plan,
                 Map.copyOf(parameterTargets),
-                new ArrayList<>(1),
-                new ArrayList<>(1),
+                new ArrayList<>(0),
+                new ArrayList<>(0),
                 new ArrayList<>(privileges.relationsIn(view.catalog())),
-                new ArrayList<>(1),
+                new ArrayList<>(0),
                 new ArrayList<>(0),
                 privileges,
                 new ArrayList<>(0),
@@ -130,8 +130,9 @@ public record PlannedStatement(
             if (table != null) {
                 sizes.add(new TableSize(table, view.estimateRows(table)));
             }
-            for (Plan input : node.inputs()) {
-                collectAssumptions(input, view);
+            List<Plan> inputs = node.inputs();
+            for (int i = 0; i < inputs.size(); i++) {
+                collectAssumptions(inputs.get(i), view);
             }
         }
     }

@@ -1,5 +1,6 @@
 package org.tarndb.planner.session;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.function.BiFunction;
@@ -67,9 +68,9 @@ record StatementPlanner(
 
     /** Returns the declared types with their current enum labels and composite fields. */
     private List<@Nullable ColumnDef> parameterTypes() {
-        return parsed.parameterTypes().stream()
-                .<@Nullable ColumnDef>map(type -> type == null ? null : type.refresh(view.catalog()))
-                .toList();
+        List<@Nullable ColumnDef> types = new ArrayList<>(parsed.parameterTypes());
+        types.replaceAll(type -> type == null ? null : type.refresh(view.catalog()));
+        return types;
     }
 
     QueryPlanner queries() {

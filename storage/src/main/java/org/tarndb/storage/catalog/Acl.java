@@ -5,6 +5,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
 /**
@@ -23,6 +24,21 @@ public record Acl(
             @Stored(2) long grantor,
             @Stored(3) Privilege privilege,
             @Stored(4) boolean grantable) {
+        // Written out, because the generated methods are slow to link and to interpret.
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Entry that
+                    && grantee == that.grantee
+                    && grantor == that.grantor
+                    && privilege == that.privilege
+                    && grantable == that.grantable;
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(grantee * 31 + grantor) * 31 + privilege.name().hashCode();
+        }
+
         public Entry withGrantable(boolean changed) {
             return new Entry(grantee, grantor, privilege, changed);
         }
@@ -118,6 +134,9 @@ public record Acl(
 
     /** Returns a copy in which another user replaces the owner, also as a grantee and grantor. */
     public Acl withOwner(long user) {
+        if (user == owner) {
+            return this;
+        }
         Acl changed = new Acl(user, List.of(), explicit);
         for (Entry entry : entries) {
             changed = changed.grant(new Entry(

@@ -4,7 +4,6 @@ import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -488,13 +487,20 @@ public final class Catalog implements NameSource {
 
     /** Looks up an index. An index that belongs to a foreign key is returned only if no other index has the name. */
     public @Nullable IndexDef index(ObjectName name) {
-        return Stream.of(Namespace.RELATION, Namespace.CONSTRAINT)
-                .flatMap(namespace -> find(namespace, name).stream())
-                .flatMap(address -> Stream.ofNullable(table(address.id())))
-                .flatMap(table -> table.indexes().stream())
-                .filter(index -> !index.isReplacement() && index.name().equals(name.name()))
-                .min(Comparator.comparing(IndexDef::isOwnedByForeignKey))
-                .orElse(null);
+        IndexDef found = null;
+        for (Namespace namespace : List.of(Namespace.RELATION, Namespace.CONSTRAINT)) {
+            for (ObjectAddress address : find(namespace, name)) {
+                TableDef table = table(address.id());
+                for (IndexDef index : table == null ? List.<IndexDef>of() : table.indexes()) {
+                    if (!index.isReplacement()
+                            && index.name().equals(name.name())
+                            && (found == null || (found.isOwnedByForeignKey() && !index.isOwnedByForeignKey()))) {
+                        found = index;
+                    }
+                }
+            }
+        }
+        return found;
     }
 
     /** Returns one of the tables that have a constraint with the name, or null. */

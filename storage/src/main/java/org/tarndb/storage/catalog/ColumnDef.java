@@ -1,11 +1,11 @@
 package org.tarndb.storage.catalog;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -113,16 +113,17 @@ public record ColumnDef(
     }
 
     /** Returns the IDs of all user-defined types that the column embeds: its domains, and the types of its fields. */
-    public Stream<Long> embeddedTypeIds() {
-        SqlType base = type.baseType();
-        return Stream.concat(
-                typeAddresses().stream().map(ObjectAddress::id),
-                (domain != null
-                                ? Stream.of(domain.definition().value())
-                                : base.kind() == TypeKind.ROW
-                                        ? base.fields().stream().map(ColumnDef::of)
-                                        : Stream.<ColumnDef>empty())
-                        .flatMap(ColumnDef::embeddedTypeIds));
+    public Set<Long> embeddedTypeIds() {
+        Set<Long> ids = new LinkedHashSet<>(0);
+        for (ObjectAddress address : typeAddresses()) {
+            ids.add(address.id());
+        }
+        if (domain != null) {
+            ids.addAll(domain.definition().value().embeddedTypeIds());
+        } else if (type.baseType().kind() == TypeKind.ROW) {
+            type.baseType().fields().forEach(field -> ids.addAll(of(field).embeddedTypeIds()));
+        }
+        return ids;
     }
 
     /** Throws STATEMENT_TOO_COMPLEX if the type is too large to embed. Nested row types can grow exponentially. */
@@ -146,7 +147,7 @@ public record ColumnDef(
     }
 
     public boolean containsType(long id) {
-        return embeddedTypeIds().anyMatch(embedded -> embedded == id);
+        return embeddedTypeIds().contains(id);
     }
 
     /** Returns the OID of the declared type. */

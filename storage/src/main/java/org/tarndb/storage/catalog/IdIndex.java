@@ -36,6 +36,9 @@ final class IdIndex<K, V> {
 
     /** Returns a copy with the entries of one object replaced. */
     IdIndex<K, V> replace(long id, Map<K, V> before, Map<K, V> after) {
+        if (before.isEmpty() && after.isEmpty()) {
+            return this;
+        }
         IdIndex<K, V> changed = this;
         for (K key : before.keySet()) {
             changed = after.containsKey(key) ? changed : changed.with(key, id, null);

@@ -130,6 +130,7 @@ record ObjectGraph(
                 deferring.with(
                         id,
                         object instanceof TableDef table
+                                        && !table.triggers().isEmpty()
                                         && table.triggers().stream()
                                                 .anyMatch(trigger ->
                                                         trigger.deferral().isDeferrable())

@@ -66,7 +66,7 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
 
     /** Returns the schemas to search. The temporary schema comes first unless the path lists it. */
     public List<String> lookupOrder(Catalog catalog) {
-        List<String> order = new ArrayList<>();
+        List<String> order = new ArrayList<>(schemas.size() + 1);
         if (temporarySchema != null && !schemas.contains(TEMPORARY_ALIAS)) {
             order.add(temporarySchema);
         }

@@ -616,9 +616,9 @@ public final class TableDef implements SchemaObject {
      * @throws IllegalArgumentException if the index does not belong to this table
      */
     public IndexEntries entries(IndexDef index) {
-        for (IndexEntries candidate : entries) {
-            if (candidate.index().id() == index.id()) {
-                return candidate;
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i).index().id() == index.id()) {
+                return entries.get(i);
             }
         }
         throw new IllegalArgumentException(index.name() + " is not an index of " + name);
@@ -664,9 +664,9 @@ public final class TableDef implements SchemaObject {
 
     /** Returns the active unique indexes that are older than the primary key and have its columns. */
     public List<IndexDef> indexesBeforeKey() {
-        return uniqueIndexesOn(primaryKey).stream()
-                .filter(index -> index.isActive() && index.isAlwaysUnique() && index.id() <= lastIndexBeforeKey)
-                .toList();
+        return without(
+                uniqueIndexesOn(primaryKey),
+                index -> !index.isActive() || !index.isAlwaysUnique() || index.id() > lastIndexBeforeKey);
     }
 
     /** Returns the primary key in the form of an index, whose ID is {@link ForeignKeyDef#PRIMARY_KEY}. */
@@ -951,8 +951,13 @@ public final class TableDef implements SchemaObject {
     }
 
     private static <T> List<T> without(List<T> list, Predicate<T> removed) {
-        List<T> kept = new ArrayList<>(list);
-        return List.copyOf(kept.removeIf(removed) ? kept : list);
+        List<T> kept = new ArrayList<>(0);
+        for (int i = 0; i < list.size(); i++) {
+            if (!removed.test(list.get(i))) {
+                kept.add(list.get(i));
+            }
+        }
+        return List.copyOf(kept.size() < list.size() ? kept : list);
     }
 
     @Override

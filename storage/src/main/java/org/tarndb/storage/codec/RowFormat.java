@@ -70,14 +70,15 @@ final class RowFormat implements RowReader {
     RowFormat(List<SqlType> types) {
         this.types = types.toArray(new SqlType[0]);
         this.positions = new int[this.types.length];
-        this.widths = types.stream().mapToInt(SqlType::width).toArray();
+        this.widths = new int[this.types.length];
         int offset = NULLS_OFFSET + (this.types.length + 7) / 8;
         int variable = 0;
         for (int i = 0; i < this.types.length; i++) {
             if (this.types[i].isPseudoType()) {
                 throw new IllegalArgumentException("a column cannot have type " + this.types[i]);
             }
-            int width = widths[i];
+            int width = this.types[i].width();
+            widths[i] = width;
             if (width > 0) {
                 positions[i] = offset;
                 offset += width;

@@ -3,7 +3,6 @@ package org.tarndb.storage.tree;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -116,11 +115,20 @@ public final class IdMap<V> {
         if (isEmpty()) {
             return List.of();
         }
-        List<V> values = new ArrayList<>();
-        for (long id : ids()) {
-            values.add(Objects.requireNonNull(get(id)));
-        }
+        List<V> values = new ArrayList<>(1);
+        addValues(root, shift, values);
         return values;
+    }
+
+    @SuppressWarnings("unchecked") // All stored values have type V.
+    private void addValues(@Nullable Object[] node, int position, List<V> values) {
+        for (Object child : node) {
+            if (child != null && position == 0) {
+                values.add((V) child);
+            } else if (child != null) {
+                addValues((Object[]) child, position - BITS, values);
+            }
+        }
     }
 
     private boolean covers(long id) {

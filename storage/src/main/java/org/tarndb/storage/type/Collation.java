@@ -1,6 +1,5 @@
 package org.tarndb.storage.type;
 
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import org.tarndb.storage.pattern.Unicode;
@@ -26,7 +25,7 @@ public enum Collation {
     /** The rules of {@link #PG_C_UTF8} that a COLLATE clause in an expression requests. */
     EXPLICIT_PG_C_UTF8("pg_c_utf8", 811, 6);
 
-    private static final Comparator<Collation> PRECEDENCE = Comparator.comparingInt(collation -> collation.precedence);
+    private static final Collation[] ALL = values();
 
     private final String sqlName;
     private final long oid;
@@ -67,15 +66,24 @@ public enum Collation {
         return this == DEFAULT || this == EXPLICIT_DEFAULT;
     }
 
+    static boolean exists(int ordinal) {
+        return ordinal < ALL.length;
+    }
+
     /** Returns the collation of a string or string array type, or DEFAULT for any other type. */
     public static Collation of(SqlType type) {
         SqlType base = type.baseType();
-        return base.equals(SqlType.NAME) ? C : base.kind().isCharacter() ? values()[base.scale()] : DEFAULT;
+        return base.equals(SqlType.NAME) ? C : base.kind().isCharacter() ? ALL[base.scale()] : DEFAULT;
     }
 
     /** Returns the collation of an operation on values of the given types. */
     public static Collation of(List<SqlType> types) {
-        return types.stream().map(Collation::of).max(PRECEDENCE).orElse(DEFAULT);
+        Collation strongest = DEFAULT;
+        for (int i = 0; i < types.size(); i++) {
+            Collation next = of(types.get(i));
+            strongest = next.precedence > strongest.precedence ? next : strongest;
+        }
+        return strongest;
     }
 
     /** Converts to lower case one code point at a time. {@link String#toLowerCase} also considers the context. */
@@ -101,7 +109,7 @@ public enum Collation {
 
     /** Like {@link #applyTo}, but keeps the type's own collation if that takes precedence. */
     public SqlType passTo(SqlType type) {
-        return PRECEDENCE.compare(this, of(type)) > 0
+        return precedence > of(type).precedence
                         && !type.baseType().equals(SqlType.NAME)
                         && !type.baseType().equals(SqlType.BYTE_CHAR)
                 ? applyTo(type)

@@ -9,7 +9,7 @@ import org.tarndb.storage.error.TarnException;
 class TextType extends SqlType {
     TextType(TypeKind kind, int length, int collation) {
         super(kind, length, collation);
-        if (collation >= Collation.values().length) {
+        if (!Collation.exists(collation)) {
             throw new IllegalArgumentException("invalid collation " + collation);
         }
     }

@@ -23,23 +23,23 @@ final class DeferredChecks {
     private final RunningStatement statement;
     private final boolean removed;
     /** The checks that the statement has deferred. They are listed at its end, when their rows have been written. */
-    private final SpillQueue<ForeignKeyMapping> queue;
+    private @Nullable SpillQueue<ForeignKeyMapping> queue;
 
     /** @param removed whether the keys are removed from referenced rows, rather than added to referencing rows */
     DeferredChecks(RunningStatement statement, boolean removed) {
         this.statement = statement;
         this.removed = removed;
-        this.queue = statement.newQueue();
     }
 
     /** @param rowKey the row that has received the reference, or null if a referenced row has lost the key */
     void add(ForeignKeyMapping mapping, byte[] key, byte @Nullable [] rowKey) {
+        queue = queue == null ? statement.newQueue() : queue;
         queue.add(mapping, key, rowKey);
     }
 
     /** Lists the statement's checks, apart from those of a foreign key that a nested statement has made immediate. */
     void flush(BiConsumer<ForeignKeyMapping, byte[]> immediate) {
-        if (queue.isEmpty()) {
+        if (queue == null || queue.isEmpty()) {
             return;
         }
         StoreEditor[] listed = {statement.changes().deferredKeys().edit()};

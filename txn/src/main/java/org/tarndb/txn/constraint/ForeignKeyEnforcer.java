@@ -59,7 +59,7 @@ public final class ForeignKeyEnforcer {
 
     private final RunningStatement statement;
     private final ReferenceChecks checks;
-    private final ReferentialActions actions;
+    private @Nullable ReferentialActions actions;
     private final Map<Long, ForeignKeyMapping> mappings = new HashMap<>(4);
     private final Map<Long, ForeignKeyMapping> lockedMappings = new HashMap<>(4);
     private final PendingKeys addedReferences;
@@ -81,7 +81,11 @@ public final class ForeignKeyEnforcer {
         this.deferredReferences = new DeferredChecks(statement, false);
         this.deferredRemovals = new DeferredChecks(statement, true);
         this.checks = new ReferenceChecks(statement);
-        this.actions = new ReferentialActions(statement, target, checks);
+    }
+
+    private ReferentialActions actions() {
+        actions = actions == null ? new ReferentialActions(statement, target, checks) : actions;
+        return actions;
     }
 
     /** Returns whether the table has a foreign key or is referenced by one. */
@@ -123,24 +127,24 @@ public final class ForeignKeyEnforcer {
     private void scheduleAction(TableDef table, KeyRemoval removal) {
         StatementTriggers triggers = target.triggers(false);
         if (triggers == null) {
-            actions.add(removal);
+            actions().add(removal);
             return;
         }
         ForeignKeyMapping mapping = removal.mapping();
         Step step = steps.computeIfAbsent(
                 List.of(mapping.key().id()),
-                id -> item -> actions.run(new KeyRemoval(mapping, item.get(0), item.get(1), item.getOrNull(2))));
+                id -> item -> actions().run(new KeyRemoval(mapping, item.get(0), item.get(1), item.getOrNull(2))));
         triggers.addKeyStep(table, step, removal.key(), removal.rowId(), removal.newRow());
     }
 
     /** Returns the key that a row had when the statement began. Call before changing its primary key. */
     public byte[] originalKey(TableDef table, byte[] key) {
-        return actions.originalKey(table, key);
+        return actions().originalKey(table, key);
     }
 
     /** Records that a row has been reinserted under a new primary key. */
     public void recordMove(TableDef table, byte[] key, byte[] originalKey) {
-        actions.recordMove(table, key, originalKey);
+        actions().recordMove(table, key, originalKey);
     }
 
     private void trackReferences(
@@ -284,7 +288,7 @@ public final class ForeignKeyEnforcer {
 
     /** Runs one round of actions, which may queue more. Returns false if none were pending. */
     public boolean runActions() {
-        return actions.runRound();
+        return actions != null && actions.runRound();
     }
 
     /**

@@ -51,8 +51,8 @@ public final class IndexLoader implements AutoCloseable {
         private static final int BATCH_ROWS = 256;
 
         private final List<IndexLoader> loaders = new ArrayList<>();
-        private final byte[][] rowKeys = new byte[BATCH_ROWS][];
-        private final Object[] rows = new Object[BATCH_ROWS];
+        private byte[][] rowKeys = {};
+        private Object[] rows = {};
         private byte @Nullable [] lastRowKey;
         private long rowsRead;
         private boolean exhausted;
@@ -68,6 +68,8 @@ public final class IndexLoader implements AutoCloseable {
             if (readsOnlyColumns) {
                 cursor.reuseArrays();
             }
+            rowKeys = new byte[(int) Math.min(BATCH_ROWS, maxRows)][];
+            rows = new Object[rowKeys.length];
             long admitted = 0;
             while (rowsRead < maxRows) {
                 if (rowsRead == admitted) {

@@ -241,7 +241,7 @@ final class JobPlanner {
         // The job embeds the types of the columns, which must therefore not change.
         Stream.of(committed, target)
                 .flatMap(table -> table.columns().stream())
-                .flatMap(ColumnDef::embeddedTypeIds)
+                .flatMap(column -> column.embeddedTypeIds().stream())
                 .map(statement.catalog()::object)
                 .filter(Objects::nonNull)
                 .forEach(type -> schema.lock(type, LockMode.ACCESS_SHARE));

@@ -199,10 +199,12 @@ public final class TransactionContext {
     }
 
     private static long sizeBytes(DatabaseVersion version, long tableId) {
-        return NamedStore.of(version, version.catalog().table(tableId)).stream()
-                .map(named -> StoreStatus.of(named.store()))
-                .mapToLong(status -> status.heapBytes() + status.diskBytes())
-                .sum();
+        long bytes = 0;
+        for (NamedStore named : NamedStore.of(version, version.catalog().table(tableId))) {
+            StoreStatus status = StoreStatus.of(named.store());
+            bytes += status.heapBytes() + status.diskBytes();
+        }
+        return bytes;
     }
 
     /** Starts the background work that is due after a commit. {@code before} is any version that precedes it. */

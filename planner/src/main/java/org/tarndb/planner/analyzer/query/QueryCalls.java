@@ -73,7 +73,9 @@ final class QueryCalls {
     }
 
     List<BoundCall> ofKind(CallKind... kinds) {
-        return Lists.filter(calls, call -> List.of(kinds).contains(call.kind()));
+        return calls.isEmpty()
+                ? List.of()
+                : Lists.filter(calls, call -> List.of(kinds).contains(call.kind()));
     }
 
     /** Returns the call behind a virtual column, or null for any other expression. */

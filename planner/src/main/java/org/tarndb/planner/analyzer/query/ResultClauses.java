@@ -90,9 +90,7 @@ final class ResultClauses {
 
     /** Returns the select items and the sort keys. */
     List<Expr> expressions() {
-        List<Expr> all = new ArrayList<>(OutputColumn.exprs(outputs.columns()));
-        all.addAll(OrderKey.exprs(order));
-        return all;
+        return Lists.concat(OutputColumn.exprs(outputs.columns()), OrderKey.exprs(order));
     }
 
     /** Expands set-returning calls. If ORDER BY does not need them, PostgreSQL does so after DISTINCT ON. */

@@ -150,6 +150,9 @@ final class Subqueries {
 
     /** Builds a filter. Cheap conjuncts come first, and volatile ones get a node of their own, which no rule moves. */
     RelNode filter(RelNode input, Expr condition) {
+        if (Literal.TRUE.equals(condition)) {
+            return input;
+        }
         // A constant may decide an OR, as in "? IS NULL OR EXISTS (...)", and leave a subquery that can be joined.
         Expr simplified = occurIn(condition) && !Exprs.isVolatile(condition)
                 ? new ConstantConditions(compilation.sources().guards()).condition(condition)

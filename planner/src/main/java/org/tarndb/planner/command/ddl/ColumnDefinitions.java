@@ -2,6 +2,8 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -75,10 +77,8 @@ final class ColumnDefinitions {
     ColumnDef define(ColumnDefinition node, boolean constrained) {
         SqlType serial =
                 node.type().array() ? null : SERIAL_TYPES.get(node.type().name().toString());
-        if (Stream.of(serial, node.identity(), node.generatedAs(), node.defaultValue())
-                        .filter(Objects::nonNull)
-                        .count()
-                > 1) {
+        List<?> defaults = Arrays.asList(serial, node.identity(), node.generatedAs(), node.defaultValue());
+        if (defaults.size() - Collections.frequency(defaults, null) > 1) {
             throw errorAt(
                     node,
                     ErrorCode.SYNTAX_ERROR,

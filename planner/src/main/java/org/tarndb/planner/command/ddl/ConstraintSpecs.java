@@ -23,6 +23,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.CheckCondition;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -227,7 +228,7 @@ final class ConstraintSpecs {
     }
 
     static List<String> texts(List<Identifier> identifiers) {
-        return identifiers.stream().map(Identifier::text).toList();
+        return Lists.map(identifiers, Identifier::text);
     }
 
     List<Integer> ordinals(List<Identifier> identifiers, String clause) {

@@ -262,7 +262,7 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
      */
     ColumnDef lockType(ColumnDef column, ObjectName object) {
         column.checkTypeSize();
-        for (long id : column.embeddedTypeIds().distinct().toList()) {
+        for (long id : column.embeddedTypeIds()) {
             SchemaObject type = names().catalog().object(id);
             if (type == null) {
                 throw new TarnException(ErrorCode.UNDEFINED_OBJECT, "type " + column.type() + " no longer exists");

@@ -14,6 +14,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.planner.analyzer.SettingValues;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.IndexOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -100,11 +101,11 @@ final class IndexOptions {
 
     /** Returns the options of CREATE INDEX that are not storage parameters. */
     static List<Option> buildOptions(List<Option> options) {
-        return options.stream()
-                .filter(option -> Arrays.stream(IndexOption.values())
+        return Lists.filter(
+                options,
+                option -> Arrays.stream(IndexOption.values())
                         .anyMatch(known ->
-                                known.name().equalsIgnoreCase(option.name().text())))
-                .toList();
+                                known.name().equalsIgnoreCase(option.name().text())));
     }
 
     /** Validates parameters and returns them as {@code name=value}. */

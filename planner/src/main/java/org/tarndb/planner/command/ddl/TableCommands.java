@@ -32,6 +32,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
@@ -92,12 +93,12 @@ public final class TableCommands {
         notNulls.forEach(notNull -> required.add(notNull.column()));
         List<ColumnDef> columns = nodes.stream()
                 .map(column -> (copied.contains(column) ? copies : definitions)
-                        .define(column, required.stream().anyMatch(column.name()::sameName)))
+                        .define(column, Lists.anyMatch(required, column.name()::sameName)))
                 // As in PostgreSQL, LIKE does not copy the declared dimensions of an array.
-                .map(column -> templates.stream()
-                                .anyMatch(template -> template.source().ordinalOf(column.name()) >= 0)
-                        ? column.withDimensions(0)
-                        : column)
+                .map(column ->
+                        Lists.anyMatch(templates, template -> template.source().ordinalOf(column.name()) >= 0)
+                                ? column.withDimensions(0)
+                                : column)
                 .collect(Collectors.toCollection(ArrayList::new));
         SortedMap<String, String> options = validateOptions(node.options());
         TableDef row =
@@ -154,7 +155,7 @@ public final class TableCommands {
     }
 
     private static <T> List<T> ofType(Class<T> type, List<TableConstraint> constraints) {
-        return constraints.stream().filter(type::isInstance).map(type::cast).toList();
+        return Lists.map(Lists.filter(constraints, type::isInstance), type::cast);
     }
 
     private static TableConstraint.@Nullable PrimaryKey primaryKey(

@@ -150,9 +150,16 @@ public record Correlate(Plan left, Plan right, JoinKind kind, int correlationId,
             Batch rows = matches.build();
             int leftColumns = leftBatch.columnCount();
             ColumnVector[] columns = new ColumnVector[leftColumns + rows.columnCount()];
-            for (int i = 0; i < columns.length; i++) {
-                columns[i] = i < leftColumns ? leftBatch.column(i).gather(sources, rows) : rows.column(i - leftColumns);
+            int inPlace = 0; // A chain of joins along keys need not copy the earlier columns again and again.
+            while (inPlace < rows.size() && sources[inPlace] == inPlace) {
+                inPlace++;
             }
+            for (int i = 0; i < leftColumns; i++) {
+                columns[i] = inPlace == rows.size()
+                        ? leftBatch.column(i)
+                        : leftBatch.column(i).gather(sources, rows);
+            }
+            System.arraycopy(rows.columns(), 0, columns, leftColumns, rows.columnCount());
             if (rows.size() == sources.length) {
                 sources = new int[Math.min(2 * sources.length, Batch.CAPACITY)];
             }

@@ -21,6 +21,8 @@ import org.tarndb.storage.type.SqlType;
  *
  * <p>If the table holds only part of the right input, the left rows are stored and probed once for each part. The operator does not own the inputs or the table. */
 final class JoinProbe implements Operator {
+    private static final int INITIAL_PAIRS = 32;
+
     private final JoinSpec join;
     private final JoinKind kind;
     private final BatchCursor right;
@@ -30,8 +32,8 @@ final class JoinProbe implements Operator {
     private final BitSet conditionColumns = new BitSet();
     private final BitSet rightMatched = new BitSet();
 
-    private final int[] pairLeft = new int[Batch.CAPACITY];
-    private final int[] pairRight = new int[Batch.CAPACITY];
+    private int[] pairLeft = new int[INITIAL_PAIRS];
+    private int[] pairRight = new int[INITIAL_PAIRS];
     private final int maxPairs;
     private int pairs;
 
@@ -141,6 +143,7 @@ final class JoinProbe implements Operator {
                 row = JoinTable.NONE;
             }
             for (; row != JoinTable.NONE && pairs < maxPairs; row = table.next(row)) {
+                makeRoom(pairs);
                 pairLeft[pairs] = position;
                 pairRight[pairs++] = row;
             }
@@ -150,6 +153,14 @@ final class JoinProbe implements Operator {
             }
         }
     }
+
+    private void makeRoom(int pair) {
+        if (pair == pairLeft.length) {
+            pairLeft = Arrays.copyOf(pairLeft, Batch.CAPACITY);
+            pairRight = Arrays.copyOf(pairRight, Batch.CAPACITY);
+        }
+    }
+
     /** Records and returns the matching pairs. Returns null for semi and anti joins, whose rows are emitted by {@link #finish}. */
     private @Nullable Batch matchPairs(Batch current) {
         ColumnVector[] columns = newColumns();
@@ -219,6 +230,7 @@ final class JoinProbe implements Operator {
         int count = 0;
         for (; kind.preservesRight() && count < Batch.CAPACITY && unmatchedRight < rows.size(); unmatchedRight++) {
             if (!rightMatched.get(unmatchedRight)) {
+                makeRoom(count);
                 pairRight[count++] = unmatchedRight;
             }
         }

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.ToIntFunction;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.TableDef;
@@ -123,8 +123,7 @@ public final class Recheck {
 
     /** Returns the expressions, whose subqueries need subplans even if the main plan has turned them into joins. */
     public List<Expr> expressions() {
-        return Stream.concat(conditions.stream().map(Condition::test), outputs.values().stream())
-                .toList();
+        return Lists.concat(Lists.map(conditions, Condition::test), List.copyOf(outputs.values()));
     }
 
     /**

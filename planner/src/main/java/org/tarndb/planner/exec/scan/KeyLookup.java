@@ -69,10 +69,11 @@ public record KeyLookup(TableDef table, List<CompiledExpr> key, List<Integer> co
         RowDecoder decoder = new RowDecoder(table, view.largeValues(), outputs);
         ColumnVector[] columns = new ColumnVector[decoder.columnCount()];
         Batch batch = Batch.of(columns, 1);
+        byte[][] keys = {key};
         byte[][] rows = {row};
-        decoder.begin(new byte[][] {key}, rows, 1);
+        decoder.begin(keys, rows, 1);
         for (int i = 0; i < columns.length; i++) {
-            columns[i] = decoder.decode(i, batch, new byte[][] {key}, rows);
+            columns[i] = decoder.decode(i, batch, keys, rows);
         }
         return batch;
     }

@@ -89,6 +89,24 @@ public record KeyAccess(
         return new KeyAccess(table, index, bounds, excluded, alternatives, List.of(), List.of());
     }
 
+    /** Omits the definition of the index, which is expensive to hash. */
+    @Override
+    public int hashCode() {
+        return Long.hashCode(index == null ? table.id() : index.id()) * 31 + bounds.hashCode();
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof KeyAccess that
+                && table.equals(that.table)
+                && (index == null ? that.index == null : that.index != null && index.id() == that.index.id())
+                && bounds.equals(that.bounds)
+                && excluded.equals(that.excluded)
+                && alternatives.equals(that.alternatives)
+                && residual.equals(that.residual)
+                && unused.equals(that.unused);
+    }
+
     private static List<Expr> except(List<Expr> conditions, List<Expr> removed) {
         return Lists.filter(conditions, expr -> !removed.contains(expr));
     }

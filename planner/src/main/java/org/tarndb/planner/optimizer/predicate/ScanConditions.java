@@ -39,11 +39,13 @@ public final class ScanConditions {
     /** A bound on one key part, and the conditions that it comes from. */
     private record Bound(Sargable sargable, List<Condition> sources) {}
 
-    private final List<Condition> conditions;
+    private final Condition[] conditions;
+    private final List<Expr> conjuncts;
     private final TableTerms terms;
 
     private ScanConditions(List<Condition> conditions, TableTerms terms) {
-        this.conditions = conditions;
+        this.conditions = conditions.toArray(new Condition[conditions.size()]);
+        this.conjuncts = Lists.map(conditions, Condition::expr);
         this.terms = terms;
     }
 
@@ -53,7 +55,7 @@ public final class ScanConditions {
     }
 
     public List<Expr> conjuncts() {
-        return Lists.map(conditions, Condition::expr);
+        return conjuncts;
     }
 
     /** Returns the terms that the conditions restrict to one value. */
@@ -70,7 +72,10 @@ public final class ScanConditions {
     /** Returns the narrowest search of an index, or of the primary key if {@code index} is null. */
     public KeyAccess access(TableDef table, @Nullable IndexDef index) {
         KeyAccess access = access(table, index, conditions);
-        for (Condition condition : index != null || access.isUniqueLookup() ? List.<Condition>of() : conditions) {
+        if (index != null || access.isUniqueLookup()) {
+            return access;
+        }
+        for (Condition condition : conditions) {
             Sargable addresses = condition.sargable == null ? addresses(condition.expr) : null;
             if (addresses != null) {
                 // As an alternative, the search makes no claim about the values of the key parts.
@@ -138,11 +143,14 @@ public final class ScanConditions {
     }
 
     /** Also tries to narrow the search with each OR among the candidates. */
-    private KeyAccess access(TableDef table, @Nullable IndexDef index, List<Condition> candidates) {
+    private KeyAccess access(TableDef table, @Nullable IndexDef index, Condition[] candidates) {
         KeyAccess plain = search(table, index, false);
-        for (Condition condition : plain.isUniqueLookup() ? List.<Condition>of() : candidates) {
+        if (plain.isUniqueLookup()) {
+            return plain;
+        }
+        for (Condition condition : candidates) {
             List<Expr> operands = condition.sargable == null ? searchableOperands(condition.expr) : List.of();
-            if (!operands.isEmpty() && (long) operands.size() * conditions.size() <= MAX_SPLIT_WORK) {
+            if (!operands.isEmpty() && (long) operands.size() * conditions.length <= MAX_SPLIT_WORK) {
                 KeyAccess split = split(plain, condition, operands);
                 if (split != null) {
                     return split;
@@ -157,7 +165,7 @@ public final class ScanConditions {
      * operand narrows the search.
      */
     private @Nullable KeyAccess split(KeyAccess plain, Condition or, List<Expr> operands) {
-        List<Condition> others = Lists.filter(conditions, other -> other != or);
+        List<Condition> others = Lists.filter(List.of(conditions), other -> other != or);
         List<KeyAccess> alternatives = new ArrayList<>();
         Set<Expr> residual = Collections.newSetFromMap(new IdentityHashMap<>());
         Set<Expr> unused = Collections.newSetFromMap(new IdentityHashMap<>());
@@ -166,7 +174,7 @@ public final class ScanConditions {
         long seeks = 0;
         for (Expr operand : operands) {
             ScanConditions own = of(Exprs.conjuncts(operand), terms);
-            KeyAccess alternative = new ScanConditions(concat(others, own.conditions), terms)
+            KeyAccess alternative = new ScanConditions(Lists.concat(others, List.of(own.conditions)), terms)
                     .access(plain.table(), plain.index(), own.conditions);
             seeks += alternative.bounds().stream()
                     .mapToLong(ScanConditions::seeks)
@@ -193,10 +201,13 @@ public final class ScanConditions {
     private KeyAccess search(TableDef table, @Nullable IndexDef index, boolean maySkip) {
         List<Integer> key = terms.entryTerms(table, index);
         int declared = index == null ? key.size() : index.columns().size();
+        if (!maySkip && (key.isEmpty() || bound(key.get(0)) == null)) {
+            return new KeyAccess(table, index, List.of(), List.of(), List.of(), conjuncts, conjuncts);
+        }
         List<Sargable> bounds = new ArrayList<>(key.size());
         List<List<Sargable>> excluded = new ArrayList<>();
         List<Expr> residual = new ArrayList<>(conjuncts());
-        List<Expr> unused = new ArrayList<>(residual);
+        List<Expr> unused = new ArrayList<>(conjuncts);
         KeyAccess access = new KeyAccess(table, index, bounds, excluded, List.of(), residual, unused);
         boolean skips = false;
         long combinations = 1;
@@ -251,7 +262,7 @@ public final class ScanConditions {
             Sargable other = condition.sargable;
             Sargable outside = other == null || other.term() != term ? null : other.complement();
             if (outside != null && excluded.size() < MAX_EXCLUSIONS && unused.remove(condition.expr)) {
-                excluded.add(concat(prefix, List.of(outside)));
+                excluded.add(Lists.concat(prefix, List.of(outside)));
             }
         }
     }
@@ -275,18 +286,12 @@ public final class ScanConditions {
                 Bound next = rest.interval(key.get(part + 1));
                 Sargable skipped = next == null ? null : next.sargable.complement();
                 if (tie != null && skipped != null) {
-                    excluded.add(concat(prefix, List.of(tie, skipped)));
+                    excluded.add(Lists.concat(prefix, List.of(tie, skipped)));
                     unused.remove(condition.expr);
-                    rest.excludeRowPrefixes(key, concat(prefix, List.of(tie)), excluded, new ArrayList<>());
+                    rest.excludeRowPrefixes(key, Lists.concat(prefix, List.of(tie)), excluded, new ArrayList<>());
                 }
             }
         }
-    }
-
-    private static <T> List<T> concat(List<T> first, List<T> second) {
-        List<T> both = new ArrayList<>(first);
-        both.addAll(second);
-        return both;
     }
 
     /** Returns the best bound on a term, or null. Fewer values are preferred to more, and values to intervals. */
@@ -312,7 +317,7 @@ public final class ScanConditions {
     /** Combines lower and upper bounds from separate conditions into one interval. */
     private @Nullable Bound interval(int term) {
         Sargable merged = null;
-        List<Condition> sources = new ArrayList<>();
+        List<Condition> sources = List.of();
         for (Condition condition : conditions) {
             Sargable sargable = condition.sargable;
             if (sargable == null
@@ -323,7 +328,7 @@ public final class ScanConditions {
             Sargable both = merged == null ? sargable : merged.and(sargable);
             if (both != null) {
                 merged = both;
-                sources.add(condition);
+                sources = Lists.concat(sources, List.of(condition));
             }
         }
         return merged == null ? null : new Bound(merged, sources);

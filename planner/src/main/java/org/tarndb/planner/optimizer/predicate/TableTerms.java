@@ -186,9 +186,8 @@ public final class TableTerms {
 
     /** Returns the key columns of an index's entries, which end with the primary key. {@code index} may be null. */
     public static List<IndexColumn> entryColumns(TableDef table, @Nullable IndexDef index) {
-        List<IndexColumn> columns = new ArrayList<>(index == null ? List.of() : index.columns());
-        table.primaryKey().forEach(ordinal -> columns.add(new IndexColumn(ordinal, false, false)));
-        return columns;
+        List<IndexColumn> key = table.hasPrimaryKey() ? table.primaryKeyIndex().columns() : List.of();
+        return index == null ? key : Lists.concat(index.columns(), key);
     }
 
     /** Returns the term number of each of the {@link #entryColumns}. */
@@ -196,11 +195,14 @@ public final class TableTerms {
         if (index == null) {
             return table.primaryKey();
         }
-        List<Integer> key = new ArrayList<>();
+        List<Integer> key =
+                new ArrayList<>(index.columns().size() + table.primaryKey().size());
         for (int part = 0; part < index.columns().size(); part++) {
             key.add(term(index, part));
         }
-        key.addAll(table.primaryKey());
+        for (int i = 0; i < table.primaryKey().size(); i++) {
+            key.add(table.primaryKey().get(i));
+        }
         return key;
     }
 

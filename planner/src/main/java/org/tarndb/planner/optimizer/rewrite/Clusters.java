@@ -5,10 +5,18 @@ import java.lang.reflect.Field;
 import java.util.HashMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.apache.calcite.plan.AbstractRelOptPlanner;
 import org.apache.calcite.plan.RelOptCluster;
+import org.apache.calcite.plan.RelOptCostImpl;
 import org.apache.calcite.plan.RelOptPlanner;
+import org.apache.calcite.plan.RelTraitSet;
+import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
+import org.apache.calcite.rel.metadata.ProxyingMetadataHandlerProvider;
+import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexBuilder;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.Rexes;
 
 /**
  * A factory for Calcite clusters without a metadata provider.
@@ -28,6 +36,8 @@ final class Clusters {
 
     private static final Field[] SETTERS = new Field[FIELDS.size()];
     private static final @Nullable Constructor<?> ALLOCATOR = findAllocator();
+
+    private static final RelOptPlanner PLANNER = new IdlePlanner();
 
     private Clusters() {}
 
@@ -56,8 +66,14 @@ final class Clusters {
         }
     }
 
-    /** Creates a cluster. The caller must set its supplier of metadata queries. */
-    static RelOptCluster create(RelOptPlanner planner, RexBuilder builder) {
+    static RelOptCluster create() {
+        RelOptCluster cluster = create(PLANNER, Rexes.BUILDER);
+        cluster.setMetadataQuerySupplier(
+                () -> new RelMetadataQuery(new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE)));
+        return cluster;
+    }
+
+    private static RelOptCluster create(RelOptPlanner planner, RexBuilder builder) {
         if (ALLOCATOR == null) {
             return RelOptCluster.create(planner, builder);
         }
@@ -72,6 +88,48 @@ final class Clusters {
             return cluster;
         } catch (ReflectiveOperationException e) {
             throw new LinkageError("could not create a cluster", e);
+        }
+    }
+
+    /** The planner that each cluster needs, although it never runs or changes. */
+    private static final class IdlePlanner extends AbstractRelOptPlanner {
+        IdlePlanner() {
+            super(RelOptCostImpl.FACTORY, null);
+            // Calcite's default constant folder generates and compiles Java code.
+            setExecutor((builder, constants, reduced) -> reduced.addAll(constants));
+        }
+
+        @Override
+        public void setRoot(RelNode rel) {}
+
+        @Override
+        public @Nullable RelNode getRoot() {
+            return null;
+        }
+
+        @Override
+        public RelNode changeTraits(RelNode rel, RelTraitSet traits) {
+            return rel;
+        }
+
+        @Override
+        public RelNode findBestExp() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public RelNode register(RelNode rel, @Nullable RelNode equivalent) {
+            return rel;
+        }
+
+        @Override
+        public RelNode ensureRegistered(RelNode rel, @Nullable RelNode equivalent) {
+            return rel;
+        }
+
+        @Override
+        public boolean isRegistered(RelNode rel) {
+            return true;
         }
     }
 }

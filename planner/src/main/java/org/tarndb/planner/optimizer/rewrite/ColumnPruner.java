@@ -172,19 +172,18 @@ public final class ColumnPruner {
     /** Removes unused aggregate calls, and the whole node if each row is a group and no call remains. */
     private Pruned aggregate(Aggregate aggregate, ImmutableBitSet used) {
         int groups = aggregate.getGroupCount();
-        List<AggregateCall> calls = used.toList().stream()
-                .filter(field -> field >= groups)
-                .map(field -> aggregate.getAggCallList().get(field - groups))
-                .toList();
+        List<AggregateCall> calls = new ArrayList<>();
         ImmutableBitSet.Builder needed = aggregate.getGroupSet().rebuild();
-        calls.forEach(call -> needed.addAll(call.getArgList()));
         List<org.tarndb.planner.exec.aggregate.AggregateCall> functions = OpaqueAggregate.calls(aggregate);
-        boolean distinct = used.asList().stream()
-                .filter(field -> field >= groups)
-                .map(field -> functions.get(field - groups))
-                .allMatch(call -> call.distinct()
-                        || call.function() == AggregateFunction.MIN
-                        || call.function() == AggregateFunction.MAX);
+        boolean distinct = true;
+        for (int field = used.nextSetBit(groups); field >= 0; field = used.nextSetBit(field + 1)) {
+            calls.add(aggregate.getAggCallList().get(field - groups));
+            needed.addAll(calls.get(calls.size() - 1).getArgList());
+            org.tarndb.planner.exec.aggregate.AggregateCall call = functions.get(field - groups);
+            distinct &= call.distinct()
+                    || call.function() == AggregateFunction.MIN
+                    || call.function() == AggregateFunction.MAX;
+        }
         Pruned input = (distinct ? DISTINCT_ROWS : ALL_ROWS).prune(aggregate.getInput(), needed.build());
         UnaryOperator<List<Integer>> remap = fields -> Lists.map(fields, input.kept::indexOf);
         ImmutableBitSet keys =

@@ -4,30 +4,17 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.apache.calcite.plan.RelHintsPropagator;
-import org.apache.calcite.plan.RelOptRule;
-import org.apache.calcite.plan.RelOptRuleCall;
-import org.apache.calcite.plan.RelOptRuleOperand;
 import org.apache.calcite.plan.RelOptUtil;
-import org.apache.calcite.plan.RelRule;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
-import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
-import org.apache.calcite.rel.rules.FilterCorrelateRule;
-import org.apache.calcite.rel.rules.FilterMergeRule;
-import org.apache.calcite.rel.rules.FilterProjectTransposeRule;
-import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
-import org.apache.calcite.rel.rules.FilterSortTransposeRule;
-import org.apache.calcite.rel.rules.JoinPushExpressionsRule;
-import org.apache.calcite.rel.rules.ProjectMergeRule;
-import org.apache.calcite.rel.rules.ProjectRemoveRule;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.OperatorRel;
@@ -50,35 +37,16 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Heuristic rewrites that push filters down and merge projections. The rules are instantiated individually because
- * referring to Calcite's CoreRules would load hundreds of rule classes. They are applied directly to the tree, because
- * maintaining HepPlanner's graph takes longer than the rules themselves.
+ * Heuristic rewrites that push filters down and merge projections. They are applied directly to the tree, because
+ * maintaining HepPlanner's graph takes longer than the rules themselves. A volatile expression is neither copied nor moved.
  */
 public final class LogicalRules {
-
-    private static final List<RelOptRule> RULES = List.of(
-            toRule(FilterProjectTransposeRule.Config.DEFAULT.withCopyFilter(false)),
-            toRule(FilterMergeRule.Config.DEFAULT),
-            toRule(FilterAggregateTransposeRule.Config.DEFAULT),
-            toRule(FilterSetOpTransposeRule.Config.DEFAULT),
-            toRule(FilterSortTransposeRule.Config.DEFAULT),
-            toRule(FilterCorrelateRule.Config.DEFAULT),
-            toRule(ProjectMergeRule.Config.DEFAULT),
-            toRule(ProjectRemoveRule.Config.DEFAULT),
-            toRule(JoinPushExpressionsRule.Config.DEFAULT.withOperandSupplier(operand -> operand.operand(Join.class)
-                    .predicate(LogicalRules::hasExpressions)
-                    .anyInputs())));
-
     private final Cancellation cancellation;
     /** The result for each visited node. A node to which no rule applies is its own result. */
     private final Map<RelNode, RelNode> results = new HashMap<>();
 
     public LogicalRules(Cancellation cancellation) {
         this.cancellation = cancellation;
-    }
-
-    private static RelOptRule toRule(RelRule.Config rule) {
-        return rule.withRelBuilderFactory(Rels.FACTORY).toRule();
     }
 
     /** Returns whether a join does more than compare columns. Calcite's rule would copy any join to find that out. */
@@ -116,51 +84,57 @@ public final class LogicalRules {
 
     /** Returns the result of the first rule that changes a node, or null if there is none. */
     private static @Nullable RelNode applyFirstRule(RelNode rel) {
-        if (rel instanceof TableScan) {
+        if (rel instanceof LogicalFilter filter) {
+            return push(filter);
+        }
+        if (rel instanceof LogicalProject project) {
+            return merge(project);
+        }
+        if (!(rel instanceof Join join) || onlyEquatesInputs(join) || Rels.isVolatile(join)) {
             return null;
         }
-        if (rel instanceof LogicalFilter filter && Rels.isVolatile(filter) && !Rels.isRepeatable(filter.getInput())) {
-            RelNode pushed = pushBelowLock(filter.getInput(), Rexes.toExpr(filter.getCondition()));
+        RelNode pushed = JoinFilters.push(List.of(), join);
+        return pushed == null && hasExpressions(join) ? CalciteRules.applyFirst(join) : pushed;
+    }
+
+    private static @Nullable RelNode merge(LogicalProject project) {
+        if (RexUtil.isIdentity(project.getProjects(), project.getInput().getRowType())) {
+            return project.getInput();
+        }
+        if (!(project.getInput() instanceof LogicalProject below) || Rels.isVolatile(below)) {
+            return null;
+        }
+        List<RexNode> merged =
+                RelOptUtil.pushPastProjectUnlessBloat(project.getProjects(), below, RelOptUtil.DEFAULT_BLOAT);
+        return merged == null ? null : Rels.projectNodes(below.getInput(), merged);
+    }
+
+    private static @Nullable RelNode push(LogicalFilter filter) {
+        RelNode input = filter.getInput();
+        if (input instanceof TableScan) {
+            return null;
+        }
+        boolean isVolatile = Rels.isVolatile(filter);
+        if (isVolatile && !Rels.isRepeatable(input)) {
+            RelNode pushed = pushBelowLock(input, Rexes.toExpr(filter.getCondition()));
             if (pushed != null) {
                 return pushed;
             }
         }
-        if (rel instanceof LogicalFilter filter
-                && filter.getInput() instanceof LogicalProject project
-                && Rels.isVolatile(project)) {
+        if (input instanceof LogicalProject project && Rels.isVolatile(project)) {
             return pushBelowVolatileColumns(filter, project);
         }
-        if (rel instanceof LogicalFilter filter && filter.getInput() instanceof OperatorRel operator) {
-            RelNode pushed = Rels.isVolatile(filter)
-                    ? null
-                    : pushBelowOperator(Rexes.conjuncts(filter.getCondition()), operator);
+        if (input instanceof OperatorRel operator) {
+            RelNode pushed = isVolatile ? null : pushBelowOperator(Rexes.conjuncts(filter.getCondition()), operator);
             return pushed != null ? pushed : limitRowNumbers(filter, operator);
         }
-        if (rel instanceof LogicalFilter filter && filter.getInput() instanceof Join join) {
-            return Rels.isVolatile(filter) || Rels.isVolatile(join)
-                    ? null
-                    : JoinFilters.push(Rexes.conjuncts(filter.getCondition()), join);
+        // An aggregation without GROUP BY produces a row even if a filter below it rejects everything.
+        if (isVolatile || Rels.isVolatile(input) || (input instanceof LogicalAggregate && Rels.hasOneRow(input))) {
+            return null;
         }
-        if (rel instanceof Join join) {
-            if (onlyEquatesInputs(join)) {
-                return null;
-            }
-            RelNode pushed = Rels.isVolatile(join) ? null : JoinFilters.push(List.of(), join);
-            if (pushed != null) {
-                return pushed;
-            }
-        }
-        for (int i = 0; i < RULES.size(); i++) {
-            RelOptRule rule = RULES.get(i);
-            RuleCall call = match(rule.getOperand(), rel);
-            if (call != null && rule.matches(call) && isSafe(call)) {
-                rule.onMatch(call);
-                if (call.result != null && !call.result.deepEquals(rel)) {
-                    return call.result;
-                }
-            }
-        }
-        return null;
+        return input instanceof Join join
+                ? JoinFilters.push(Rexes.conjuncts(filter.getCondition()), join)
+                : CalciteRules.applyFirst(filter);
     }
 
     /** Moves the conditions that use no volatile value below a projection, so that it skips rows as in PostgreSQL. */
@@ -273,44 +247,5 @@ public final class LogicalRules {
                         && value.type().kind().isInteger()
                 ? value
                 : null;
-    }
-
-    /** Matches a rule's pattern, which must consist of one node or of a node and its only input. */
-    private static @Nullable RuleCall match(RelOptRuleOperand pattern, RelNode rel) {
-        if (!pattern.matches(rel)) {
-            return null;
-        }
-        if (pattern.getChildOperands().isEmpty()) {
-            return new RuleCall(pattern, rel);
-        }
-        RelNode input = rel.getInput(0);
-        return pattern.getChildOperands().get(0).matches(input) ? new RuleCall(pattern, rel, input) : null;
-    }
-
-    /**
-     * Rejects the matches for which Calcite's rules would change the result. A volatile expression must be neither copied nor
-     * moved, and an aggregation without GROUP BY produces a row even if a filter below it rejects everything.
-     */
-    private static boolean isSafe(RelOptRuleCall call) {
-        RelNode lowest = call.rels[call.rels.length - 1];
-        if (Rels.isVolatile(lowest) || (lowest instanceof LogicalAggregate && Rels.hasOneRow(lowest))) {
-            return false;
-        }
-        return call.getRule() instanceof ProjectMergeRule || !Rels.isVolatile(call.rels[0]);
-    }
-
-    /** The nodes that a rule has matched, and their replacement. */
-    private static final class RuleCall extends RelOptRuleCall {
-        private @Nullable RelNode result;
-
-        RuleCall(RelOptRuleOperand pattern, RelNode... nodes) {
-            super(nodes[0].getCluster().getPlanner(), pattern, nodes, Map.of());
-        }
-
-        @Override
-        public void transformTo(RelNode rel, Map<RelNode, RelNode> equivalents, RelHintsPropagator hints) {
-            RelOptUtil.verifyTypeEquivalence(rels[0], rel, rule);
-            result = rel;
-        }
     }
 }

@@ -7,13 +7,8 @@ import java.util.Set;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
-import org.apache.calcite.plan.Contexts;
 import org.apache.calcite.plan.RelOptCluster;
-import org.apache.calcite.plan.RelOptPlanner;
 import org.apache.calcite.plan.RelTraitSet;
-import org.apache.calcite.plan.hep.HepPlanner;
-import org.apache.calcite.plan.hep.HepProgram;
 import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
@@ -22,23 +17,18 @@ import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
-import org.apache.calcite.rel.core.RelFactories;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalCorrelate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
-import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
-import org.apache.calcite.rel.metadata.ProxyingMetadataHandlerProvider;
-import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rel.type.RelDataType;
+import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.rex.RexUtil;
-import org.apache.calcite.tools.RelBuilder;
-import org.apache.calcite.tools.RelBuilderFactory;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
@@ -67,33 +57,11 @@ public final class Rels {
     private static final Set<AggregateFunction> ORDER_INDEPENDENT =
             Set.of(AggregateFunction.COUNT_STAR, AggregateFunction.COUNT, AggregateFunction.MIN, AggregateFunction.MAX);
 
-    /** Simplification is disabled because it would evaluate expressions by Calcite's rules. */
-    static final RelBuilderFactory FACTORY = RelBuilder.proto(Contexts.of(
-            RelBuilder.Config.DEFAULT
-                    .withSimplify(false)
-                    .withSimplifyValues(false)
-                    .withBloat(-1)
-                    .withPruneInputOfAggregate(false),
-            (RelFactories.ProjectFactory) (input, hints, nodes, names, variables) -> newProject(input, nodes),
-            (RelFactories.FilterFactory) (input, condition, variables) -> filter(input, List.of(condition))));
-
-    /** Each cluster needs a planner, although none ever runs or changes. */
-    private static final RelOptPlanner PLANNER =
-            new HepPlanner(HepProgram.builder().build());
-
-    static {
-        // Calcite's default constant folder and metadata provider both generate and compile Java code.
-        PLANNER.setExecutor((builder, constants, reduced) -> reduced.addAll(constants));
-    }
-
     private Rels() {}
 
     /** Creates the environment for the nodes of one statement. */
     public static RelOptCluster newCluster() {
-        RelOptCluster cluster = Clusters.create(PLANNER, Rexes.BUILDER);
-        cluster.setMetadataQuerySupplier(
-                () -> new RelMetadataQuery(new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE)));
-        return cluster;
+        return Clusters.create();
     }
 
     public static int width(RelNode rel) {
@@ -119,7 +87,7 @@ public final class Rels {
         return RexUtil.isIdentity(nodes, input.getRowType()) ? input : newProject(input, nodes);
     }
 
-    private static RelNode newProject(RelNode input, List<? extends RexNode> nodes) {
+    static RelNode newProject(RelNode input, List<? extends RexNode> nodes) {
         RelOptCluster cluster = input.getCluster();
         return new LogicalProject(
                 cluster, cluster.traitSet(), List.of(), input, nodes, TypeMapping.rowTypeOf(nodes), Set.of());
@@ -127,8 +95,11 @@ public final class Rels {
 
     /** Projects the columns with the given indexes. */
     public static RelNode select(RelNode input, List<Integer> indexes) {
-        RelDataType row = input.getRowType();
-        return projectNodes(input, Lists.map(indexes, index -> RexInputRef.of(index, row)));
+        List<RelDataTypeField> row = input.getRowType().getFieldList();
+        return projectNodes(
+                input,
+                Lists.map(
+                        indexes, index -> Rexes.reference(index, row.get(index).getType())));
     }
 
     public static RelNode firstColumns(RelNode input, int count) {
@@ -174,8 +145,14 @@ public final class Rels {
         }
         // The variable is bound to the whole left row, so the outer values are moved to its front.
         List<Expr> reordered = Rexes.toExpr(Rexes.toRex(outerValues));
-        List<Expr> columns = columns(left);
-        columns.stream().filter(column -> !reordered.contains(column)).forEach(reordered::add);
+
+        List<Integer> outputs = new ArrayList<>();
+        for (Expr column : columns(left)) {
+            if (!reordered.contains(column)) {
+                reordered.add(column);
+            }
+            outputs.add(reordered.indexOf(column));
+        }
         RelNode join = LogicalCorrelate.create(
                 project(left, reordered),
                 right,
@@ -183,13 +160,8 @@ public final class Rels {
                 new CorrelationId(id),
                 ImmutableBitSet.range(outerValues.size()),
                 type);
-        return select(
-                join,
-                IntStream.concat(
-                                columns.stream().mapToInt(reordered::indexOf),
-                                IntStream.range(reordered.size(), width(join)))
-                        .boxed()
-                        .toList());
+        outputs.addAll(ImmutableBitSet.range(reordered.size(), width(join)).toList());
+        return select(join, outputs);
     }
 
     public static RelNode aggregate(RelNode input, ImmutableBitSet keys, List<AggregateCall> calls) {
@@ -243,7 +215,7 @@ public final class Rels {
     public static RexNode remapFields(RexNode node, IntUnaryOperator fields) {
         if (node instanceof RexInputRef input) {
             int index = fields.applyAsInt(input.getIndex());
-            return index == input.getIndex() ? input : new RexInputRef(index, input.getType());
+            return index == input.getIndex() ? input : Rexes.reference(index, input.getType());
         }
         if (!(node instanceof RexCall call)) {
             return node;

@@ -2,7 +2,6 @@ package org.tarndb.planner.optimizer.statistics;
 
 import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -269,10 +268,10 @@ public final class TableStatistics {
     }
 
     private TableView view(TableDef table) {
-        for (ReadView version : earlier) {
+        for (int i = 0; i < earlier.size(); i++) {
             if (current.catalog().table(table.id()) != table
-                    && version.catalog().table(table.id()) == table) {
-                return version.table(table);
+                    && earlier.get(i).catalog().table(table.id()) == table) {
+                return earlier.get(i).table(table);
             }
         }
         return current.statistics(table);
@@ -532,7 +531,9 @@ public final class TableStatistics {
         for (int i = 0; i < SAMPLES; i++) {
             long suffix = from + Long.divideUnsigned(distance, SAMPLES) * i;
             byte[] sampleKey = Arrays.copyOf(first, common + Long.BYTES);
-            ByteBuffer.wrap(sampleKey).putLong(common, suffix);
+            for (int b = 0; b < Long.BYTES; b++) {
+                sampleKey[common + b] = (byte) (suffix >>> Byte.SIZE * (Long.BYTES - 1 - b));
+            }
             sampleKeys.add(sampleKey);
         }
         return sampleKeys;
