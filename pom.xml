@@ -64,6 +64,8 @@
 
   <properties>
     <maven.compiler.release>17</maven.compiler.release>
+    <!-- As in the JDK itself. The names of local variables would enlarge every class that a first statement loads. -->
+    <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 

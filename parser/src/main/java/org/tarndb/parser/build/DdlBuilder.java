@@ -145,14 +145,14 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
 
     /** Builds the options of a new table, without {@code oids = false}. */
     private List<Option> tableOptions(TarnParser.@Nullable OptionListContext context, @Nullable TerminalNode unlogged) {
-        return Stream.concat(
-                        builders.statements.options(context).stream()
-                                .filter(option -> !(option.name().text().equals("oids")
-                                        && option.value() instanceof Literal.BooleanLiteral oids
-                                        && !oids.value())),
-                        Stream.ofNullable(unlogged)
-                                .map(keyword -> unlogged(true, source.position(keyword.getSymbol()))))
-                .toList();
+        List<Option> options = new ArrayList<>(builders.statements.options(context));
+        options.removeIf(option -> option.name().text().equals("oids")
+                && option.value() instanceof Literal.BooleanLiteral oids
+                && !oids.value());
+        if (unlogged != null) {
+            options.add(unlogged(true, source.position(unlogged.getSymbol())));
+        }
+        return List.copyOf(options);
     }
 
     static Option unlogged(boolean value, Position position) {

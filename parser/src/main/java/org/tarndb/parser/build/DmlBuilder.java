@@ -120,9 +120,7 @@ final class DmlBuilder {
     }
 
     private List<ColumnTarget> targets(@Nullable TargetListContext context) {
-        return context == null
-                ? List.of()
-                : context.columnTarget().stream().map(this::target).toList();
+        return context == null ? List.of() : AstBuilder.each(context.columnTarget(), this::target);
     }
 
     private ColumnTarget target(ColumnTargetContext context) {

@@ -45,9 +45,10 @@ final class TableReferenceBuilder {
 
     TableReference table(TableReferenceContext context) {
         TableReference left = factor(context.tableFactor());
-        builders.expressions.checkChain(context, context.joinSuffix().size());
-        for (JoinSuffixContext suffix : context.joinSuffix()) {
-            left = join(left, suffix);
+        List<JoinSuffixContext> suffixes = context.joinSuffix();
+        builders.expressions.checkChain(context, suffixes.size());
+        for (int i = 0; i < suffixes.size(); i++) {
+            left = join(left, suffixes.get(i));
         }
         return left;
     }

@@ -13,13 +13,9 @@ import org.antlr.v4.runtime.misc.IntervalSet;
  * that can follow the rule anywhere in the grammar, which dominates the first parse of each construct.
  */
 public final class ShortcutPredictor extends ParserATNSimulator {
-    /** Creates a predictor that shares the caches of a parser's own. */
+    /** Creates a predictor that shares the automata of a parser's own. It does not intern their contexts, which is slow. */
     public ShortcutPredictor(Parser parser) {
-        super(
-                parser,
-                parser.getATN(),
-                parser.getInterpreter().decisionToDFA,
-                parser.getInterpreter().getSharedContextCache());
+        super(parser, parser.getATN(), parser.getInterpreter().decisionToDFA, null);
     }
 
     @Override

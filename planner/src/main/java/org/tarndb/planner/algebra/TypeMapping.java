@@ -15,6 +15,7 @@ import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rel.type.RelDataTypeFieldImpl;
 import org.apache.calcite.rel.type.RelDataTypeImpl;
 import org.apache.calcite.rel.type.RelDataTypeSystem;
+import org.apache.calcite.rel.type.StructKind;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.type.SqlTypeFactoryImpl;
@@ -35,6 +36,16 @@ public final class TypeMapping {
         @Override
         public RelDataType leastRestrictive(List<RelDataType> types, SqlTypeMappingRule rule) {
             return types.get(0); // The inputs of a set operation already have the same types.
+        }
+
+        @Override
+        public RelDataType createStructType(StructKind kind, List<RelDataType> types, List<String> names) {
+            return structType(List.of(), types, Function.identity());
+        }
+
+        @Override
+        public RelDataType createTypeWithNullability(RelDataType type, boolean nullable) {
+            return type instanceof RowType ? type : super.createTypeWithNullability(type, nullable);
         }
     };
 

@@ -132,7 +132,7 @@ public final class BindContext {
     private boolean locksRows;
     private boolean stateful;
     private boolean isDefinition;
-    private final Map<NamedTable, Expr> cursors = new IdentityHashMap<>(0);
+    private Map<NamedTable, Expr> cursors = Map.of();
     private @Nullable Select cursorQuery;
 
     /** Creates a context. {@code parameters} is null if parameters are not allowed. */
@@ -253,6 +253,7 @@ public final class BindContext {
     public void setCursor(NamedTable target, CurrentOf node) {
         OutputColumn variable =
                 variables == null ? null : variables.find(List.of(node.cursor().text()));
+        cursors = new IdentityHashMap<>(cursors);
         cursors.put(
                 target,
                 variable != null && variable.expr().type().kind() == TypeKind.REFCURSOR

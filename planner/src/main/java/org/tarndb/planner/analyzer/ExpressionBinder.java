@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
@@ -142,7 +143,7 @@ public final class ExpressionBinder {
         if (context.tree().isComplete()) {
             context.tree().addArguments(call, nodes, DomainBinder.declarations(bound, domains));
         }
-        if (domains.stream().allMatch(Objects::isNull)) {
+        if (Collections.frequency(domains, null) == domains.size()) {
             return;
         }
         List<ColumnDef> types = DomainBinder.declarations(bound, domains);
@@ -172,7 +173,7 @@ public final class ExpressionBinder {
 
     /** Binds a select list whose items may be stored in columns. Items without a target may remain untyped. */
     public List<OutputColumn> bindSelectList(List<SelectItem> items, List<@Nullable ColumnDef> targets) {
-        List<OutputColumn> columns = new ArrayList<>();
+        List<OutputColumn> columns = new ArrayList<>(items.size());
         for (SelectItem item : items) {
             if (item instanceof SelectItem.SelectExpression selected
                     && selected.expression() instanceof FieldSelection all

@@ -51,8 +51,8 @@ record ExtensionScope(NameResolver names, @Nullable Predicate<SchemaObject> stor
         String symbol = operator.substring(dot + 1);
         List<AvailableExtension> found = visible(schema, symbol);
         boolean builtIns = schema == null;
-        for (SqlType type : types) {
-            if (type instanceof ExtensionType operand) {
+        for (int i = 0; i < types.size(); i++) {
+            if (types.get(i) instanceof ExtensionType operand) {
                 String extension = operand.name().extension();
                 if (stored == null && !symbol.startsWith("[")) {
                     requireVisible(operand, schema, symbol);

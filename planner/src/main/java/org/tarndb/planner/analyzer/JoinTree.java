@@ -214,12 +214,7 @@ public final class JoinTree {
             Side side = nullExtends && !condition.nullable.isEmpty() ? condition.nullable.get(0) : new Side(0, 0);
             tests.add(new Recheck.Condition(expand(condition.test), side.start, side.end));
         }
-        return new Recheck(
-                width,
-                tables,
-                tests,
-                outputs.expressions().stream().map(this::expand).toList(),
-                outputs::add);
+        return new Recheck(width, tables, tests, Lists.map(outputs.expressions(), this::expand), outputs::add);
     }
 
     /** Replaces the outputs of merged subqueries with their definitions. */

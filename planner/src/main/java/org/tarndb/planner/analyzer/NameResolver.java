@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.catalog.SystemRelation;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.CompositeTypeDef;
@@ -39,6 +40,13 @@ public record NameResolver(Catalog catalog, SearchPath path) {
      */
     public static NameResolver ofTypes(List<ColumnDef> columns) {
         Catalog types = Catalog.empty();
+        if (Lists.allMatch(
+                columns,
+                column -> column.type().baseType().kind() != TypeKind.ROW
+                        && column.embeddedTypeIds().isEmpty()
+                        && column.domain() == null)) {
+            return new NameResolver(types, new SearchPath(List.copyOf(types.schemas()), null));
+        }
         for (TypeDef type : TypeDef.usedBy(columns.stream().map(ColumnDef::type).toList())) {
             types = types.withSchema(type.name().schema()).withObject(type);
         }
@@ -93,8 +101,8 @@ public record NameResolver(Catalog catalog, SearchPath path) {
             return new ObjectName(schemaOf(name), last);
         }
         List<String> schemas = path.lookupOrder(catalog);
-        for (String schema : schemas) {
-            ObjectName candidate = new ObjectName(schema, last);
+        for (int i = 0; i < schemas.size(); i++) {
+            ObjectName candidate = new ObjectName(schemas.get(i), last);
             if (exists.test(candidate)) {
                 return candidate;
             }
@@ -246,7 +254,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
 
     /** Throws UNDEFINED_SCHEMA if the schema does not exist. */
     public void requireSchema(String schema) {
-        if (!catalog.schemas().contains(schema)) {
+        if (!catalog.hasSchema(schema)) {
             throw new TarnException(ErrorCode.UNDEFINED_SCHEMA, "schema \"" + schema + "\" does not exist")
                     .withHint("Available schemas: " + String.join(", ", catalog.schemas()) + ".");
         }

@@ -88,11 +88,9 @@ public final class ParameterTypes {
      */
     public FunctionCall withoutVoid(FunctionCall call) {
         return call.withinGroup().isEmpty()
-                        && call.arguments().stream().anyMatch(this::isVoid)
+                        && Lists.anyMatch(call.arguments(), this::isVoid)
                         && !RoutineBinder.isConstruct(call.name())
-                ? call.withArguments(call.arguments().stream()
-                        .filter(argument -> !isVoid(argument))
-                        .toList())
+                ? call.withArguments(Lists.filter(call.arguments(), argument -> !isVoid(argument)))
                 : call;
     }
 

@@ -34,7 +34,7 @@ public record RequiredPrivileges(
     /** Throws INSUFFICIENT_PRIVILEGE unless a user may run the plan. */
     public void check(Authorizer user) {
         for (String schema : schemas) {
-            if (user.catalog().schemas().contains(schema) && !SearchPath.isTemporary(schema)) {
+            if (user.catalog().hasSchema(schema) && !SearchPath.isTemporary(schema)) {
                 user.requireOnSchema(schema, Privilege.USAGE);
             }
         }

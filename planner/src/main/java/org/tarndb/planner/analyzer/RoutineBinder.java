@@ -34,6 +34,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Let;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
@@ -118,8 +119,9 @@ public final class RoutineBinder {
             found |= !routines.isEmpty();
             path.add(routines);
             if (schema.equals(Catalog.PG_CATALOG)
-                    || names.catalog().extensions().stream()
-                            .anyMatch(extension -> extension.name().schema().equals(schema)
+                    || Lists.anyMatch(
+                            names.catalog().extensions(),
+                            extension -> extension.name().schema().equals(schema)
                                     && AvailableExtension.of(extension).declares(last))) {
                 path.add(null);
             }
@@ -155,9 +157,8 @@ public final class RoutineBinder {
 
     /** Returns the values of a call's arguments, without their names and VARIADIC. */
     public static List<Expression> values(FunctionCall node) {
-        return node.arguments().stream()
-                .map(argument -> argument instanceof NamedArgument named ? named.value() : argument)
-                .toList();
+        return Lists.map(
+                node.arguments(), argument -> argument instanceof NamedArgument named ? named.value() : argument);
     }
 
     private boolean includesBuiltIns() {

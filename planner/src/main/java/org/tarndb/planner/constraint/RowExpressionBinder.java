@@ -16,6 +16,7 @@ import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.TableDef;
@@ -47,9 +48,7 @@ public final class RowExpressionBinder {
 
     private static BindContext contextOf(TableDef table, Expression node) {
         List<String> used = RowExpressionService.columnNames(node);
-        return BindContext.ofTypes(table.columns().stream()
-                .filter(column -> used.contains(column.name()))
-                .toList());
+        return BindContext.ofTypes(Lists.filter(table.columns(), column -> used.contains(column.name())));
     }
 
     private Expr bindWith(BiFunction<ExpressionBinder, Expression, Expr> method) {
@@ -110,10 +109,6 @@ public final class RowExpressionBinder {
     static BoundRowExpression compact(Expr expr) {
         Projection used = new Projection();
         Expr compact = used.defer(expr);
-        return new BoundRowExpression(
-                compact,
-                used.expressions().stream()
-                        .map(column -> ((ColumnRef) column).index())
-                        .toList());
+        return new BoundRowExpression(compact, Lists.map(used.expressions(), column -> ((ColumnRef) column).index()));
     }
 }

@@ -207,7 +207,8 @@ public final class ExecutionContext implements PooledContext {
      * The same applies to an expression that can fail for a row that the caller may never ask for.
      */
     public int batchRows(List<CompiledExpr> expressions) {
-        for (CompiledExpr expression : expressions) {
+        for (int i = 0; i < expressions.size(); i++) {
+            CompiledExpr expression = expressions.get(i);
             if (expression.isOrderSensitive(this) || (bindings.onDemand && bindings.deferred.test(expression))) {
                 setOrderSensitive();
                 return 1;

@@ -3,6 +3,7 @@ package org.tarndb.planner.exec;
 import java.util.List;
 import java.util.function.Supplier;
 import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.txn.memory.Reservation;
 
@@ -17,12 +18,7 @@ public final class ExpressionMemory {
     public ExpressionMemory(List<CompiledExpr> expressions, ExecutionContext context) {
         this.context = context;
         this.memory = context.memory().newReservation();
-        this.maxRows = Batch.CAPACITY;
-        for (CompiledExpr expression : expressions) {
-            if (expression.mayComputeLargeValues()) {
-                maxRows = 1;
-            }
-        }
+        this.maxRows = Lists.anyMatch(expressions, CompiledExpr::mayComputeLargeValues) ? 1 : Batch.CAPACITY;
     }
     /** Returns the number of rows to evaluate next. */
     int maxRows() {

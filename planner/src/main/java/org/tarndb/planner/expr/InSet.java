@@ -80,7 +80,7 @@ public record InSet(Expr operand, List<Expr> items) implements Expr {
             this.operand = CoercionEvaluator.of(in.operand(), commonType);
             this.items = in.items();
             this.compiledItems = ExprCompiler.compileAll(items);
-            boolean allLiterals = items.stream().allMatch(item -> item instanceof Literal);
+            boolean allLiterals = Lists.allMatch(items, item -> item instanceof Literal);
             this.literals = allLiterals && !commonType.dependsOnZone() ? collect(ConstantContext.INSTANCE) : null;
         }
 

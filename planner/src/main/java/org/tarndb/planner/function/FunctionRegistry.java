@@ -43,10 +43,12 @@ public final class FunctionRegistry {
         Set<String> names();
     }
 
+    private static final int MAX_RESOLVED = 2_000;
+
     private final List<Index> builtIn;
     private final Index application;
 
-    /** The resolved calls by name and argument types. {@link #isCacheable} bounds their number. */
+    /** The resolved calls by name and argument types. */
     private final Map<List<Object>, ResolvedCall> resolved = new ConcurrentHashMap<>();
 
     /** Creates a registry of the application's functions and of built-in libraries, the first with the core operators. */
@@ -86,20 +88,20 @@ public final class FunctionRegistry {
         ResolvedCall call = resolved.get(key);
         if (call == null) {
             call = search(name, argumentTypes);
+            if (resolved.size() >= MAX_RESOLVED) { // Lengths and precisions allow any number of keys.
+                resolved.clear();
+            }
             resolved.put(key, call);
         }
         return call;
     }
 
-    /** Returns whether there are at most two arguments, all of built-in scalar types without modifiers. */
+    /** Returns whether there are at most two arguments, all of built-in scalar types. */
     private static boolean isCacheable(List<SqlType> types) {
-        for (SqlType type : types) {
+        for (int i = 0; i < types.size(); i++) {
+            SqlType type = types.get(i);
             TypeKind kind = type.kind();
-            if (kind == TypeKind.ENUM
-                    || kind == TypeKind.EXTENSION
-                    || kind == TypeKind.ARRAY
-                    || kind == TypeKind.ROW
-                    || !type.equals(type.unconstrained())) {
+            if (kind == TypeKind.ENUM || kind == TypeKind.EXTENSION || kind == TypeKind.ARRAY || kind == TypeKind.ROW) {
                 return false;
             }
         }

@@ -72,7 +72,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
     public void requireOwner(ObjectType type, QualifiedName name) {
         if (type != ObjectType.SCHEMA) {
             find(type, name).forEach(user::requireOwner);
-        } else if (names.catalog().schemas().contains(name.last().text())) {
+        } else if (names.catalog().hasSchema(name.last().text())) {
             user.requireOwner(ObjectAddress.schema(name.last().text()));
         }
     }

@@ -187,8 +187,8 @@ final class SessionObjects {
 
     /** Returns whether an open cursor or loop reads a table. As in PostgreSQL, it does even after its last row. */
     boolean usesTable(long id) {
-        return portals.values().stream().anyMatch(portal -> portal.usesTable(id))
-                || loops.values().stream().anyMatch(query -> query.usesTable(id));
+        return (!portals.isEmpty() && portals.values().stream().anyMatch(portal -> portal.usesTable(id)))
+                || (!loops.isEmpty() && loops.values().stream().anyMatch(query -> query.usesTable(id)));
     }
 
     /** Returns an unused name for a cursor that a routine opens. */

@@ -3,8 +3,10 @@ package org.tarndb.storage.catalog;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
@@ -18,6 +20,7 @@ public record Acl(
         @Stored(1) long owner,
         @Stored(2) List<Entry> entries,
         @Stored(3) boolean explicit) {
+    private static final Map<ObjectKind, Acl> INITIAL = new ConcurrentHashMap<>();
     /** One granted privilege. {@code grantable} stands for WITH GRANT OPTION. */
     public record Entry(
             @Stored(1) long grantee,
@@ -50,6 +53,15 @@ public record Acl(
 
     /** Returns the list of an object that the built-in administrator has just created. */
     public static Acl initial(ObjectKind kind) {
+        Acl initial = INITIAL.get(kind);
+        if (initial == null) {
+            initial = createInitial(kind);
+            INITIAL.put(kind, initial);
+        }
+        return initial;
+    }
+
+    private static Acl createInitial(ObjectKind kind) {
         long owner = UserDef.BUILT_IN.id();
         List<Entry> entries = new ArrayList<>();
         if (kind == ObjectKind.DATABASE) {

@@ -119,6 +119,10 @@ public final class Catalog implements NameSource {
         return Collections.unmodifiableSortedSet(schemas.navigableKeySet());
     }
 
+    public boolean hasSchema(String name) {
+        return schemas.containsKey(name);
+    }
+
     /** Returns the ID of a schema, which a rename preserves. It is 0 for the initial schema and an unknown name. */
     public long schemaId(String schema) {
         return schemas.getOrDefault(schema, 0L);
@@ -401,9 +405,11 @@ public final class Catalog implements NameSource {
 
     /** Returns the objects that hold a copy of the type or the names of an object or schema. Queries hold none. */
     public List<SchemaObject> embeddersOf(long id) {
-        return graph.embedders().get(id).stream()
-                .map(embedder -> Objects.requireNonNull(object(embedder)))
-                .toList();
+        List<SchemaObject> embedders = new ArrayList<>();
+        for (long embedder : graph.embedders().get(id)) {
+            embedders.add(Objects.requireNonNull(object(embedder)));
+        }
+        return embedders;
     }
 
     /** Returns the query of a view or materialized view with the names in this catalog. */

@@ -52,7 +52,8 @@ public record DefaultPrivileges(long role, ObjectKind kind, String schema) {
     /** Returns the initial list if it has the same entries, and otherwise sorts them by grantee, as PostgreSQL does. */
     Acl normalize(Acl acl) {
         Acl initial = initial();
-        return Set.copyOf(acl.entries()).equals(Set.copyOf(initial.entries()))
+        return acl.entries().equals(initial.entries())
+                        || Set.copyOf(acl.entries()).equals(Set.copyOf(initial.entries()))
                 ? initial
                 : new Acl(
                         role,

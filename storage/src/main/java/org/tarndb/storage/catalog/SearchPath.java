@@ -82,7 +82,7 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
     /** Returns whether a schema exists and the user may use it. As in PostgreSQL, the search skips any other. */
     private boolean isUsable(String schema, Catalog catalog) {
         return canAccess(schema)
-                && (catalog.schemas().contains(schema) || Catalog.isSystemSchema(schema))
+                && (catalog.hasSchema(schema) || Catalog.isSystemSchema(schema))
                 && hasUsage(schema, catalog);
     }
 
@@ -95,18 +95,19 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
     /** Throws INSUFFICIENT_PRIVILEGE if a name is qualified with an existing schema that the user may not use. */
     public void requireUsage(List<String> name, Catalog catalog) {
         String schema = name.size() < 2 ? null : expand(name.get(name.size() - 2));
-        if (schema != null && catalog.schemas().contains(schema) && !hasUsage(schema, catalog)) {
+        if (schema != null && catalog.hasSchema(schema) && !hasUsage(schema, catalog)) {
             throw new TarnException(ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for schema " + schema);
         }
     }
 
     /** Returns the first listed schema that exists, in which new objects are created, or null. */
     public @Nullable String currentSchema(Catalog catalog) {
-        return schemas.stream()
-                .map(this::expand)
-                .filter(schema -> isUsable(schema, catalog))
-                .findFirst()
-                .orElse(null);
+        for (String listed : schemas) {
+            if (isUsable(expand(listed), catalog)) {
+                return expand(listed);
+            }
+        }
+        return null;
     }
 
     // Written out, because the generated methods are slow to link and to interpret.

@@ -54,7 +54,8 @@ public sealed interface SqlReference {
             implements SqlReference {
         @Override
         public Name resolve(NameSource names, Predicate<String> claim) {
-            return new Name(address, ofSchema, inLiteral, lookUp(names));
+            String name = lookUp(names);
+            return name.equals(current) ? this : new Name(address, ofSchema, inLiteral, name);
         }
 
         private String lookUp(NameSource names) {

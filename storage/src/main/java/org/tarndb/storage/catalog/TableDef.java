@@ -651,15 +651,16 @@ public final class TableDef implements SchemaObject {
 
     /** Returns the unique indexes that a foreign key to these columns can reference, if they are active. */
     public List<IndexDef> uniqueIndexesOn(List<Integer> ordinals) {
-        return indexes.stream()
-                .filter(index -> index.unique()
-                        && index.shape().predicate() == null
-                        && index.columns().size() == ordinals.size()
-                        && index.columns().stream()
+        return without(
+                indexes,
+                index -> !index.unique()
+                        || index.shape().predicate() != null
+                        || index.columns().size() != ordinals.size()
+                        || !ordinals.contains(index.columns().get(0).ordinal())
+                        || !index.columns().stream()
                                 .map(IndexColumn::ordinal)
                                 .collect(Collectors.toSet())
-                                .equals(Set.copyOf(ordinals)))
-                .toList();
+                                .equals(Set.copyOf(ordinals)));
     }
 
     /** Returns the active unique indexes that are older than the primary key and have its columns. */
@@ -837,9 +838,9 @@ public final class TableDef implements SchemaObject {
 
     /** Returns one of the {@link #storedIndexes}, or null. */
     public @Nullable IndexDef index(long indexId) {
-        for (IndexEntries candidate : entries) {
-            if (candidate.index().id() == indexId) {
-                return candidate.index();
+        for (int i = 0; i < entries.size(); i++) {
+            if (entries.get(i).index().id() == indexId) {
+                return entries.get(i).index();
             }
         }
         return null;

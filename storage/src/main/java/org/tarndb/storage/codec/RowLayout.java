@@ -51,7 +51,11 @@ public final class RowLayout implements RowReader {
         this.current = current;
         this.schemaId = schemaId;
         this.oldReaders = oldReaders;
-        this.hasDroppedColumns = Arrays.stream(oldReaders).anyMatch(old -> old != null && old.dropped.length > 0);
+        boolean dropped = false;
+        for (OldSchemaReader old : oldReaders) {
+            dropped |= old != null && old.dropped.length > 0;
+        }
+        this.hasDroppedColumns = dropped;
     }
 
     public int columns() {
@@ -474,8 +478,12 @@ public final class RowLayout implements RowReader {
             this.sources = sources;
             BitSet unused = new BitSet();
             unused.set(0, stored.columns());
-            Arrays.stream(sources).filter(source -> source >= 0).forEach(unused::clear);
-            this.dropped = unused.stream().toArray();
+            for (int source : sources) {
+                if (source >= 0) {
+                    unused.clear(source);
+                }
+            }
+            this.dropped = unused.isEmpty() ? new int[0] : unused.stream().toArray();
             this.missingValues = missingValues;
         }
 

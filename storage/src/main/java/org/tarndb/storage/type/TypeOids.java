@@ -36,53 +36,61 @@ public final class TypeOids {
      */
     public record Entry(int oid, int arrayOid, String name, int length, SqlType type) {}
 
-    private static final List<Entry> ENTRIES = new ArrayList<>();
-    private static final Map<SqlType, Entry> BY_TYPE = new HashMap<>();
-    private static final Map<Integer, SqlType> BY_OID = new HashMap<>();
-
     static {
-        for (TypeKind kind : TypeKind.values()) {
-            if (kind.oid != 0) {
-                add(
-                        kind.oid,
-                        kind.arrayOid,
-                        kind.length,
-                        kind == TypeKind.ROW ? SqlType.row(List.of()) : SqlType.of(kind));
-            }
-        }
-        add(22, 0, -1, SqlType.INT2VECTOR);
-        ENTRIES.sort(Comparator.comparingInt(Entry::oid));
-        for (OidAlias alias : OidAlias.values()) {
-            add(alias.oid, alias.arrayOid, 4, alias.type());
-        }
-        add(18, 1002, 1, SqlType.BYTE_CHAR);
-        add(19, 1003, 64, SqlType.NAME);
-        add(26, 1028, 4, SqlType.OID);
-        add(30, 0, -1, SqlType.OIDVECTOR);
-        SystemType.NAMED.forEach(type -> add(type.oid, type.arrayOid, type.length, type));
-        SystemType any = SystemType.ANYELEMENT;
-        BY_TYPE.put(any, new Entry(any.oid, any.arrayOid, any.shortName(), any.length, any));
+        // A database opens through this class. Two threads could deadlock if one started with a subclass of SqlType.
+        Objects.requireNonNull(SqlType.UNKNOWN);
     }
 
     private TypeOids() {}
 
-    private static void add(int oid, int arrayOid, int length, SqlType type) {
-        add(new Entry(oid, arrayOid, type.shortName(), length, type));
-    }
+    /** The table of the built-in types, which loads all their classes. */
+    private static final class BuiltIn {
+        private static final List<Entry> ENTRIES = new ArrayList<>();
+        private static final Map<SqlType, Entry> BY_TYPE = new HashMap<>();
+        private static final Map<Integer, SqlType> BY_OID = new HashMap<>();
 
-    private static void add(Entry entry) {
-        ENTRIES.add(entry);
-        BY_TYPE.putIfAbsent(entry.type, entry);
-        if (entry.type.isVector() || entry.type.kind() == TypeKind.VOID) {
-            BY_OID.put(entry.oid, entry.type);
-        } else if (entry.arrayOid != 0 && entry.type.kind() != TypeKind.ROW) {
-            BY_OID.put(entry.oid, entry.type);
-            BY_OID.put(entry.arrayOid, SqlType.array(entry.type));
+        static {
+            for (TypeKind kind : TypeKind.values()) {
+                if (kind.oid != 0) {
+                    add(
+                            kind.oid,
+                            kind.arrayOid,
+                            kind.length,
+                            kind == TypeKind.ROW ? SqlType.row(List.of()) : SqlType.of(kind));
+                }
+            }
+            add(22, 0, -1, SqlType.INT2VECTOR);
+            ENTRIES.sort(Comparator.comparingInt(Entry::oid));
+            for (OidAlias alias : OidAlias.values()) {
+                add(alias.oid, alias.arrayOid, 4, alias.type());
+            }
+            add(18, 1002, 1, SqlType.BYTE_CHAR);
+            add(19, 1003, 64, SqlType.NAME);
+            add(26, 1028, 4, SqlType.OID);
+            add(30, 0, -1, SqlType.OIDVECTOR);
+            SystemType.NAMED.forEach(type -> add(type.oid, type.arrayOid, type.length, type));
+            SystemType any = SystemType.ANYELEMENT;
+            BY_TYPE.put(any, new Entry(any.oid, any.arrayOid, any.shortName(), any.length, any));
+        }
+
+        private static void add(int oid, int arrayOid, int length, SqlType type) {
+            add(new Entry(oid, arrayOid, type.shortName(), length, type));
+        }
+
+        private static void add(Entry entry) {
+            ENTRIES.add(entry);
+            BY_TYPE.putIfAbsent(entry.type, entry);
+            if (entry.type.isVector() || entry.type.kind() == TypeKind.VOID) {
+                BY_OID.put(entry.oid, entry.type);
+            } else if (entry.arrayOid != 0 && entry.type.kind() != TypeKind.ROW) {
+                BY_OID.put(entry.oid, entry.type);
+                BY_OID.put(entry.arrayOid, SqlType.array(entry.type));
+            }
         }
     }
 
     public static List<Entry> entries() {
-        return Collections.unmodifiableList(ENTRIES);
+        return Collections.unmodifiableList(BuiltIn.ENTRIES);
     }
 
     /** Returns the OID of a catalog object. The next seven OIDs are reserved for its parts, such as its array type. */
@@ -125,12 +133,12 @@ public final class TypeOids {
             case ARRAY -> type;
             default -> type.unconstrained();
         };
-        return Objects.requireNonNull(BY_TYPE.get(key));
+        return Objects.requireNonNull(BuiltIn.BY_TYPE.get(key));
     }
 
     /** Returns the type of a parameter that a client declares with an OID, or null if the type must be inferred. */
     public static @Nullable SqlType builtin(int oid) {
-        return oid < FIRST_USER_OID ? BY_OID.get(oid) : ExtensionType.withOid(oid);
+        return oid < FIRST_USER_OID ? BuiltIn.BY_OID.get(oid) : ExtensionType.withOid(oid);
     }
 
     /** Returns {@code pg_type.typlen}. */

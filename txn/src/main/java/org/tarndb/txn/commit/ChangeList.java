@@ -35,7 +35,7 @@ public final class ChangeList extends AbstractList<CatalogChange> implements Ran
     public static boolean startsWith(List<CatalogChange> changes, List<CatalogChange> prefix) {
         return changes.size() >= prefix.size()
                 && ((changes instanceof ChangeList a && prefix instanceof ChangeList b && a.elements == b.elements)
-                        || changes.subList(0, prefix.size()).equals(prefix));
+                        || Arrays.equals(changes.subList(0, prefix.size()).toArray(), prefix.toArray()));
     }
 
     @Override

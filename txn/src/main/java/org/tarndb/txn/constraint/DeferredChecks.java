@@ -89,10 +89,11 @@ final class DeferredChecks {
 
     /** Returns whether rows of a table are listed. Their keys must not change until they have been checked. */
     static boolean listsRowsOf(Changes changes, TableDef table) {
-        return table.foreignKeys().stream()
-                .anyMatch(key -> changes.deferredKeys()
-                        .cursor(KeyRange.prefix(entry(key.id(), new byte[0])))
-                        .next());
+        return !changes.deferredKeys().isEmpty()
+                && table.foreignKeys().stream()
+                        .anyMatch(key -> changes.deferredKeys()
+                                .cursor(KeyRange.prefix(entry(key.id(), new byte[0])))
+                                .next());
     }
 
     private TableDef changedTable(ForeignKeyMapping mapping) {

@@ -140,7 +140,7 @@ public sealed interface CatalogChange extends Catalog.Change {
     record PutObject(@Stored(1) SchemaObject object) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
-            if (!catalog.schemas().contains(object.name().schema())
+            if (!catalog.hasSchema(object.name().schema())
                     && !Catalog.isSystemSchema(object.name().schema())) {
                 throw new TarnException(
                         ErrorCode.SCHEMA_CHANGED, "the schema of " + object.describe() + " has been dropped");

@@ -12,7 +12,6 @@ import java.util.SortedMap;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
@@ -137,10 +136,12 @@ public final class Jobs implements AutoCloseable {
     @GuardedBy("lock")
     private void resumeUnfinished(boolean onlyActive) {
         // Read before the catalog, so that a job that is just ending is not started again.
-        Set<Long> started = jobs.values().stream()
-                .filter(job -> !job.isEnded())
-                .map(job -> job.id())
-                .collect(Collectors.toCollection(HashSet::new));
+        Set<Long> started = new HashSet<>();
+        for (Job job : jobs.values()) {
+            if (!job.isEnded()) {
+                started.add(job.id());
+            }
+        }
         DatabaseVersion confirmed = pipeline.confirmed();
         for (TableDef table : confirmed.usableCatalog().tables()) {
             TableDef declared = Objects.requireNonNull(confirmed.catalog().table(table.id()));

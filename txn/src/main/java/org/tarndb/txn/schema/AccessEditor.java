@@ -2,6 +2,7 @@ package org.tarndb.txn.schema;
 
 import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -193,7 +194,7 @@ public final class AccessEditor {
     /** Gives a new object its owner and the owner's default privileges. The schema is empty for a new schema. */
     public void initialize(ObjectAddress address, String schema, long userId) {
         Acl acl = DefaultPrivileges.forNewObject(latest(), userId, address.kind(), schema);
-        if (!latest().acl(address).equals(acl)) {
+        if (!Objects.equals(latest().acl(address), acl)) {
             update(address, unused -> acl);
         }
     }

@@ -27,7 +27,8 @@ import org.tarndb.txn.ddl.JobConflicts;
 record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject after) {
     /** Locks and returns the users, and checks that they remain valid. Throws FEATURE_NOT_SUPPORTED. */
     Set<SchemaObject> prepare() {
-        if (before.rowType().equals(after.rowType())) {
+        if (before.columns().size() == after.columns().size()
+                && before.rowType().equals(after.rowType())) {
             return Set.of();
         }
 
@@ -43,7 +44,8 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
                         ObjectAddress.column(before, i).inColumnList(),
                         "lists column \"" + old.name() + "\" in nested aliased joins, or gives it an aggregate");
             }
-            converted |= !column.type().equals(old.type()) || column.typeOid() != old.typeOid();
+            converted |= !column.type().equals(old.type())
+                    || (column.domain() != old.domain() && column.typeOid() != old.typeOid());
             if (!column.type().equals(old.type())) {
                 requireUnused(ObjectAddress.column(before, i).inRowValue(), "selects field \"" + old.name() + "\"");
             }
@@ -138,12 +140,11 @@ record RowTypeChange(SchemaEditor schema, SchemaObject before, SchemaObject afte
 
     private void requireUnused(ObjectAddress address, String use, Predicate<ObjectAddress> counts) {
         Catalog catalog = schema.latestCatalog();
-        List<Dependency> dependents = catalog.dependentsOf(address).stream()
-                .filter(edge -> counts.test(edge.dependent()))
-                .toList();
-        if (!dependents.isEmpty()) {
-            throw error(catalog.containerOf(dependents.get(0).dependent()).describe() + " " + use)
-                    .withHint("Drop the dependent view, default or constraint first, and recreate it afterwards.");
+        for (Dependency edge : catalog.dependentsOf(address)) {
+            if (counts.test(edge.dependent())) {
+                throw error(catalog.containerOf(edge.dependent()).describe() + " " + use)
+                        .withHint("Drop the dependent view, default or constraint first, and recreate it afterwards.");
+            }
         }
     }
 

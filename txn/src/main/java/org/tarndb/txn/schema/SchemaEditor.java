@@ -129,10 +129,7 @@ public final class SchemaEditor {
     /** Creates a schema with a new ID or that of the schema that it replaces, or returns false if it exists. */
     public boolean tryCreateSchema(String name, long id) {
         statement.lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
-        if (statement
-                .catalog(candidate -> !candidate.schemas().contains(name))
-                .schemas()
-                .contains(name)) {
+        if (statement.catalog(candidate -> !candidate.hasSchema(name)).schemas().contains(name)) {
             return false;
         }
         statement.changeCatalog(new CatalogChange.CreateSchema(name, id));
@@ -142,13 +139,13 @@ public final class SchemaEditor {
     /** Keeps a schema from being dropped or renamed concurrently. */
     public void useSchema(String name) {
         statement.lock(CatalogLocks.ofSchema(name), LockMode.SHARE);
-        requireSchema(statement.catalog(candidate -> candidate.schemas().contains(name)), name);
+        requireSchema(statement.catalog(candidate -> candidate.hasSchema(name)), name);
     }
 
     /** Prevents other transactions from creating objects in a schema, and returns its objects. */
     public List<SchemaObject> lockSchema(String name) {
         statement.lock(CatalogLocks.ofSchema(name), LockMode.EXCLUSIVE);
-        Catalog catalog = statement.catalog(candidate -> candidate.schemas().contains(name));
+        Catalog catalog = statement.catalog(candidate -> candidate.hasSchema(name));
         requireSchema(catalog, name);
         return catalog.usersOf(ObjectAddress.schema(name));
     }
@@ -267,7 +264,7 @@ public final class SchemaEditor {
     public boolean tryReserveName(ObjectName name) {
         statement.lock(CatalogLocks.ofSchema(name.schema()), LockMode.SHARE);
         statement.lock(CatalogLocks.ofName(name), LockMode.EXCLUSIVE);
-        requireSchema(statement.catalog(candidate -> candidate.schemas().contains(name.schema())), name.schema());
+        requireSchema(statement.catalog(candidate -> candidate.hasSchema(name.schema())), name.schema());
         return !statement.catalog(candidate -> !candidate.isNameInUse(name)).isNameInUse(name);
     }
 
@@ -693,7 +690,7 @@ public final class SchemaEditor {
     }
 
     private static void requireSchema(Catalog catalog, String name) {
-        if (!catalog.schemas().contains(name)) {
+        if (!catalog.hasSchema(name)) {
             throw new TarnException(ErrorCode.UNDEFINED_SCHEMA, "schema \"" + name + "\" does not exist")
                     .withHint("Available schemas: " + String.join(", ", catalog.schemas()) + ".");
         }

@@ -1,7 +1,9 @@
 package org.tarndb.txn.sequence;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -64,9 +66,11 @@ public final class Sequences {
         try {
             counters.clear();
             DatabaseVersion version = pipeline.tip();
-            for (SequenceDef sequence : Stream.concat(
-                            version.catalog().objects(SequenceDef.class).stream(), ofJobs(version))
-                    .toList()) {
+            List<SequenceDef> all = new ArrayList<>(version.catalog().objects(SequenceDef.class));
+            if (!version.catalog().tablesWithJobs().isEmpty()) {
+                all.addAll(ofJobs(version).toList());
+            }
+            for (SequenceDef sequence : all) {
                 counters.put(sequence.counterId(), new Counter(sequence, storedPosition(version, sequence), null));
             }
             hasStalePositions = true;

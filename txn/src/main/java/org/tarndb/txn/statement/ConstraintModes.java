@@ -59,7 +59,7 @@ public final class ConstraintModes {
     }
 
     public boolean hasPending(long tableId) {
-        return pending.stream().anyMatch(check -> check.tableId == tableId);
+        return !pending.isEmpty() && pending.stream().anyMatch(check -> check.tableId == tableId);
     }
 
     /** Returns whether the key is checked at commit rather than at the end of each statement. */

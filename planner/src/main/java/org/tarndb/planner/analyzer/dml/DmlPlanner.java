@@ -55,6 +55,7 @@ import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef.Event;
@@ -178,20 +179,18 @@ public final class DmlPlanner {
     /** Creates one action per row. Returns a source only for a single row that calls a set-returning function. */
     private @Nullable Plan insertValues(Insert node, List<RowConstructor> written, ModifyScope scope) {
         ExpressionBinder binder = planner.binder(new RowScope(), "VALUES");
-        List<RowConstructor> rows = written.stream().map(binder::expandStars).toList();
+        List<RowConstructor> rows = Lists.map(written, binder::expandStars);
         List<Expression> first = rows.get(0).values();
         if (rows.size() == 1
-                && first.stream()
-                        .anyMatch(value ->
-                                value instanceof FunctionCall call && binder.kindOf(call) == CallKind.SET_RETURNING)) {
+                && Lists.anyMatch(
+                        first,
+                        value -> value instanceof FunctionCall call && binder.kindOf(call) == CallKind.SET_RETURNING)) {
             return insertQuery(node, Select.of(first, List.of(), null, node.position()), scope);
         }
         actions = new ArrayList<>();
         List<Integer> listed = rows.size() == 1 || node.columns().isEmpty()
                 ? List.of()
-                : target.ordinalsOf(node.columns()).stream()
-                        .map(relation::tableOrdinal)
-                        .toList();
+                : Lists.map(target.ordinalsOf(node.columns()), relation::tableOrdinal);
         for (RowConstructor row : rows) {
             if (row.values().size() != first.size()) {
                 throw errorAt(row, ErrorCode.SYNTAX_ERROR, "VALUES lists must all be the same length");
@@ -386,7 +385,7 @@ public final class DmlPlanner {
     private void requirePrivileges() {
         actions.forEach(this::requirePrivilege);
         if (planner.context().tree().readsColumnsOf(relation.relation().name())
-                || actions.stream().allMatch(action -> action.kind() == Action.Kind.NOTHING)) {
+                || Lists.allMatch(actions, action -> action.kind() == Action.Kind.NOTHING)) {
             require(Privilege.SELECT);
         }
     }
@@ -405,7 +404,7 @@ public final class DmlPlanner {
                 onConflict,
                 recheck,
                 viewChecks(),
-                OutputColumn.exprs(returning).stream().map(RowExpr::new).toList(),
+                Lists.map(OutputColumn.exprs(returning), RowExpr::new),
                 OutputColumn.columns(returning),
                 planner.context().parameters().toList());
     }

@@ -15,6 +15,7 @@ import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Fold;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.function.Function;
@@ -43,6 +44,12 @@ record BoundCall(
         boolean ignoreNulls,
         Fold.@Nullable Transition transition,
         int repetition) {
+    /** Omits the function, whose definition is expensive to hash. */
+    @Override
+    public int hashCode() {
+        return (arguments.hashCode() * 31 + Objects.hash(filter, window)) * 31 + repetition;
+    }
+
     ResolvedCall overload() {
         return Objects.requireNonNull(function);
     }
@@ -88,7 +95,7 @@ record BoundCall(
     BoundCall mapInputs(UnaryOperator<Expr> resolve, UnaryOperator<Expr> evaluate) {
         Expr condition = filter == null ? null : evaluate.apply(resolve.apply(filter));
         UnaryOperator<Expr> mapper = input -> evaluate.apply(guard(condition, resolve.apply(input)));
-        List<Expr> values = arguments.stream().map(mapper).toList();
+        List<Expr> values = Lists.map(arguments, mapper);
         List<OrderKey> keys = new ArrayList<>();
         for (OrderKey key : order) {
             int argument = arguments.indexOf(key.expr());
@@ -115,7 +122,7 @@ record BoundCall(
                         : transition != null
                                 ? AggregateFunction.USER_DEFINED
                                 : function.definition().implementation(AggregateFunction.class),
-                arguments.stream().map(columns::applyAsInt).toList(),
+                Lists.map(arguments, columns::applyAsInt),
                 distinct,
                 filter == null ? AggregateCall.NO_FILTER : columns.applyAsInt(filter),
                 OrderKey.toSortKeys(order, columns),

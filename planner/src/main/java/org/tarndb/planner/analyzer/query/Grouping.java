@@ -24,6 +24,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.TableDef;
@@ -43,8 +44,8 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
 
     static Grouping bind(Select.GroupBy clause, Function<Expression, Expr> binder) {
         Projection keys = new Projection();
-        Function<GroupingSet, ImmutableBitSet> columns = set -> ImmutableBitSet.of(
-                keys.addAll(set.expressions().stream().map(binder).toList()));
+        Function<GroupingSet, ImmutableBitSet> columns =
+                set -> ImmutableBitSet.of(keys.addAll(Lists.map(set.expressions(), binder)));
         List<ImmutableBitSet> sets = ALL_ROWS.sets;
         for (GroupingElement element : clause.elements()) {
             sets = product(sets, expand(element, columns));

@@ -88,6 +88,9 @@ final class QueryCalls {
 
     /** Returns the calls that expressions contain, including nested ones. */
     Set<BoundCall> usedBy(List<Expr> exprs) {
+        if (exprs.isEmpty()) {
+            return Set.of();
+        }
         Set<BoundCall> used = new LinkedHashSet<>();
         for (Expr expr : exprs) {
             BoundCall call = callOf(expr);

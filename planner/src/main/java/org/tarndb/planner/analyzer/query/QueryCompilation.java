@@ -50,6 +50,7 @@ import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.PhysicalPlanner;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.planner.optimizer.rewrite.ColumnPruner;
@@ -313,7 +314,7 @@ public final class QueryCompilation implements QueryPlanner {
     private boolean anyCommonTable(RelNode rel, Predicate<RelNode> test, Set<CommonTableDefinition> seen) {
         CommonTableDefinition table = commonTableScans.get(rel);
         return table == null
-                ? rel.getInputs().stream().anyMatch(input -> anyCommonTable(input, test, seen))
+                ? Lists.anyMatch(rel.getInputs(), input -> anyCommonTable(input, test, seen))
                 : seen.add(table) && (test.test(table.rel()) || anyCommonTable(table.rel(), test, seen));
     }
 

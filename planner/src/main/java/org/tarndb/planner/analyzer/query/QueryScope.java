@@ -3,8 +3,6 @@ package org.tarndb.planner.analyzer.query;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.FunctionCall;
@@ -20,6 +18,7 @@ import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.type.TypeKind;
 
 /**
@@ -53,7 +52,7 @@ record QueryScope(
                 row,
                 part,
                 calls,
-                Stream.of(kinds).filter(allowed::contains).collect(Collectors.toSet()),
+                Set.copyOf(Lists.filter(List.of(kinds), allowed::contains)),
                 aliases,
                 standalone);
     }

@@ -157,8 +157,7 @@ final class ResultClauses {
         Expr offset = limit == null ? null : rowCount(limit.offset(), "OFFSET");
         Expr fetch = limit == null || limit.count() instanceof NullLiteral ? null : rowCount(limit.count(), "LIMIT");
         List<SortKey> pending = sorted ? List.of() : keys;
-        boolean isVolatile =
-                limit != null && OutputColumn.exprs(query.columns()).stream().anyMatch(Exprs::isVolatile);
+        boolean isVolatile = limit != null && Lists.anyMatch(OutputColumn.exprs(query.columns()), Exprs::isVolatile);
         List<ResultColumn> columns = OutputColumn.columns(query.columns());
         if (limit != null && isVolatile && offset != null) { // PostgreSQL also evaluates the rows that OFFSET skips.
             if (limit.withTies()) {

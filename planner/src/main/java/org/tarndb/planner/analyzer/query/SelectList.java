@@ -8,7 +8,6 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.IntStream;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.expression.ColumnReference;
@@ -68,10 +67,12 @@ final class SelectList {
 
     /** Returns the index of the first item that was written as the given expression, or -1. */
     private int itemEqualTo(Expr expr) {
-        return IntStream.range(0, columns.size())
-                .filter(i -> asWritten(i).equals(expr))
-                .findFirst()
-                .orElse(-1);
+        for (int i = 0; i < columns.size(); i++) {
+            if (asWritten(i).equals(expr)) {
+                return i;
+            }
+        }
+        return -1;
     }
 
     /** Binds an item of ORDER BY or DISTINCT ON, in which a label takes precedence over a FROM column. */

@@ -13,6 +13,7 @@ import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.storage.catalog.TableDef;
@@ -44,13 +45,10 @@ public final class PointQuery implements QueryPlan {
 
     /** Returns a point query if a plan is a primary key lookup of plain columns, and otherwise the plan itself. */
     public static QueryPlan ifPossible(RowsPlan plan) {
-        if (!(plan.operators() instanceof KeyLookup lookup)
-                || lookup.columns().stream().anyMatch(column -> column < 0)) {
+        if (!(plan.operators() instanceof KeyLookup lookup) || Lists.anyMatch(lookup.columns(), column -> column < 0)) {
             return plan;
         }
-        KeyTemplate key = KeyTemplate.of(
-                lookup.table().keyCodec(),
-                lookup.key().stream().map(CompiledExpr::source).toList());
+        KeyTemplate key = KeyTemplate.of(lookup.table().keyCodec(), Lists.map(lookup.key(), CompiledExpr::source));
         return key == null
                 ? plan
                 : new PointQuery(

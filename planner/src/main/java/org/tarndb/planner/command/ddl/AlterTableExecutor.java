@@ -39,6 +39,7 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.CheckDef;
@@ -99,13 +100,14 @@ final class AlterTableExecutor {
     /** Runs all actions of a statement. */
     static void execute(DdlContext ddl, AlterTable node) {
         // With ONLINE, the stronger lock leaves a validation to a job, which can be paced and paused.
-        LockMode mode = node.actions().stream()
-                        .allMatch(action -> (action instanceof AlterTableAction.TuneColumn tune
+        LockMode mode = Lists.allMatch(
+                        node.actions(),
+                        action -> (action instanceof AlterTableAction.TuneColumn tune
                                         && tune.tuning().kind() != ColumnTuning.Kind.STORAGE
                                         && tune.tuning().kind() != ColumnTuning.Kind.COMPRESSION)
                                 || (node.online() == null && action instanceof AlterTableAction.ValidateConstraint))
                 ? LockMode.SHARE_UPDATE_EXCLUSIVE
-                : node.actions().stream().allMatch(AlterTableAction.SetTriggerMode.class::isInstance)
+                : Lists.allMatch(node.actions(), AlterTableAction.SetTriggerMode.class::isInstance)
                         ? LockMode.SHARE_ROW_EXCLUSIVE
                         : LockMode.ACCESS_EXCLUSIVE;
         SchemaObject target = ddl.lock(node.table(), ddl.actualType(node.table(), node.type()), node.ifExists(), mode);
@@ -461,14 +463,8 @@ final class AlterTableExecutor {
             change(column);
         }
 
-        List<TableConstraint> keys = node.constraints().stream()
-                .filter(TableConstraint.ForeignKey.class::isInstance)
-                .toList();
-        addConstraints(
-                node.constraints().stream()
-                        .filter(other -> !keys.contains(other))
-                        .toList(),
-                false);
+        List<TableConstraint> keys = Lists.filter(node.constraints(), TableConstraint.ForeignKey.class::isInstance);
+        addConstraints(Lists.filter(node.constraints(), other -> !keys.contains(other)), false);
         keys.forEach(key -> pending.add(new AlterTableAction.AddConstraint(key, false, key.position())));
     }
 

@@ -140,21 +140,22 @@ final class ColumnDefinitions {
 
     /** Returns whether a view or type depends on an object, directly or not. A dump could not create it first. */
     private boolean reads(List<ObjectAddress> addresses, SchemaObject object, Set<Long> visited) {
-        return addresses.stream()
-                .flatMap(address -> Stream.ofNullable(ddl.catalog().object(address.id())))
-                .filter(used -> visited.add(used.id()))
-                .anyMatch(used -> used.id() == object.id()
-                        || reads(
-                                ddl.catalog().dependenciesOf(used).stream()
-                                        .filter(edge -> edge.type() == Dependency.Type.NORMAL
-                                                && (edge.dependent().kind() == ObjectKind.COLUMN
-                                                        || !edge.dependent()
-                                                                .kind()
-                                                                .isPart()))
-                                        .map(Dependency::referenced)
-                                        .toList(),
-                                object,
-                                visited));
+        return !addresses.isEmpty()
+                && addresses.stream()
+                        .flatMap(address -> Stream.ofNullable(ddl.catalog().object(address.id())))
+                        .filter(used -> visited.add(used.id()))
+                        .anyMatch(used -> used.id() == object.id()
+                                || reads(
+                                        ddl.catalog().dependenciesOf(used).stream()
+                                                .filter(edge -> edge.type() == Dependency.Type.NORMAL
+                                                        && (edge.dependent().kind() == ObjectKind.COLUMN
+                                                                || !edge.dependent()
+                                                                        .kind()
+                                                                        .isPart()))
+                                                .map(Dependency::referenced)
+                                                .toList(),
+                                        object,
+                                        visited));
     }
 
     ColumnDef withIdentity(ColumnDef column, ColumnDefinition.Identity identity) {

@@ -2,13 +2,13 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -49,9 +49,11 @@ final class ConstraintSpecs {
 
     /** Rejects repeated names and keeps generated names from colliding with the explicit ones. */
     void reserveNames(List<TableConstraint> constraints) {
-        constraints.stream()
-                .flatMap(constraint -> Stream.ofNullable(constraint.name()))
-                .forEach(names::reserve);
+        for (TableConstraint constraint : constraints) {
+            if (constraint.name() != null) {
+                names.reserve(constraint.name());
+            }
+        }
     }
 
     String primaryKeyName(@Nullable Identifier explicit) {
@@ -86,9 +88,7 @@ final class ConstraintSpecs {
     }
 
     List<Integer> included(List<Identifier> columns) {
-        return columns.stream()
-                .map(column -> NameResolver.requireColumn(table, column))
-                .toList();
+        return Lists.map(columns, column -> NameResolver.requireColumn(table, column));
     }
 
     private static IndexShape shape(List<Integer> ordinals) {
@@ -122,10 +122,13 @@ final class ConstraintSpecs {
                         "conflicting not-null constraint names for column \"" + node.column() + "\"");
             }
         }
-        return IntStream.range(0, table.columns().size())
-                .filter(ordinal -> !table.columns().get(ordinal).nullable())
-                .mapToObj(ordinal -> notNull(explicit.get(ordinal), ordinal))
-                .toList();
+        List<CheckDef> checks = new ArrayList<>();
+        for (int ordinal = 0; ordinal < table.columns().size(); ordinal++) {
+            if (!table.columns().get(ordinal).nullable()) {
+                checks.add(notNull(explicit.get(ordinal), ordinal));
+            }
+        }
+        return checks;
     }
 
     CheckDef check(TableConstraint.Check node, DdlContext ddl) {
@@ -154,9 +157,7 @@ final class ConstraintSpecs {
             throw errorAt(
                     node, ErrorCode.INVALID_FOREIGN_KEY, "the referenced columns of a foreign key must be distinct");
         }
-        List<Integer> columns = node.columns().stream()
-                .map(column -> NameResolver.requireColumn(table, column))
-                .toList();
+        List<Integer> columns = Lists.map(node.columns(), column -> NameResolver.requireColumn(table, column));
         for (Identifier column : node.onDeleteColumns()) {
             if (!columns.contains(NameResolver.requireColumn(table, column))) {
                 throw errorAt(
@@ -233,8 +234,6 @@ final class ConstraintSpecs {
 
     List<Integer> ordinals(List<Identifier> identifiers, String clause) {
         requireDistinct(identifiers, clause);
-        return identifiers.stream()
-                .map(column -> NameResolver.requireColumn(table, column))
-                .toList();
+        return Lists.map(identifiers, column -> NameResolver.requireColumn(table, column));
     }
 }

@@ -174,7 +174,7 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
         session.authorizer().require(ObjectAddress.DATABASE, Privilege.TEMPORARY);
         schema().onTemporaryObject();
         String schema = session.temporarySchema();
-        if (!catalog().schemas().contains(schema)) {
+        if (!catalog().hasSchema(schema)) {
             schema().createSchema(schema);
         }
         return new ObjectName(schema, name.last().text());
@@ -274,17 +274,20 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
 
     /** Keeps the extensions among some objects from being dropped concurrently. */
     void lockExtensions(List<ObjectAddress> uses) {
-        names().catalog().extensions().stream()
-                .filter(extension -> uses.contains(ObjectAddress.of(extension)))
-                .forEach(extension -> schema().lock(extension, LockMode.ACCESS_SHARE));
+        for (SchemaObject extension : names().catalog().extensions()) {
+            if (uses.contains(ObjectAddress.of(extension))) {
+                schema().lock(extension, LockMode.ACCESS_SHARE);
+            }
+        }
     }
 
     /** Keeps the schemas and indexes among some objects from being dropped or renamed concurrently. */
     void lockNames(List<ObjectAddress> uses) {
-        uses.stream()
-                .filter(used -> used.kind() == ObjectKind.SCHEMA)
-                .flatMap(used -> names().catalog().schemasAt(used).stream())
-                .forEach(schema()::useSchema);
+        for (ObjectAddress used : uses) {
+            if (used.kind() == ObjectKind.SCHEMA) {
+                names().catalog().schemasAt(used).forEach(schema()::useSchema);
+            }
+        }
 
         for (ObjectAddress used : uses) {
             // The lock on the table protects its primary key, but does not exclude DROP INDEX CONCURRENTLY.

@@ -35,6 +35,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.builtin.OperatorClasses;
@@ -320,9 +321,7 @@ final class IndexShapeBuilder {
      * encoding.
      */
     private List<Integer> included(CreateIndex node) {
-        return node.include().stream()
-                .map(name -> NameResolver.requireColumn(table, name))
-                .toList();
+        return Lists.map(node.include(), name -> NameResolver.requireColumn(table, name));
     }
 
     private StoredSql predicate(Expression node) {

@@ -60,7 +60,7 @@ public final class ObjectCommands {
                     .withDetail("The prefix \"pg_\" is reserved for system schemas.");
         }
         boolean exists = Catalog.isSystemSchema(name)
-                || ddl.names().catalog().schemas().contains(name)
+                || ddl.names().catalog().hasSchema(name)
                 || !ddl.schema().tryCreateSchema(name, id);
         if (exists && !ifNotExists) {
             throw new TarnException(ErrorCode.DUPLICATE_SCHEMA, "schema \"" + name + "\" already exists");
@@ -106,7 +106,7 @@ public final class ObjectCommands {
         }
         // PostgreSQL has no index for a foreign key, so IF EXISTS must skip it.
         boolean exists = node.type() == ObjectType.SCHEMA
-                ? names.catalog().schemas().contains(schemaName(name))
+                ? names.catalog().hasSchema(schemaName(name))
                 : names.catalog().isNameInUse(names.resolveIndex(name));
         if (!exists && node.ifExists()) {
             ddl.skipMissing(node.type(), name.last().text());

@@ -84,8 +84,7 @@ public final class TableCommands {
         }
         constraints.addAll(node.constraints());
         TableConstraint.PrimaryKey key = primaryKey(name, constraints);
-        ConstraintSpecs.requireDistinct(
-                nodes.stream().map(ColumnDefinition::name).toList(), null);
+        ConstraintSpecs.requireDistinct(Lists.map(nodes, ColumnDefinition::name), null);
         ColumnDefinitions definitions = new ColumnDefinitions(ddl, name);
         ColumnDefinitions copies = new ColumnDefinitions(ddl.forStoredSql(), name);
         List<TableConstraint.NotNull> notNulls = ofType(TableConstraint.NotNull.class, constraints);

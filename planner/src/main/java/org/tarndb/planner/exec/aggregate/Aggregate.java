@@ -1,7 +1,6 @@
 package org.tarndb.planner.exec.aggregate;
 
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
@@ -13,6 +12,7 @@ import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.exec.sort.SortedChunks;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
@@ -36,7 +36,7 @@ public record Aggregate(
         implements Plan.Unary, Plan.Blocking {
     public Aggregate {
         groupColumns = List.copyOf(groupColumns);
-        groupingSets = groupingSets.stream().map(List::copyOf).toList();
+        groupingSets = Lists.map(groupingSets, List::copyOf);
         calls = List.copyOf(calls);
     }
 
@@ -63,10 +63,13 @@ public record Aggregate(
     @Override
     public List<SqlType> outputTypes() {
         List<SqlType> inputTypes = input.outputTypes();
-        List<SqlType> types = new ArrayList<>();
-        groupColumns.forEach(column -> types.add(inputTypes.get(column)));
-        calls.forEach(call -> types.add(call.type()));
-        return List.copyOf(types);
+        SqlType[] types = new SqlType[groupColumns.size() + calls.size()];
+        for (int i = 0; i < types.length; i++) {
+            types[i] = i < groupColumns.size()
+                    ? inputTypes.get(groupColumns.get(i))
+                    : calls.get(i - groupColumns.size()).type();
+        }
+        return List.of(types);
     }
 
     @Override

@@ -10,6 +10,7 @@ import org.tarndb.planner.exec.KeyTable;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
@@ -42,8 +43,7 @@ final class JoinTable {
         this.context = context;
         this.memory = context.memory().newReservation();
         this.rows = new BatchBuilder(join.rightTypes());
-        this.keys = new KeyTable(
-                join.keys().stream().map(key -> join.type(key).target()).toList(), memory);
+        this.keys = new KeyTable(Lists.map(join.keys(), key -> join.type(key).target()), memory);
         this.nullsMatch = new boolean[join.keys().size()];
         for (HashJoin.Key key : join.keys()) {
             nullsMatch[leftKeys.size()] = key.nullsMatch();

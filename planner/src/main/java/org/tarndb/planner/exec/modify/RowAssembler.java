@@ -40,7 +40,7 @@ public final class RowAssembler {
     final ModifyLayout layout;
     private final TableDef table;
     private final ColumnDef[] columns;
-    private final String[] labels;
+    private final @Nullable String[] labels;
     private final List<ColumnValue> generated;
     /** The domain check of each column, or null. */
     private final @Nullable RowExpr[] checks;
@@ -60,8 +60,17 @@ public final class RowAssembler {
         // The row checks omit a NOT NULL constraint as soon as a concurrent transaction has validated it.
         List<ColumnDef> defs = table.declaredColumns();
         this.columns = defs.toArray(new ColumnDef[0]);
-        this.labels =
-                defs.stream().map(column -> table.name() + "." + column.name()).toArray(String[]::new);
+        this.labels = new String[columns.length];
+    }
+
+    /** Returns the name of a column for error messages. A race only creates it twice. */
+    private String label(int ordinal) {
+        String label = labels[ordinal];
+        if (label == null) {
+            label = table.name() + "." + columns[ordinal].name();
+            labels[ordinal] = label;
+        }
+        return label;
     }
 
     public TableDef table() {
@@ -81,7 +90,7 @@ public final class RowAssembler {
         }
         return fits(value, from, column.type())
                 ? value
-                : Casts.assign(value, from, column.type(), labels[ordinal], session.zone(), session.style());
+                : Casts.assign(value, from, column.type(), label(ordinal), session.zone(), session.style());
     }
 
     /**

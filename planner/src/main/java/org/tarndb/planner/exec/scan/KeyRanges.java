@@ -175,7 +175,9 @@ public final class KeyRanges {
             for (Object value : point.keys(part.type(), context)) {
                 if (value != null || part.nullable()) {
                     byte[] encoded = encode(part, value);
-                    prefixes.forEach(prefix -> extended.add(concat(prefix, encoded)));
+                    for (int i = 0; i < prefixes.size(); i++) {
+                        extended.add(prefixes.get(i).length == 0 ? encoded : concat(prefixes.get(i), encoded));
+                    }
                 }
             }
         }

@@ -141,6 +141,9 @@ final class ScanOperator implements Operator {
     // Not split up: the JIT compiler would otherwise compile the cursors again for each operator above the scan.
     private int read() {
         context.cancellation().throwIfCancelled();
+        if (cursor == null && !ranges.hasNext()) {
+            return 0;
+        }
         rows = new byte[blockRows][];
         keys = stepKeys == null ? keys : new byte[blockRows][];
         int count = 0;

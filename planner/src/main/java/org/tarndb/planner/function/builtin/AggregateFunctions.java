@@ -51,6 +51,11 @@ final class AggregateFunctions implements FunctionLibrary {
                 AggregateFunction.BIT_XOR);
     }
 
+    /** Returns a signature for {@code json} together with the same signature for {@code jsonb}. */
+    static String both(String signature) {
+        return signature + "; " + signature.replace("json", "jsonb").replace("from_jsonb", "from_json");
+    }
+
     private static void declareCollecting(Declarations d) {
         d.aggregate(
                 "range_agg(T) -> anymultirange for anyrange, anymultirange",
@@ -69,27 +74,27 @@ final class AggregateFunctions implements FunctionLibrary {
                 "Collects all values, including NULL, into an array. Arrays are stacked along a new first dimension.",
                 AggregateFunction.ARRAY_AGG);
         d.aggregate(
-                JsonFunctions.both("json_agg(anyelement) -> json"),
+                both("json_agg(anyelement) -> json"),
                 "Collects all values into a JSON array.",
                 AggregateFunction.JSON_AGG);
         d.aggregate(
-                JsonFunctions.both("json_agg_strict(anyelement) -> json"),
+                both("json_agg_strict(anyelement) -> json"),
                 "Collects the non-null values into a JSON array.",
                 AggregateFunction.JSON_AGG_STRICT);
         d.aggregate(
-                JsonFunctions.both("json_object_agg(key any, value any) -> json"),
+                both("json_object_agg(key any, value any) -> json"),
                 "Collects all pairs into a JSON object.",
                 AggregateFunction.JSON_OBJECT_AGG);
         d.aggregate(
-                JsonFunctions.both("json_object_agg_strict(key any, value any) -> json"),
+                both("json_object_agg_strict(key any, value any) -> json"),
                 "Collects the pairs with non-null values into a JSON object.",
                 AggregateFunction.JSON_OBJECT_AGG_STRICT);
         d.aggregate(
-                JsonFunctions.both("json_object_agg_unique(key any, value any) -> json"),
+                both("json_object_agg_unique(key any, value any) -> json"),
                 "Collects all pairs into a JSON object, and rejects duplicate keys.",
                 AggregateFunction.JSON_OBJECT_AGG_UNIQUE);
         d.aggregate(
-                JsonFunctions.both("json_object_agg_unique_strict(key any, value any) -> json"),
+                both("json_object_agg_unique_strict(key any, value any) -> json"),
                 "Collects the pairs with non-null values into a JSON object, and rejects duplicate keys.",
                 AggregateFunction.JSON_OBJECT_AGG_UNIQUE_STRICT);
     }

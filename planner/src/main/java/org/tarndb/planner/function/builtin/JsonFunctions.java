@@ -1,5 +1,7 @@
 package org.tarndb.planner.function.builtin;
 
+import static org.tarndb.planner.function.builtin.AggregateFunctions.both;
+
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,11 +38,6 @@ final class JsonFunctions implements FunctionLibrary {
         declareEditing(d);
         declareConstructors(d);
         declareStandardSyntax(d);
-    }
-
-    /** Returns a signature for {@code json} together with the same signature for {@code jsonb}. */
-    static String both(String signature) {
-        return signature + "; " + signature.replace("json", "jsonb").replace("from_jsonb", "from_json");
     }
 
     private static void declareAccess(Declarations d) {

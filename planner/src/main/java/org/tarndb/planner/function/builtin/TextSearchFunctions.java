@@ -56,7 +56,8 @@ final class TextSearchFunctions implements FunctionLibrary {
                 (analyzer, a, first) -> toVector(analyzer, a.text(first)));
         configured(
                 d,
-                JsonFunctions.both("to_tsvector(json) -> tsvector; json_to_tsvector(json, filter FILTER) -> tsvector")
+                AggregateFunctions.both(
+                                "to_tsvector(json) -> tsvector; json_to_tsvector(json, filter FILTER) -> tsvector")
                         .replace("FILTER", "jsonb"),
                 "Converts the strings of a JSON value, or the parts that the filter lists, to a document.",
                 TextSearchFunctions::fromJson);

@@ -249,8 +249,8 @@ public final class ScanConditions {
 
     private static long seeks(Sargable bound) {
         long seeks = bound.intervals().size();
-        for (Sargable.Point point : bound.points()) {
-            seeks += point.match() == KeyBounds.Match.ANY_ELEMENT ? LONG_ARRAY : 1;
+        for (int i = 0; i < bound.points().size(); i++) {
+            seeks += bound.points().get(i).match() == KeyBounds.Match.ANY_ELEMENT ? LONG_ARRAY : 1;
         }
         return seeks;
     }

@@ -367,11 +367,15 @@ public final class TableStatistics {
 
     /** Samples a column. Counts hash codes instead of the values, which may be large. */
     public static ColumnSample sampleColumn(TableView rows, TableDef table, int column) {
-        RowCursor first = rows.scan(KeyRange.all(), false);
-        RowCursor last = rows.scan(KeyRange.all(), true);
-        List<byte[]> starts = first.next() && last.next() ? sampleKeys(first.key(), last.key()) : List.of();
+        List<byte[]> starts = List.of(new byte[0]);
+        if (rows.estimate() > ROWS_PER_SAMPLE) {
+            RowCursor first = rows.scan(KeyRange.all(), false);
+            RowCursor last = rows.scan(KeyRange.all(), true);
+            starts = first.next() && last.next() ? sampleKeys(first.key(), last.key()) : starts;
+        }
         SqlType type = table.columns().get(column).type();
         Map<Integer, Integer> frequencies = new HashMap<>();
+        double sampled = 0;
         double nulls = 0;
         long bytes = 0;
         for (int i = 0; i < starts.size(); i++) {
@@ -395,10 +399,9 @@ public final class TableStatistics {
                 } else {
                     nulls++;
                 }
+                sampled += large != null || value != null ? 1 : 0;
             }
         }
-        double sampled =
-                frequencies.values().stream().mapToInt(Integer::intValue).sum();
         if (sampled == 0) {
             return new ColumnSample(1, 0, 0);
         }
@@ -471,9 +474,14 @@ public final class TableStatistics {
 
     /** Samples group sizes across the key range. The harmonic mean corrects for large groups being hit more often. */
     private Sample sample(TableDef table, @Nullable IndexDef index, int parts) {
+        KeyCodec codec = index == null ? table.keyCodec() : table.indexCodec(index);
+        double entries = entries(table, index);
+        if (entries < FEW_GROUPS) {
+            double average = entries / Math.max(1, countGroups(table, index, codec, parts));
+            return new Sample(Math.max(1, average), rows(table), KeyRange.all(), entries);
+        }
         byte[] first = firstKey(table, index, KeyRange.all(), false);
         byte[] last = firstKey(table, index, KeyRange.all(), true);
-        KeyCodec codec = index == null ? table.keyCodec() : table.indexCodec(index);
         double inverses = 0;
         int samples = 0;
         KeyRange largest = KeyRange.all();
@@ -489,7 +497,6 @@ public final class TableStatistics {
                 samples++;
             }
         }
-        double entries = entries(table, index);
         int groups = largestRows * FEW_GROUPS < entries ? FEW_GROUPS : countGroups(table, index, codec, parts);
         double average = samples == 0 ? 1 : groups < FEW_GROUPS ? entries / groups : samples / inverses;
         return new Sample(Math.max(1, average), rows(table), largest, largestRows);
