@@ -66,7 +66,7 @@ final class EscapeTranslator {
      * @throws TarnException if an escape is unknown or unterminated
      */
     static String translate(String sql, Session session) {
-        return translate(sql, session::routines, new BitSet());
+        return sql.indexOf('{') < 0 ? sql : translate(sql, session::routines, new BitSet());
     }
 
     /** Translates like {@link #translate(String, Session)}, and reports the markers that it removes from a call. */

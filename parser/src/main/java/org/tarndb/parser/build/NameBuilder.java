@@ -34,9 +34,9 @@ final class NameBuilder {
     }
 
     Identifier identifier(Token token, boolean quoted) {
-        String text = token.getText();
         if (!quoted) {
-            return new Identifier(Identifier.truncate(Identifier.fold(text)), false, source.position(token));
+            return new Identifier(
+                    Identifier.truncate(Identifier.fold(source.word(token))), false, source.position(token));
         }
         String unquoted = QuotedText.decode(token);
         if (unquoted.isEmpty()) {

@@ -151,7 +151,7 @@ final class OperatorChain {
     /** Returns the symbol of an operator. A schema other than {@code pg_catalog} precedes it, with a dot. */
     private String symbol(ParseTree operator) {
         String text = operator instanceof ParserRuleContext rule && rule.getStart() == rule.getStop()
-                ? rule.getStart().getText()
+                ? builders.source.word(rule.getStart())
                 : operator.getText();
         String prefix = "";
         if (operator.getChild(0) instanceof QualifiedOperatorContext qualified) {

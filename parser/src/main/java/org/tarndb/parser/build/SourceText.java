@@ -7,6 +7,7 @@ import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.tree.RuleNode;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName.RoutineId;
 import org.tarndb.parser.error.ParseException;
@@ -14,6 +15,9 @@ import org.tarndb.parser.error.ParseException;
 /** The text being parsed. It maps tokens to positions. */
 public final class SourceText {
     private static final Pattern ROUTINE_ID = Pattern.compile("/\\* tarn:id (\\d{1,18}) \\*/ ");
+
+    /** Recent names by a hash code, because statements repeat them. Races are harmless. */
+    private static final @Nullable String[] WORDS = new String[1024];
 
     private final String text;
 
@@ -36,6 +40,25 @@ public final class SourceText {
     }
 
     /** Returns the position of a token's first character. */
+    /** Returns the text of a keyword, an unquoted identifier or an operator. */
+    String word(Token token) {
+        int start = token.getStartIndex();
+        int length = token.getStopIndex() - start + 1;
+        if (supplementary.length > 0 || length < 1 || length > Identifier.MAX_BYTES) {
+            return token.getText();
+        }
+        int slot = ((text.charAt(start) * 31 + text.charAt(start + length / 2)) * 31
+                        + text.charAt(start + length - 1)
+                        + 97 * length)
+                % WORDS.length;
+        String word = WORDS[slot];
+        if (word == null || word.length() != length || !text.startsWith(word, start)) {
+            word = text.substring(start, start + length);
+            WORDS[slot] = word;
+        }
+        return word;
+    }
+
     public Position position(Token token) {
         int codePoints = Math.max(0, token.getStartIndex());
         int found = Arrays.binarySearch(supplementary, codePoints);

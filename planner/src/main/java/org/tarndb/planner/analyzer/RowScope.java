@@ -107,9 +107,12 @@ public final class RowScope implements Scope {
         }
 
         private boolean matches(QualifiedName qualifier) {
-            List<Identifier> parts = qualifier.parts();
-            return qualifier.last().text().equals(name)
-                    && (parts.size() == 1 || parts.get(parts.size() - 2).text().equals(schema));
+            return matches(qualifier.parts(), qualifier.parts().size());
+        }
+
+        private boolean matches(List<Identifier> parts, int count) {
+            return parts.get(count - 1).text().equals(name)
+                    && (count == 1 || parts.get(count - 2).text().equals(schema));
         }
 
         /** Returns whether the alias is not the user's. Tables of different schemas may have had the same name. */
@@ -350,8 +353,7 @@ public final class RowScope implements Scope {
 
     @Override
     public @Nullable OutputColumn column(QualifiedName name) {
-        QualifiedName qualifier = name.qualifier();
-        if (qualifier == null) {
+        if (name.isSimple()) {
             OutputColumn column = find(visible, name.last());
             return column != null || !isTableColumn(name)
                     ? column
@@ -361,11 +363,10 @@ public final class RowScope implements Scope {
                                     .toList(),
                             name.last());
         }
-        Relation relation = relation(qualifier);
+        Relation relation = relation(name, name.parts().size() - 1);
         if (relation == null) {
             return null;
         }
-
         OutputColumn column = find(relation.columns, name.last());
         column = column == null && isTableColumn(name) ? tableColumn(relation, name) : column;
         if (column == null) {
@@ -499,11 +500,20 @@ public final class RowScope implements Scope {
 
     /** Returns the item with a name, or null. */
     public @Nullable Relation relation(QualifiedName name) {
+        return relation(name, name.parts().size());
+    }
+
+    /** Returns the relation that the leading parts of a name denote, or null. */
+    private @Nullable Relation relation(QualifiedName name, int count) {
         Relation found = null;
         for (int i = 0; i < relations.size(); i++) {
-            if (relations.get(i).matches(name)) {
+            if (relations.get(i).matches(name.parts(), count)) {
                 if (found != null) {
-                    throw errorAt(name, ErrorCode.AMBIGUOUS_ALIAS, "table reference \"" + name + "\" is ambiguous");
+                    throw errorAt(
+                            name,
+                            ErrorCode.AMBIGUOUS_ALIAS,
+                            "table reference \"" + String.join(".", name.texts().subList(0, count))
+                                    + "\" is ambiguous");
                 }
                 found = relations.get(i);
             }

@@ -19,15 +19,18 @@ public record Logical(Kind kind, List<Expr> operands) implements Expr {
 
     /** Creates the expression, merging operands that have the same operator. */
     public Logical {
-        List<Expr> merged = new ArrayList<>(operands.size());
-        for (Expr operand : operands) {
-            if (operand instanceof Logical inner && inner.kind == kind) {
-                merged.addAll(inner.operands);
-            } else {
-                merged.add(operand);
+        if (Lists.anyMatch(operands, Logical.class::isInstance)) {
+            List<Expr> merged = new ArrayList<>(operands.size());
+            for (Expr operand : operands) {
+                if (operand instanceof Logical inner && inner.kind == kind) {
+                    merged.addAll(inner.operands);
+                } else {
+                    merged.add(operand);
+                }
             }
+            operands = merged;
         }
-        operands = List.copyOf(merged);
+        operands = List.copyOf(operands);
     }
 
     /** Returns the conjunction of the operands, or TRUE if there are none. */

@@ -80,7 +80,7 @@ record Signature(String name, List<Parameter> parameters, int required, boolean 
 
     /** Splits text into trimmed, nonempty parts. This runs during startup, so it avoids regular expressions. */
     private static List<String> split(String text, String separator) {
-        List<String> parts = new ArrayList<>();
+        List<String> parts = new ArrayList<>(2);
         for (int start = 0; start < text.length(); ) {
             int found = text.indexOf(separator, start);
             int end = found < 0 ? text.length() : found;

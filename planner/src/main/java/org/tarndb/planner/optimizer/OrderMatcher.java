@@ -6,11 +6,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.scan.KeyBounds;
 import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.sort.SortKey;
-import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.planner.optimizer.predicate.Sargable;
-import org.tarndb.planner.optimizer.predicate.ScanConditions;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
@@ -29,12 +27,11 @@ final class OrderMatcher {
      * @param conjuncts the conditions that all result rows satisfy
      * @param order the required order, whose column numbers are {@link TableTerms} numbers
      */
-    static @Nullable ScanOrder match(KeyAccess access, TableTerms terms, List<Expr> conjuncts, List<SortKey> order) {
+    static @Nullable ScanOrder match(KeyAccess access, TableTerms terms, BitSet fixed, List<SortKey> order) {
         if (order.isEmpty() || access.isUniqueLookup()) {
             return ScanOrder.FORWARD;
         }
-        OrderMatcher matcher = new OrderMatcher(
-                access, terms, ScanConditions.of(conjuncts, terms).fixedTerms(), order);
+        OrderMatcher matcher = new OrderMatcher(access, terms, fixed, order);
         ScanOrder result = null;
         for (int parts = 0; result == null && parts <= access.listedParts(); parts++) {
             result = matcher.match(parts);

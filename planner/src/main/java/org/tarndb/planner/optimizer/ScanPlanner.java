@@ -193,8 +193,9 @@ final class ScanPlanner {
                         ? 1
                         : estimator.selectivity(request.scan, request.table(), request.conjuncts));
         List<Path> paths = new ArrayList<>(searches.size());
+        BitSet fixed = fixedTerms(request);
         for (KeyAccess access : searches) {
-            addPaths(request, access, resultRows, paths);
+            addPaths(request, access, fixed, resultRows, paths);
             if (access.isUniqueLookup() && !paths.isEmpty()) {
                 return paths.get(0).build(request);
             }
@@ -208,7 +209,7 @@ final class ScanPlanner {
             for (KeyAccess access : searches) {
                 KeyAccess skip = access.unused().isEmpty() ? null : conditions.skipScan(access.table(), access.index());
                 if (skip != null && keys.prefixes(skip, skip.listedParts() + 1) <= MAX_SKIPPED_VALUES) {
-                    addPaths(request, skip, resultRows, paths);
+                    addPaths(request, skip, fixed, resultRows, paths);
                 }
             }
         }
@@ -244,13 +245,19 @@ final class ScanPlanner {
                 new AdaptiveScan(scan, maxRejected, safest.ordered ? other : new Sort(other, order)), best.cost, true);
     }
 
-    private void addPaths(Request request, KeyAccess access, double resultRows, List<Path> paths) {
+    /** Returns the terms that have only one value, if that matters because an order is required. */
+    private BitSet fixedTerms(Request request) {
+        return request.required.hasOrder()
+                ? ScanConditions.of(request.conjuncts, terms(request.source)).fixedTerms()
+                : new BitSet(0);
+    }
+
+    private void addPaths(Request request, KeyAccess access, BitSet fixed, double resultRows, List<Path> paths) {
         IndexDef index = access.index();
         if (index != null && allowedPaths == AccessPaths.NO_INDEXES) {
             return;
         }
-        ScanOrder order =
-                OrderMatcher.match(access, terms(request.source), request.conjuncts, request.required.order());
+        ScanOrder order = OrderMatcher.match(access, terms(request.source), fixed, request.required.order());
         if (order != null && order.reversedParts() > 0 && groupRows(access, order) < MIN_REVERSED_GROUP_ROWS) {
             order = null;
         }
@@ -316,7 +323,7 @@ final class ScanPlanner {
         TableDef table = request.table();
         TableTerms terms = terms(request.source);
         KeyAccess allRows = ScanConditions.of(List.of(), terms).access(table, null);
-        ScanOrder order = OrderMatcher.match(allRows, terms, request.conjuncts, request.required.order());
+        ScanOrder order = OrderMatcher.match(allRows, terms, fixedTerms(request), request.required.order());
         boolean ordered = order != null && order.isPlain();
         double found = statistics.rows(table, access);
         double result = Math.min(resultRows, found);

@@ -34,7 +34,7 @@ public final class KeyWriter {
     private int length;
 
     public KeyWriter() {
-        this(64);
+        this(32);
     }
 
     /** Creates a writer. If the key fills the capacity exactly, {@link #takeBytes()} avoids a copy. */

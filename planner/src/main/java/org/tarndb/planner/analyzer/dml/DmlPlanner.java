@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -321,7 +322,7 @@ public final class DmlPlanner {
             ModifyScope scope = new ModifyScope(
                     row,
                     row.relations().stream()
-                            .filter(item -> reference.equals(item.source()))
+                            .filter(item -> Objects.equals(reference, item.source()))
                             .findFirst()
                             .orElseThrow());
             bindReturning(scope, operation); // PostgreSQL infers the types of parameters in this order.

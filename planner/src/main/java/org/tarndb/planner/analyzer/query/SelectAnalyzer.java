@@ -74,11 +74,15 @@ final class SelectAnalyzer {
         environment.subqueries().addCondition(from.row().joinTree(), where, List.of());
         pipeline.filter(where);
         Source source = new Source(from.rel(), pipeline.rel(), where, from.row().joinTree());
-        Expr having = condition(select.having(), calls.scope("HAVING", CallKind.AGGREGATE, CallKind.GROUPING));
-        Expr qualify = condition(
-                select.qualify(),
-                calls.scope("QUALIFY", CallKind.AGGREGATE, CallKind.GROUPING, CallKind.WINDOW)
-                        .withAliases(outputs.columns()));
+        Expr having = select.having() == null
+                ? Literal.TRUE
+                : condition(select.having(), calls.scope("HAVING", CallKind.AGGREGATE, CallKind.GROUPING));
+        Expr qualify = select.qualify() == null
+                ? Literal.TRUE
+                : condition(
+                        select.qualify(),
+                        calls.scope("QUALIFY", CallKind.AGGREGATE, CallKind.GROUPING, CallKind.WINDOW)
+                                .withAliases(outputs.columns()));
         calls.beginKeys();
         // PostgreSQL infers the types of parameters from ORDER BY first, but the final sort keys depend on GROUP BY.
         clauses.orderBy().forEach(item -> outputs.sortKey(item.expression(), "ORDER BY"));

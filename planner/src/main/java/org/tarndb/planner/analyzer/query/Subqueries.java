@@ -95,7 +95,12 @@ final class Subqueries {
     }
 
     /** The identity of a subquery. A repetition gets the same expression, so that it can match a grouping or sort key. */
-    private record Occurrence(RowScope row, String sql, Kind kind, SqlType type, List<Expr> values, Expr test) {}
+    private record Occurrence(RowScope row, String sql, Kind kind, SqlType type, List<Expr> values, Expr test) {
+        @Override
+        public int hashCode() {
+            return sql.hashCode();
+        }
+    }
 
     Subqueries(QueryCompilation compilation) {
         this.compilation = compilation;

@@ -38,7 +38,8 @@ abstract class ObjectHandler<T extends SchemaObject> {
     }
 
     private static @Nullable ObjectHandler<?> find(ObjectType type) {
-        return switch (type) {
+        // With a more specific type, the bytecode verifier would load every handler.
+        Object handler = switch (type) {
             case TABLE -> new TableHandler(ObjectKind.TABLE);
             case MATERIALIZED_VIEW -> new TableHandler(ObjectKind.MATERIALIZED_VIEW);
             case VIEW -> new ViewHandler();
@@ -49,6 +50,7 @@ abstract class ObjectHandler<T extends SchemaObject> {
             case FUNCTION, PROCEDURE, AGGREGATE, ROUTINE -> new RoutineHandler(type);
             case DATABASE, SCHEMA, INDEX, COLUMN, TRIGGER, CONSTRAINT -> null;
         };
+        return (ObjectHandler<?>) handler;
     }
 
     /** Returns whether a name denotes any object in the handler's namespace. */

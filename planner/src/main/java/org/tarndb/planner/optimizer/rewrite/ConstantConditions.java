@@ -2,6 +2,7 @@ package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
@@ -42,7 +43,7 @@ public final class ConstantConditions {
         Expr before = Rexes.toExpr(rel instanceof Join join ? join.getCondition() : ((Filter) rel).getCondition());
         Expr after = condition(before);
         boolean never = after.equals(Literal.FALSE);
-        if (after.equals(before) && !never) {
+        if (Objects.equals(after, before) && !never) {
             return testConstantsFirst(rel);
         }
         if (rel instanceof Join join) { // A join that has lost its keys would test every pair of rows.
