@@ -66,6 +66,9 @@
     <maven.compiler.release>17</maven.compiler.release>
     <!-- As in the JDK itself. The names of local variables would enlarge every class that a first statement loads. -->
     <maven.compiler.debuglevel>lines,source</maven.compiler.debuglevel>
+    <!-- The engine's modules turn these two off, so that a new JVM loads their classes with less work. -->
+    <maven.compiler.parameters>true</maven.compiler.parameters>
+    <jar.compress>true</jar.compress>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
@@ -667,7 +670,6 @@
           <artifactId>maven-compiler-plugin</artifactId>
           <version>3.14.0</version>
           <configuration>
-            <parameters>true</parameters>
             <showWarnings>true</showWarnings>
             <compilerArgs>
               <!-- Linking string concatenations at run time slows down startup. -->
@@ -712,6 +714,7 @@
               <id>default-jar</id>
               <configuration>
                 <archive>
+                  <compress>${jar.compress}</compress>
                   <manifestEntries>
                     <Automatic-Module-Name>${module.name}</Automatic-Module-Name>
                   </manifestEntries>

@@ -13,6 +13,8 @@
 
   <properties>
     <module.name>org.tarndb.parser</module.name>
+    <maven.compiler.parameters>false</maven.compiler.parameters>
+    <jar.compress>false</jar.compress>
   </properties>
   <dependencies>
     <dependency>

@@ -13,6 +13,8 @@
 
   <properties>
     <module.name>org.tarndb.txn</module.name>
+    <maven.compiler.parameters>false</maven.compiler.parameters>
+    <jar.compress>false</jar.compress>
     <test.forks>2</test.forks>
   </properties>
   <dependencies>
