@@ -40,7 +40,7 @@ public final class SourceText {
     }
 
     /** Returns the position of a token's first character. */
-    /** Returns the text of a keyword, an unquoted identifier or an operator. */
+    /** Returns a keyword, an unquoted identifier or an operator. The token must be from this text. */
     String word(Token token) {
         int start = token.getStartIndex();
         int length = token.getStopIndex() - start + 1;

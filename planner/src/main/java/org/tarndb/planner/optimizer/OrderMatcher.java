@@ -24,7 +24,7 @@ final class OrderMatcher {
     /**
      * Returns the simplest way to scan in an order, or null if there is none.
      *
-     * @param conjuncts the conditions that all result rows satisfy
+     * @param fixed the terms that have the same value in all result rows
      * @param order the required order, whose column numbers are {@link TableTerms} numbers
      */
     static @Nullable ScanOrder match(KeyAccess access, TableTerms terms, BitSet fixed, List<SortKey> order) {

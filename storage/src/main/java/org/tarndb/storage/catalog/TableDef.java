@@ -464,10 +464,12 @@ public final class TableDef implements SchemaObject {
 
     /** Returns the NOT NULL constraint of a column, or null. */
     public @Nullable CheckDef notNullConstraint(int ordinal) {
-        return checks.stream()
-                .filter(check -> check.notNull() && check.column(this) == ordinal)
-                .findFirst()
-                .orElse(null);
+        for (CheckDef check : checks) {
+ if (check.notNull() && check.column(this) == ordinal) {
+  return check;
+ }
+}
+return null;
     }
 
     /** Returns the columns with the nullability that applies to new rows. */
