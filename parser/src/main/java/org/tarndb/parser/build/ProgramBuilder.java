@@ -502,7 +502,7 @@ public final class ProgramBuilder extends PlParserBaseVisitor<PlStatement> {
         Set<List<String>> found = new LinkedHashSet<>();
         List<String> name = new ArrayList<>();
         NameBuilder inText = new NameBuilder(new SourceText(text));
-boolean afterDot = false;
+        boolean afterDot = false;
         for (Token token : Tokenizer.tokens(text).getTokens()) {
             if (token.getChannel() != Token.DEFAULT_CHANNEL) {
                 continue;
@@ -513,7 +513,8 @@ boolean afterDot = false;
                 name.clear();
             }
             if (PlTokens.isWord(token) && !(afterDot && name.isEmpty())) {
-                name.add(inText.identifier(token, token.getText().indexOf('"') >= 0).text());
+                name.add(inText.identifier(token, token.getText().indexOf('"') >= 0)
+                        .text());
             }
             if (token.getType() == TarnLexer.NUMBERED_PARAMETER && !name.isEmpty()) {
                 found.add(List.copyOf(name)); // SQL reads $1.a as a field selection, not as a dotted name.

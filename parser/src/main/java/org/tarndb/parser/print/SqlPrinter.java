@@ -113,7 +113,13 @@ public class SqlPrinter implements QueryVisitor<SqlPrinter>, TableReferenceVisit
                 return super.table(item);
             }
         }.node(root);
-        return nodes.stream().filter(kind::isInstance).map(kind::cast).toList();
+        List<T> found = new ArrayList<>();
+        for (Node node : nodes) {
+            if (kind.isInstance(node)) {
+                found.add(kind.cast(node));
+            }
+        }
+        return found;
     }
 
     protected final SqlPrinter node(Node root) {

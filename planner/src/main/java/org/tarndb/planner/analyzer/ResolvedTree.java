@@ -303,9 +303,11 @@ public final class ResolvedTree {
 
     /** Returns the {@linkplain ResolvedNode#expansion expansions} of some expressions, or else the expressions. */
     public List<Expression> expand(List<Expression> values) {
-        return values.stream()
-                .flatMap(value -> Objects.requireNonNullElse(of(value).expansion, List.of(value)).stream())
-                .toList();
+        List<Expression> expanded = new ArrayList<>(values.size());
+        for (Expression value : values) {
+            expanded.addAll(Objects.requireNonNullElse(of(value).expansion, List.of(value)));
+        }
+        return expanded;
     }
 
     /** Records the columns of a FROM item that a {@code *} or a field selection stands for. */

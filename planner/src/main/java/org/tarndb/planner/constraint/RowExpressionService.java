@@ -4,6 +4,7 @@ import com.google.common.cache.Cache;
 import com.google.common.cache.CacheBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -18,6 +19,7 @@ import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.SessionInfo;
@@ -188,10 +190,9 @@ public final class RowExpressionService implements RowExpressionCompiler {
 
     /** Returns the distinct names of the columns that an expression refers to. */
     public static List<String> columnNames(Expression node) {
-        return SqlPrinter.find(ColumnReference.class, node).stream()
-                .map(column -> column.name().last().text())
-                .distinct()
-                .toList();
+        return List.copyOf(new LinkedHashSet<>(Lists.map(
+                SqlPrinter.find(ColumnReference.class, node),
+                column -> column.name().last().text())));
     }
 
     /**

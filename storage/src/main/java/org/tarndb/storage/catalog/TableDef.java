@@ -465,11 +465,11 @@ public final class TableDef implements SchemaObject {
     /** Returns the NOT NULL constraint of a column, or null. */
     public @Nullable CheckDef notNullConstraint(int ordinal) {
         for (CheckDef check : checks) {
- if (check.notNull() && check.column(this) == ordinal) {
-  return check;
- }
-}
-return null;
+            if (check.notNull() && check.column(this) == ordinal) {
+                return check;
+            }
+        }
+        return null;
     }
 
     /** Returns the columns with the nullability that applies to new rows. */

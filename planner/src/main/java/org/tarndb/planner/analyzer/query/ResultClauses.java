@@ -61,8 +61,10 @@ final class ResultClauses {
         this.outputs = outputs;
         this.locking = locking;
         clauses.orderBy().forEach(item -> addOrder(OrderKey.of(outputs.sortKey(item.expression(), "ORDER BY"), item)));
-        this.distinctOn = new ArrayList<>(
-                new LinkedHashSet<Expr>(Lists.map(select.distinctOn(), node -> outputs.sortKey(node, "DISTINCT ON"))));
+        this.distinctOn = select.distinctOn().isEmpty()
+                ? List.of()
+                : new ArrayList<>(new LinkedHashSet<Expr>(
+                        Lists.map(select.distinctOn(), node -> outputs.sortKey(node, "DISTINCT ON"))));
         distinctOn.forEach(key -> addOrder(new OrderKey(key, false, false)));
         if (!distinctOn.containsAll(OrderKey.exprs(order.subList(0, distinctOn.size())))) {
             throw errorAt(
