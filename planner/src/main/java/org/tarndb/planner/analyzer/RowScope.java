@@ -169,7 +169,7 @@ public final class RowScope implements Scope {
     }
 
     public static RowScope of(NamedTable source, @Nullable TableAlias alias, TableDef table) {
-        return of(source, alias, table, table, OutputColumn.references(columnsOf(table), 0), hiddenColumnsOf(table));
+        return of(source, alias, table, table, references(table), hiddenColumnsOf(table));
     }
 
     /** Creates the scope of a table or view in FROM. The arguments are those of {@link Relation}. */
