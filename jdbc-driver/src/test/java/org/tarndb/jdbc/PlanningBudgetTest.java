@@ -41,7 +41,7 @@ class PlanningBudgetTest {
     void joinOfThreeTables() throws SQLException {
         createTables(3);
         assertBudget(
-                127_000,
+                102_000,
                 1,
                 a -> "SELECT " + a + ".name, b.name, c.amount FROM t0 " + a + " JOIN t1 b ON " + a + ".parent = b.id"
                         + " LEFT JOIN t2 c ON c.parent = " + a + ".id WHERE " + a + ".id = ? ORDER BY c.id");
@@ -50,8 +50,8 @@ class PlanningBudgetTest {
     @Test
     void joinsAlongKeys() throws SQLException {
         createTables(25);
-        assertBudget(355_000, 1, alias -> chain(9, "JOIN", 2, alias));
-        assertBudget(1_670_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
+        assertBudget(279_000, 1, alias -> chain(9, "JOIN", 2, alias));
+        assertBudget(1_125_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
     }
 
     @Test
@@ -60,7 +60,7 @@ class PlanningBudgetTest {
         for (int i = 0; i < 1000; i++) {
             rows.add("(" + i + ", 'name " + i + "', " + i + ".5)");
         }
-        assertBudget(4_800_000, 999, alias -> "SELECT * FROM (VALUES " + rows + ") " + alias + " WHERE column1 <> ?");
+        assertBudget(4_090_000, 999, alias -> "SELECT * FROM (VALUES " + rows + ") " + alias + " WHERE column1 <> ?");
     }
 
     private void createTables(int count) throws SQLException {

@@ -21,8 +21,8 @@ import org.tarndb.storage.testkit.ChildJvm;
  * but not the classes of the JDK, whose number depends on its version.
  */
 class StartupTest {
-    private static final int FIRST_ROW_CLASSES = 1_650;
-    private static final int FIRST_JOIN_CLASSES = 3_200;
+    private static final int FIRST_ROW_CLASSES = 1_580;
+    private static final int FIRST_JOIN_CLASSES = 2_880;
 
     static final class Program {
         /** A class whose loading marks the first row in the log. */
