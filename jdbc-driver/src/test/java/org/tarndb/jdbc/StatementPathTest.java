@@ -47,6 +47,7 @@ class StatementPathTest {
         "storage/store/StoreEditor, replace",
         "storage/store/DeadRanges, skip",
         "storage/run/RunCursor, enter",
+        "txn/statement/RunningStatement, lock",
         "txn/commit/RowChangeApplier, apply",
         "txn/commit/RowChangeApplier, applyToIndexes",
         "planner/exec/scan/ScanOperator, read"

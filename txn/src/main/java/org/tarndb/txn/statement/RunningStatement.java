@@ -478,7 +478,12 @@ public final class RunningStatement {
         return transaction.migration().open(table, checked) == checked;
     }
 
-    /** Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED. */
+    /**
+     * Acquires a lock. Returns false only if the lock is unavailable and the policy is SKIP LOCKED.
+     *
+     * <p>To exclude the writers of a second table, a statement waits only briefly, a little longer each time. It then releases its locks for the rest of the wait and restarts, so that it does not stall the writers of the first (S2).
+     */
+    // Not split up: the JIT compiler would otherwise compile the lock table again for each caller.
     public boolean lock(LockKey key, LockMode mode, LockWait wait) {
         if (transaction.isInSandbox() || (recorder != null && recorder.intercept(key, mode))) {
             return true;
@@ -489,18 +494,10 @@ public final class RunningStatement {
         if (keyMovesStart != null) {
             keyMovesStart.get(); // The garbage collector clears a soft reference that has not been used for a while.
         }
-        if (key.kind() == LockKey.Kind.TABLE && mode.excludesWriters()) {
-            return excludeWriters(key, mode, wait);
+        if (key.kind() != LockKey.Kind.TABLE || !mode.excludesWriters()) {
+            return transaction.context().locks.tryAcquire(transaction.owner(), key, mode)
+                    || (wait.rule() != LockWait.Rule.SKIP_LOCKED && await(key, mode, wait, cancellation));
         }
-        return transaction.context().locks.tryAcquire(transaction.owner(), key, mode)
-                || (wait.rule() != LockWait.Rule.SKIP_LOCKED && await(key, mode, wait, cancellation));
-    }
-
-    /**
-     * A statement that has already excluded the writers of another table waits only briefly, a little longer each time.
-     * It then releases its locks for the rest of the wait and restarts, so that it does not stall those writers (S2).
-     */
-    private boolean excludeWriters(LockKey key, LockMode mode, LockWait wait) {
         if (mode == LockMode.ACCESS_EXCLUSIVE) {
             requireNotWrittenByOuter(key.objectId());
         }

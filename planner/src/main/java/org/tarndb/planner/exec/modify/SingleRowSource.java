@@ -9,7 +9,9 @@ import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.view.TableView;
@@ -18,8 +20,16 @@ import org.tarndb.txn.view.TableView;
 final class SingleRowSource {
     private SingleRowSource() {}
 
-    /** Returns whether a plan is a key lookup in a table, with any filters and projections. */
+    /** Returns whether a plan is a key lookup in a table, with any filters, projections and subqueries. */
     static boolean accepts(Plan plan, TableDef table) {
+        if (plan instanceof WithSubPlans root) {
+            for (int i = 0; i < root.subPlans().size(); i++) {
+                if (root.subPlans().get(i).isRequired()) {
+                    return false;
+                }
+            }
+            return accepts(root.input(), table);
+        }
         if (plan instanceof KeyLookup lookup) {
             for (int i = 0; i < lookup.columns().size(); i++) {
                 if (lookup.columns().get(i) < TableColumns.UNUSED) {
@@ -32,13 +42,14 @@ final class SingleRowSource {
     }
 
     /** Returns the row of an accepted plan, or null if there is none. */
-    static @Nullable Object @Nullable [] read(Plan plan, StatementScope scope, StatementContext context) {
+    static @Nullable Object @Nullable [] read(
+            Plan plan, StatementScope scope, StatementContext statement, EvaluationContext context) {
         if (plan instanceof KeyLookup lookup) {
-            return lookUp(lookup, scope, context);
+            return lookUp(lookup, lookup.encodeKey(context), scope, statement);
         }
-        @Nullable Object[] input = read(((Plan.Unary) plan).input(), scope, context);
-        if (input == null) {
-            return null;
+        @Nullable Object[] input = read(((Plan.Unary) plan).input(), scope, statement, context);
+        if (input == null || plan instanceof WithSubPlans) {
+            return input;
         }
         if (plan instanceof Filter filter) {
             for (CompiledExpr conjunct : filter.condition().conjuncts()) {
@@ -57,9 +68,8 @@ final class SingleRowSource {
     }
 
     private static @Nullable Object @Nullable [] lookUp(
-            KeyLookup lookup, StatementScope scope, StatementContext context) {
+            KeyLookup lookup, byte @Nullable [] key, StatementScope scope, StatementContext context) {
         TableDef table = lookup.table();
-        byte[] key = lookup.encodeKey(context);
         TableView view = ExecutionContext.table(scope.view(), table);
         byte[] row = key == null ? null : view.get(key);
         context.activity().onLookup(table, null, row != null);

@@ -152,9 +152,16 @@ public record TableModify(
         }
         if (operation != Operation.INSERT && !context.isProfiled() && SingleRowSource.accepts(operators, table())) {
             context.statementTime(); // Must precede any lock wait.
-            TableWriter writer = new TableWriter(this, scope, context);
-            writer.process(operators, scope, context);
-            return writer.result();
+            ExecutionContext subqueries = operators instanceof WithSubPlans ? context.execution(scope) : null;
+            try {
+                TableWriter writer = new TableWriter(this, scope, subqueries == null ? context : subqueries);
+                writer.process(operators, scope, context);
+                return writer.result();
+            } finally {
+                if (subqueries != null) {
+                    subqueries.closeShared();
+                }
+            }
         }
         if ((operation == Operation.UPDATE || operation == Operation.DELETE) && readsAllRows(operators)) {
             scope.rows().expectAllRows(table(), operation == Operation.DELETE ? LockMode.KEY_WRITE : LockMode.WRITE);

@@ -144,7 +144,7 @@ public final class TableWriter {
     void process(Plan source, StatementScope scope, StatementContext statement) {
         Reservation outer = context.swapValueMemory(valueMemory);
         try {
-            @Nullable Object[] row = SingleRowSource.read(source, scope, statement);
+            @Nullable Object[] row = SingleRowSource.read(source, scope, statement, context);
             if (row != null) {
                 process(row, plan.actions());
             }
