@@ -485,3 +485,26 @@ CREATE INDEX ON tags (a)
 CREATE TABLE roles (id serial PRIMARY KEY, name text)
 INSERT INTO roles (name) SELECT email FROM users WHERE id < 25 ORDER BY email, id
 CREATE INDEX ON users (email)
+
+-- sequence that is altered after a stage has used it
+-- before: CREATE TABLE log (s serial PRIMARY KEY, id int, n int)
+-- compare: SELECT id, n FROM log
+INSERT INTO log (id, n) SELECT id, n FROM users
+ALTER SEQUENCE log_s_seq AS bigint INCREMENT 5
+ALTER SEQUENCE log_s_seq RENAME TO log_keys
+
+-- RESTART IDENTITY between stages
+-- before: CREATE TABLE log (s serial PRIMARY KEY, id int, n int)
+-- compare: SELECT id, n FROM log UNION ALL SELECT 0, s FROM log WHERE id = 0
+INSERT INTO log (id, n) SELECT id, n FROM users
+TRUNCATE log RESTART IDENTITY
+INSERT INTO log (id) VALUES (0)
+INSERT INTO log (id, n) SELECT id, n FROM orders
+
+-- concurrent refresh of a new materialized view
+-- blocks: REFRESH cuts over
+-- compare: SELECT * FROM few
+CREATE MATERIALIZED VIEW few AS SELECT id, n FROM users WHERE id < 50
+CREATE UNIQUE INDEX ON few (id)
+UPDATE users SET n = n + 5 WHERE id % 2 = 0
+REFRESH MATERIALIZED VIEW CONCURRENTLY few

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
@@ -160,6 +161,28 @@ class BackfillTest {
             run(client, "SET online_ddl = prefer; BEGIN; INSERT INTO t DEFAULT VALUES;" + ddl);
             assertEquals(List.of("1"), query(client, "TABLE t"));
             run(other, "INSERT INTO t DEFAULT VALUES");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"TRUNCATE t", "CREATE INDEX ON t (id)", "CREATE TABLE other (id int)"})
+    void batchAndCopyWriteAllRows(String ddl) throws IOException, SQLException {
+        Path file = Files.writeString(directory.resolve("rows"), "1\n2\n");
+        String url = "jdbc:tarn:mem:backfill" + UUID.randomUUID() + ";allowed_locations=" + directory;
+        try (Connection migrator = DriverManager.getConnection(url)) {
+            run(migrator, "CREATE TABLE t (id int); SET online_ddl = require");
+            run(migrator, "BEGIN;" + ddl + "; COPY t FROM '" + file + "'");
+            assertEquals(List.of("1"), query(migrator, "SELECT id FROM t LIMIT 1"));
+            run(migrator, "ROLLBACK; BEGIN;" + ddl);
+            try (PreparedStatement insert = migrator.prepareStatement("INSERT INTO t VALUES (?)")) {
+                for (int id = 1; id <= 3; id++) {
+                    insert.setInt(1, id);
+                    insert.addBatch();
+                }
+                insert.executeBatch();
+            }
+            run(migrator, "COMMIT");
+            assertEquals(List.of("1", "2", "3"), query(migrator, "SELECT id FROM t ORDER BY id"));
         }
     }
 

@@ -105,6 +105,7 @@ public final class Parameters {
 
     public Parameters copy() {
         Parameters copy = new Parameters(values.clone(), types);
+        copy.batch = batch;
         copy.sharesTypes = true;
         sharesTypes = true;
         return copy;

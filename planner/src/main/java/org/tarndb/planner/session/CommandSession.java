@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.OnlineDml;
+import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.JobProgress;
 import org.tarndb.planner.api.Parameters;
@@ -128,8 +129,10 @@ final class CommandSession implements SessionControl {
             // An auto-commit statement reads one version, and no later statement depends on its reads.
             transaction.setOnlineDdl(
                     onlineDdl() != OnlineDdl.OFF && !session.transaction().commitsEachStatement());
-            if (prepared.planned().plan() instanceof DdlCommand) {
-                transaction.cutOver(cancellation); // Blocking DDL reads rows without opening their tables.
+            // Blocking DDL reads rows without opening their tables, and a refresh opens them too late.
+            if (prepared.planned().plan() instanceof DdlCommand
+                    || (transaction.hasStages() && prepared.parsed().statement() instanceof Refresh)) {
+                transaction.cutOver(cancellation);
             }
             return transaction.execute(sql, cancellation, scope -> {
                 session.sentNotices().rewind(notices);

@@ -33,6 +33,7 @@ import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PlanRows;
+import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.EagerQueryPlan;
@@ -422,7 +423,8 @@ final class StatementExecutor {
     }
 
     private boolean mayBeStage(StatementPlan plan) {
-        return settings.onlineDdl() != OnlineDdl.OFF && (plan instanceof DmlPlan || plan instanceof CreateTableAsPlan);
+        return settings.onlineDdl() != OnlineDdl.OFF
+                && (plan instanceof TableModify || plan instanceof CreateTableAsPlan);
     }
 
     SessionBackfills backfills() {

@@ -379,8 +379,8 @@ public final class TransactionState extends ActiveTransaction {
     /** Throws {@link BlockingRequiredException} if a statement in a sandbox must not use an object. */
     void checkSandbox(SchemaObject object, boolean writes) {
         if (sandbox != null
-                && (object instanceof SequenceDef
-                        ? !writes || sandbox.real.deferred.covers(object.id())
+                && (object instanceof SequenceDef sequence
+                        ? !writes || awaitsOwnCounter(sequence)
                         : frame == null
                                 || frame.outer != sandbox.outer
                                 || !(writes
@@ -388,6 +388,13 @@ public final class TransactionState extends ActiveTransaction {
                                         : changes.writeSet().hasOwnBase(object.id())))) {
             throw new BlockingRequiredException("A function, default or trigger uses " + object.describe() + ".");
         }
+    }
+
+    /** Returns whether a sequence has new options, but shares its counter with other transactions until the cut-over. */
+    private boolean awaitsOwnCounter(SequenceDef sequence) {
+        return context.pipeline.tip().catalog().object(sequence.id()) instanceof SequenceDef committed
+                && committed.counterId() == sequence.counterId()
+                && !committed.options().equals(sequence.options());
     }
 
     /** Returns the heap size of the stages, and of the changes that a sandbox hides. */
