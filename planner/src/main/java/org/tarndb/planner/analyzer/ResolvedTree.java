@@ -1,5 +1,6 @@
 package org.tarndb.planner.analyzer;
 
+import org.tarndb.parser.ast.query.TableReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -314,7 +315,7 @@ public final class ResolvedTree {
     void addColumns(Expression node, QualifiedName relation, List<OutputColumn> columns) {
         columns.forEach(this::addColumn);
         of(node).expansion = columns.stream()
-                .map(column -> reference(relation.texts(), column, node))
+                .map(column -> reference(relation.texts(), of(relation).source, column, node))
                 .toList();
     }
 
@@ -340,18 +341,20 @@ public final class ResolvedTree {
                     .orElse(null);
             String table =
                     star.qualifier() != null ? star.qualifier().last().text() : source == null ? null : source.name();
-            if (table == null
-                    || source == null
+            TableReference item = star.qualifier() != null ? of(star.qualifier()).source : source == null ? null : source.source();
+if (table == null || source == null
                     || !hasRepeatedLabels(source)
                     || Collections.indexOfSubList(columns, source.columns()) < 0) {
-                Expression value = reference(table == null ? List.of() : List.of(table), column, star);
+                Expression value = reference(table == null ? List.of() : List.of(table), item, column, star);
                 of(value).isListed = of(star).isListed;
                 addColumn(column, value);
                 values.add(value);
                 continue;
             }
             if (source.columns().indexOf(column) == 0) {
-                values.add(new WholeRow(Identifiers.qualified(List.of(table)), star.position()));
+                QualifiedName name = Identifiers.qualified(List.of(table));
+of(name).source = item;
+values.add(new WholeRow(name, star.position()));
             }
             // Without the column, the aliases of a join would name other columns.
             Stream.ofNullable(addressOf(column)).forEach(address -> uses.add(address.inColumnList()));
@@ -366,10 +369,11 @@ public final class ResolvedTree {
     }
 
     /** Returns the name of a column that {@code *} stands for, which may be a field of a routine's parameter. */
-    private Expression reference(List<String> qualifier, OutputColumn column, Node place) {
+    private Expression reference(List<String> qualifier, @Nullable TableReference source, OutputColumn column, Node place) {
         QualifiedName name = Identifiers.qualified(
                 Stream.concat(qualifier.stream(), Stream.of(column.label())).toList());
-        if (column.expr() instanceof RowField field && field.row() instanceof ParameterRef) {
+        of(name).source = source;
+if (column.expr() instanceof RowField field && field.row() instanceof ParameterRef) {
             addField(field.row().type(), name.last());
         }
         return new ColumnReference(name, place.position());

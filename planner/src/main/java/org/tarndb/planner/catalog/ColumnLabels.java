@@ -1,5 +1,9 @@
 package org.tarndb.planner.catalog;
 
+import org.tarndb.parser.ast.query.JsonTable;
+import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.TableReference;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -45,8 +49,20 @@ public final class ColumnLabels {
                 : text(origin);
     }
 
-    /**
-     * Returns the node from which an expression takes its label, or null. It is the identifier of a column or field, the
+    /** Returns the name by which a query refers to a FROM item other than a join. */
+public static String visibleName(TableReference item) {
+    return item.alias() == null ? of(item) : item.alias().name().text();
+}
+
+/** Returns the name that a FROM item other than a join has without an alias. */
+public static String of(TableReference item) {
+    return item instanceof NamedTable table ? table.name().last().text()
+        : item instanceof TableFunction function ? of(function.value(), Map.of())
+        : item instanceof JsonTable ? "json_table" : "unnamed_subquery";
+}
+
+/**
+ * Returns the node from which an expression takes its label, or null. It is the identifier of a column or field, the
      * name of a function or type, or a construct such as CASE.
      *
      * @param equivalents replaces the expression and its operands

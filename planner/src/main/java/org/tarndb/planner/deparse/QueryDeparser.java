@@ -578,17 +578,14 @@ final class QueryDeparser extends Output {
             }
         }
         makeUnique(columns, labels, using, reservedNames.getOrDefault(item, Set.of()));
-        add(item, written > 0 || item instanceof TableFunction ? storedName(item) : ownName(item), labels, columns);
+        add(item, written > 0 || item instanceof TableFunction ? ColumnLabels.visibleName(item) : ColumnLabels.of(item), labels, columns);
     }
 
     private static int writtenNames(TableReference item) {
         return item.alias() == null ? 0 : item.alias().written();
     }
 
-    private static String storedName(TableReference item) {
-        TableReference.TableAlias alias = item.alias();
-        return alias != null ? alias.name().text() : ownName(item);
-    }
+    
 
     private Alias add(@Nullable TableReference item, String name, List<String> labels, List<String> columns) {
         Set<String> taken = aliases.stream().map(Alias::printed).collect(Collectors.toSet());
@@ -693,13 +690,7 @@ final class QueryDeparser extends Output {
         return unique;
     }
 
-    private static String ownName(TableReference item) {
-        return item instanceof NamedTable table
-                ? table.name().last().text()
-                : item instanceof TableFunction function
-                        ? ColumnLabels.of(function.value(), Map.of())
-                        : item instanceof JsonTable ? "json_table" : "unnamed_subquery";
-    }
+    
 
     @Override
     protected SqlPrinter with(QueryExpression.@Nullable With with) {
@@ -1091,7 +1082,7 @@ final class QueryDeparser extends Output {
         if (listsColumns
                 || writtenNames(item) > 0
                 || item instanceof DerivedTable
-                || !declared.printed.equals(ownName(item))) {
+                || !declared.printed.equals(ColumnLabels.of(item))) {
             add(" " + names.quote(declared.printed));
         }
         Iterator<TypeName> types = item instanceof TableFunction function
@@ -1233,7 +1224,7 @@ final class QueryDeparser extends Output {
                             : lock.tables().stream()
                                     .flatMap(name -> items.stream()
                                             .filter(alias -> alias.item != null
-                                                    && storedName(alias.item)
+                                                    && ColumnLabels.visibleName(alias.item)
                                                             .equals(name.last().text()))
                                             .limit(1)))
                     .forEach(alias -> locked.computeIfAbsent(alias, unused -> new ArrayList<>())

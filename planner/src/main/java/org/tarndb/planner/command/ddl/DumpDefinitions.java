@@ -1,5 +1,7 @@
 package org.tarndb.planner.command.ddl;
 
+import org.tarndb.storage.catalog.TypeDef;
+import org.tarndb.storage.catalog.DomainDef;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +69,8 @@ record DumpDefinitions(Catalog catalog, SessionCatalog session, List<String> hid
 
     private boolean isOverloaded(ObjectName name) {
         return catalog.routines(name).size() > 1
+|| catalog.object(name) instanceof DomainDef || catalog.object(name) instanceof TypeDef // The call could be a cast.
+
                 || catalog.extensions().stream()
                         .anyMatch(extension -> AvailableExtension.of(extension).declares(name.name()));
     }
