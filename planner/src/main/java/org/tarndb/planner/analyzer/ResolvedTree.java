@@ -1,6 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import org.tarndb.parser.ast.query.TableReference;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -21,6 +20,7 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.SelectItem;
+import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ParameterRef;
@@ -341,8 +341,10 @@ public final class ResolvedTree {
                     .orElse(null);
             String table =
                     star.qualifier() != null ? star.qualifier().last().text() : source == null ? null : source.name();
-            TableReference item = star.qualifier() != null ? of(star.qualifier()).source : source == null ? null : source.source();
-if (table == null || source == null
+            TableReference item =
+                    star.qualifier() != null ? of(star.qualifier()).source : source == null ? null : source.source();
+            if (table == null
+                    || source == null
                     || !hasRepeatedLabels(source)
                     || Collections.indexOfSubList(columns, source.columns()) < 0) {
                 Expression value = reference(table == null ? List.of() : List.of(table), item, column, star);
@@ -353,8 +355,8 @@ if (table == null || source == null
             }
             if (source.columns().indexOf(column) == 0) {
                 QualifiedName name = Identifiers.qualified(List.of(table));
-of(name).source = item;
-values.add(new WholeRow(name, star.position()));
+                of(name).source = item;
+                values.add(new WholeRow(name, star.position()));
             }
             // Without the column, the aliases of a join would name other columns.
             Stream.ofNullable(addressOf(column)).forEach(address -> uses.add(address.inColumnList()));
@@ -369,11 +371,12 @@ values.add(new WholeRow(name, star.position()));
     }
 
     /** Returns the name of a column that {@code *} stands for, which may be a field of a routine's parameter. */
-    private Expression reference(List<String> qualifier, @Nullable TableReference source, OutputColumn column, Node place) {
+    private Expression reference(
+            List<String> qualifier, @Nullable TableReference source, OutputColumn column, Node place) {
         QualifiedName name = Identifiers.qualified(
                 Stream.concat(qualifier.stream(), Stream.of(column.label())).toList());
         of(name).source = source;
-if (column.expr() instanceof RowField field && field.row() instanceof ParameterRef) {
+        if (column.expr() instanceof RowField field && field.row() instanceof ParameterRef) {
             addField(field.row().type(), name.last());
         }
         return new ColumnReference(name, place.position());

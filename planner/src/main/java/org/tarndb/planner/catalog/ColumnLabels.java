@@ -1,9 +1,5 @@
 package org.tarndb.planner.catalog;
 
-import org.tarndb.parser.ast.query.JsonTable;
-import org.tarndb.parser.ast.query.TableFunction;
-import org.tarndb.parser.ast.query.NamedTable;
-import org.tarndb.parser.ast.query.TableReference;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -29,6 +25,10 @@ import org.tarndb.parser.ast.expression.Slice;
 import org.tarndb.parser.ast.expression.SpecialValue;
 import org.tarndb.parser.ast.expression.Subscript;
 import org.tarndb.parser.ast.expression.WholeRow;
+import org.tarndb.parser.ast.query.JsonTable;
+import org.tarndb.parser.ast.query.NamedTable;
+import org.tarndb.parser.ast.query.TableFunction;
+import org.tarndb.parser.ast.query.TableReference;
 import org.tarndb.parser.ast.type.TypeName;
 
 /** PostgreSQL's rules for naming a select item that has no alias. */
@@ -50,19 +50,21 @@ public final class ColumnLabels {
     }
 
     /** Returns the name by which a query refers to a FROM item other than a join. */
-public static String visibleName(TableReference item) {
-    return item.alias() == null ? of(item) : item.alias().name().text();
-}
+    public static String visibleName(TableReference item) {
+        return item.alias() == null ? of(item) : item.alias().name().text();
+    }
 
-/** Returns the name that a FROM item other than a join has without an alias. */
-public static String of(TableReference item) {
-    return item instanceof NamedTable table ? table.name().last().text()
-        : item instanceof TableFunction function ? of(function.value(), Map.of())
-        : item instanceof JsonTable ? "json_table" : "unnamed_subquery";
-}
+    /** Returns the name that a FROM item other than a join has without an alias. */
+    public static String of(TableReference item) {
+        return item instanceof NamedTable table
+                ? table.name().last().text()
+                : item instanceof TableFunction function
+                        ? of(function.value(), Map.of())
+                        : item instanceof JsonTable ? "json_table" : "unnamed_subquery";
+    }
 
-/**
- * Returns the node from which an expression takes its label, or null. It is the identifier of a column or field, the
+    /**
+     * Returns the node from which an expression takes its label, or null. It is the identifier of a column or field, the
      * name of a function or type, or a construct such as CASE.
      *
      * @param equivalents replaces the expression and its operands

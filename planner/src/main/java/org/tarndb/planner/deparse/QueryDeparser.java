@@ -578,14 +578,16 @@ final class QueryDeparser extends Output {
             }
         }
         makeUnique(columns, labels, using, reservedNames.getOrDefault(item, Set.of()));
-        add(item, written > 0 || item instanceof TableFunction ? ColumnLabels.visibleName(item) : ColumnLabels.of(item), labels, columns);
+        add(
+                item,
+                written > 0 || item instanceof TableFunction ? ColumnLabels.visibleName(item) : ColumnLabels.of(item),
+                labels,
+                columns);
     }
 
     private static int writtenNames(TableReference item) {
         return item.alias() == null ? 0 : item.alias().written();
     }
-
-    
 
     private Alias add(@Nullable TableReference item, String name, List<String> labels, List<String> columns) {
         Set<String> taken = aliases.stream().map(Alias::printed).collect(Collectors.toSet());
@@ -689,8 +691,6 @@ final class QueryDeparser extends Output {
         }
         return unique;
     }
-
-    
 
     @Override
     protected SqlPrinter with(QueryExpression.@Nullable With with) {

@@ -45,7 +45,9 @@ final class DefaultQueryPlanner implements QueryPlanner {
 
     @Override
     public Plan planSource(Select select, SourceColumns columns) {
-        Plan simple = useFastPath ? SimpleSelectPlanner.planSource(select, columns, context) : null;
+        Plan simple = useFastPath && !context.tree().isComplete()
+                ? SimpleSelectPlanner.planSource(select, columns, context)
+                : null;
         return simple != null ? simple : compilation().planSource(select, columns);
     }
 
@@ -63,6 +65,9 @@ final class DefaultQueryPlanner implements QueryPlanner {
 
     @Override
     public ExpressionBinder binder(RowScope scope, String clause) {
+        if (context.tree().isComplete()) { // Only the full scope records the FROM item of a name.
+            return compilation().binder(scope, clause);
+        }
         return new ExpressionBinder(
                 context, new DeferredScope(scope, () -> compilation().scope(scope, clause)), clause);
     }

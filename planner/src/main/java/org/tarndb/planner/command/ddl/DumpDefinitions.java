@@ -1,7 +1,5 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.storage.catalog.TypeDef;
-import org.tarndb.storage.catalog.DomainDef;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,11 +11,13 @@ import org.tarndb.planner.function.SessionCatalog;
 import org.tarndb.planner.function.builtin.BuiltinFunctions;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TypeDef;
 
 /**
  * The printer of stored SQL for a dump, in which IDs have no meaning. SQL that calls an overloaded routine is printed
@@ -69,8 +69,8 @@ record DumpDefinitions(Catalog catalog, SessionCatalog session, List<String> hid
 
     private boolean isOverloaded(ObjectName name) {
         return catalog.routines(name).size() > 1
-|| catalog.object(name) instanceof DomainDef || catalog.object(name) instanceof TypeDef // The call could be a cast.
-
+                || catalog.object(name) instanceof DomainDef
+                || catalog.object(name) instanceof TypeDef // The call could be a cast.
                 || catalog.extensions().stream()
                         .anyMatch(extension -> AvailableExtension.of(extension).declares(name.name()));
     }

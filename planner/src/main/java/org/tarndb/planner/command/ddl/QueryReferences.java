@@ -1,18 +1,18 @@
 package org.tarndb.planner.command.ddl;
 
-import org.tarndb.parser.ast.expression.ColumnReference;
-import org.tarndb.parser.ast.expression.WholeRow;
-import org.tarndb.parser.ast.Identifier;
-import java.util.IdentityHashMap;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.SelectItem;
@@ -45,8 +45,8 @@ import org.tarndb.storage.type.CompositeDef;
 class QueryReferences extends ObjectReferences {
     private final boolean hasNaturalJoin;
 
-/** The aliases of the tables that only their schemas distinguish from another FROM item, by the written name. */
-private final Map<Identifier, Identifier> renamed = new IdentityHashMap<>();
+    /** The aliases of the tables that only their schemas distinguish from another FROM item, by the written name. */
+    private final Map<Identifier, Identifier> renamed = new IdentityHashMap<>();
 
     QueryReferences(BindContext bound) {
         super(bound);
@@ -67,47 +67,56 @@ private final Map<Identifier, Identifier> renamed = new IdentityHashMap<>();
     }
 
     @Override
-StoredSql store(Node root) {
-    List<TableReference> items = find(TableReference.class, root);
-    for (TableReference item : items) {
-        if (item instanceof NamedTable table && items.stream().anyMatch(other -> other != item && hides(other, table))) {
-            String prefix = Identifier.truncate(table.name().last().text(), Identifier.MAX_BYTES - 10);
-            renamed.put(table.name().last(), Identifiers.of(prefix + "#" + renamed.size()));
+    StoredSql store(Node root) {
+        List<TableReference> items = find(TableReference.class, root);
+        for (TableReference item : items) {
+            if (item instanceof NamedTable table
+                    && items.stream().anyMatch(other -> other != item && hides(other, table))) {
+                String prefix = Identifier.truncate(table.name().last().text(), Identifier.MAX_BYTES - 10);
+                renamed.put(table.name().last(), Identifiers.of(prefix + "#" + renamed.size()));
+            }
         }
+        return super.store(root);
     }
-    return super.store(root);
-}
 
-/** Returns whether a reference to a table could denote another item once it has lost its schema. */
-private boolean hides(TableReference other, NamedTable table) {
-    ObjectName relation = tree.of(table.name()).relation;
-    if (table.alias() != null || relation == null || other instanceof Join || !ColumnLabels.visibleName(other).equals(relation.name())) {
-        return false;
+    /** Returns whether a reference to a table could denote another item once it has lost its schema. */
+    private boolean hides(TableReference other, NamedTable table) {
+        ObjectName relation = tree.of(table.name()).relation;
+        if (table.alias() != null
+                || relation == null
+                || other instanceof Join
+                || !ColumnLabels.visibleName(other).equals(relation.name())) {
+            return false;
+        }
+        ObjectName rival =
+                other instanceof NamedTable named && other.alias() == null ? tree.of(named.name()).relation : null;
+        return rival != null
+                ? !rival.equals(relation)
+                : tree.find(QualifiedName.class).stream()
+                        .anyMatch(name -> name.parts().size() > (tree.of(name).isRow ? 1 : 2)
+                                && name.texts().contains(relation.name()));
     }
-    ObjectName rival = other instanceof NamedTable named && other.alias() == null ? tree.of(named.name()).relation : null;
-    return rival != null
-        ? !rival.equals(relation)
-        : tree.find(QualifiedName.class).stream().anyMatch(name -> name.parts().size() > (tree.of(name).isRow ? 1 : 2) && name.texts().contains(relation.name()));
-}
 
-
-
-/** Replaces the name of a {@link #renamed} table in a column or a whole row. */
-@Override
-Expression equivalent(Expression written) {
-    Expression node = super.equivalent(written);
-    QualifiedName name = node instanceof ColumnReference column ? column.name() : node instanceof WholeRow row ? row.table() : null;
-    Identifier alias = name != null && tree.of(name).source instanceof NamedTable table ? renamed.get(table.name().last()) : null;
-    if (name == null || alias == null) {
-        return node;
-    } else if (node instanceof WholeRow) {
-        return new WholeRow(QualifiedName.of(alias), node.position());
+    /** Replaces the name of a {@link #renamed} table in a column or a whole row. */
+    @Override
+    Expression equivalent(Expression written) {
+        Expression node = super.equivalent(written);
+        QualifiedName name = node instanceof ColumnReference column
+                ? column.name()
+                : node instanceof WholeRow row ? row.table() : null;
+        Identifier alias = name != null && tree.of(name).source instanceof NamedTable table
+                ? renamed.get(table.name().last())
+                : null;
+        if (name == null || alias == null) {
+            return node;
+        } else if (node instanceof WholeRow) {
+            return new WholeRow(QualifiedName.of(alias), node.position());
+        }
+        List<Identifier> parts = tree.of(name).isRow ? List.of(alias) : List.of(alias, name.last());
+        return new ColumnReference(new QualifiedName(parts, node.position()), node.position());
     }
-    List<Identifier> parts = tree.of(name).isRow ? List.of(alias) : List.of(alias, name.last());
-    return new ColumnReference(new QualifiedName(parts, node.position()), node.position());
-}
 
-private @Nullable SchemaObject relationOf(QualifiedName name) {
+    private @Nullable SchemaObject relationOf(QualifiedName name) {
         ObjectName relation = tree.of(name).relation;
         return relation == null ? null : names.catalog().object(relation);
     }
@@ -125,13 +134,20 @@ private @Nullable SchemaObject relationOf(QualifiedName name) {
     protected SqlPrinter alias(TableReference item) {
         TableAlias alias = item.alias();
         SchemaObject relation = item instanceof NamedTable table ? relationOf(table.name()) : null;
-        Identifier unique = item instanceof NamedTable table ? renamed.get(table.name().last()) : null;
-if (relation == null) {
-    return unique != null ? alias(null, unique.text(), null, List.of()) : item instanceof TableFunction function ? functionAlias(function) : super.alias(item);
-}
-List<String> labels = alias == null ? List.of() : ConstraintSpecs.texts(alias.columns());
-return alias(alias, unique == null ? relation.name().name() : unique.text(), referenceTo(relation), List.of(Alias.Columns.of(relation, labels)));
-}
+        Identifier unique =
+                item instanceof NamedTable table ? renamed.get(table.name().last()) : null;
+        if (relation == null) {
+            return unique != null
+                    ? alias(null, unique.text(), null, List.of())
+                    : item instanceof TableFunction function ? functionAlias(function) : super.alias(item);
+        }
+        List<String> labels = alias == null ? List.of() : ConstraintSpecs.texts(alias.columns());
+        return alias(
+                alias,
+                unique == null ? relation.name().name() : unique.text(),
+                referenceTo(relation),
+                List.of(Alias.Columns.of(relation, labels)));
+    }
 
     private SqlPrinter functionAlias(TableFunction item) {
         TableAlias alias = item.alias();
@@ -181,7 +197,9 @@ return alias(alias, unique == null ? relation.name().name() : unique.text(), ref
     @Override
     public SqlPrinter expression(Expression node) {
         ObjectAddress listed = tree.of(node).address;
-        return listed == null ? super.expression(node) : add(placeholder(new Listed(listed, print(equivalent(node)), "")));
+        return listed == null
+                ? super.expression(node)
+                : add(placeholder(new Listed(listed, print(equivalent(node)), "")));
     }
 
     @Override
