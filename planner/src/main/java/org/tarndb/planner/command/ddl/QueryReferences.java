@@ -80,6 +80,7 @@ class QueryReferences extends ObjectReferences {
     }
 
     /** Returns whether a reference to a table could denote another item once it has lost its schema. */
+    @SuppressWarnings("ReferenceEquality") // The target of a statement has several nodes, which share their name.
     private boolean hides(TableReference other, NamedTable table) {
         ObjectName relation = tree.of(table.name()).relation;
         if (table.alias() != null
@@ -90,11 +91,14 @@ class QueryReferences extends ObjectReferences {
         }
         ObjectName rival =
                 other instanceof NamedTable named && other.alias() == null ? tree.of(named.name()).relation : null;
-        return rival != null
-                ? !rival.equals(relation)
-                : tree.find(QualifiedName.class).stream()
-                        .anyMatch(name -> name.parts().size() > (tree.of(name).isRow ? 1 : 2)
-                                && name.texts().contains(relation.name()));
+        // The table of another schema hides any qualifier, whereas another kind of item hides only one that has a
+        // schema.
+        int parts = rival == null ? 2 : 1;
+        return !relation.equals(rival)
+                && tree.find(QualifiedName.class).stream()
+                        .anyMatch(name -> tree.of(name).source instanceof NamedTable source
+                                && source.name().last() == table.name().last()
+                                && name.parts().size() + (tree.of(name).isRow ? 1 : 0) > parts);
     }
 
     /** Replaces the name of a {@link #renamed} table in a column or a whole row. */
