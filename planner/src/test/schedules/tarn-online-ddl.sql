@@ -613,3 +613,15 @@ w: INSERT INTO p VALUES (7)
 --> w: 1
 m: COMMIT; TABLE c
 --> m: []
+
+-- A stage is planned again if the indexes of its table change while it waits for another migration.
+m: CREATE TABLE t (id int); CREATE INDEX i ON t (id); INSERT INTO t VALUES (1)
+--> m: 1
+m: SET online_ddl = require; BEGIN; DROP INDEX i
+w: SET online_ddl = require; BEGIN; CREATE TABLE u (id int)
+w: UPDATE t SET id = 2
+--> w waits
+m: COMMIT
+--> w: 1
+w: COMMIT; TABLE t
+--> w: [[2]]

@@ -237,7 +237,11 @@ public final class Backfills {
                 && !recorder.explains()) {
             transaction.migration().lockToRead(table, statement.cancellation());
         }
-        statement.requireUnaltered(table);
+        // The plan may have waited for the lock while another migration added or dropped an index.
+        if (!statement.requireUnaltered(table).indexes().equals(table.indexes())
+                && statement.concurrentCatalog() != null) {
+            throw statement.concurrentAlteration(table);
+        }
     }
 
     /** Finds the foreign keys that a change to a table can violate, or whose actions it can trigger. */
