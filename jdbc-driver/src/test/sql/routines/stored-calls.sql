@@ -53,3 +53,15 @@ TABLE called_casts;
 --> 1|2|-1|-1|dark
 SELECT pg_get_viewdef('called_casts');
 -->  SELECT (1)::quantity AS amount,\n    (2)::quantity AS b,\n    amount((3)::bigint) AS c,\n    amount(((4)::smallint)::bigint) AS d,\n    ('dark'::text)::shade AS shade;
+
+-- Such a call has the label of a function, and does not convert a row to text.
+CREATE TABLE priced (x int, quantity int);
+INSERT INTO priced VALUES (1, 2), (2, 1);
+--> COUNT 2
+CREATE VIEW cheapest AS SELECT quantity(x) FROM priced ORDER BY quantity LIMIT 1;
+CREATE VIEW labeled AS SELECT quantity FROM (SELECT quantity(x) FROM priced) s WHERE quantity > 1;
+SELECT * FROM cheapest, labeled;
+--> 1|2
+CREATE DOMAIN caption AS text;
+SELECT caption(priced) FROM priced;
+--> ERROR 42883

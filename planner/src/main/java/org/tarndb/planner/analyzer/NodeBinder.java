@@ -399,7 +399,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
                         && (inputs.size() == 1 || inputs.get(1).value().expression() != null));
         boolean converts =
                 from.equals(to) || from.kind() == TypeKind.UNKNOWN || !Coercions.isConvertedByFunction(from, to);
-        return converts && !isExact ? new Cast(argument, type, node.position()) : null;
+        boolean printsRow = from.kind() == TypeKind.ROW && to.kind().isCharacter();
+        return converts && !printsRow && !isExact ? new Cast(argument, type, node.position()) : null;
     }
 
     private Expr scalarCall(String function, FunctionCall node) {

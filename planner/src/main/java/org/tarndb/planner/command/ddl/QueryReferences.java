@@ -12,6 +12,7 @@ import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.WholeRow;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -219,7 +220,8 @@ class QueryReferences extends ObjectReferences {
     private Stream<SelectItem> expandItem(SelectItem item) {
         SelectExpression selected = item instanceof SelectExpression one ? one : null;
         List<Expression> values = tree.of(selected == null ? item : selected.expression()).expansion;
-        return values == null
+        // A call that stands for a cast keeps its own label.
+        return values == null || (selected != null && selected.expression() instanceof FunctionCall)
                 ? Stream.of(item)
                 : values.stream()
                         .map(value -> new SelectExpression(
