@@ -625,3 +625,19 @@ m: COMMIT
 --> w: 1
 w: COMMIT; TABLE t
 --> w: [[2]]
+
+-- A result that the client has read keeps the sources of its stage unchanged, even after a rollback to a savepoint.
+m: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 1)
+--> m: 1
+m: SET online_ddl = prefer; BEGIN; CREATE TABLE copy AS TABLE t; SAVEPOINT s
+a: UPDATE t SET n = 2
+--> a: 1
+m: SELECT n FROM copy
+--> m: [[2]]
+m: ROLLBACK TO s
+a: UPDATE t SET n = 3
+--> a waits
+m: COMMIT
+--> a: 1
+m: SELECT n FROM copy
+--> m: [[2]]

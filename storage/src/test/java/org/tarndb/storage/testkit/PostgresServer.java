@@ -35,7 +35,8 @@ public final class PostgresServer {
                             "--listen_addresses=127.0.0.1",
                             "--unix_socket_directories=",
                             "--dynamic_shared_memory_type=mmap",
-                            "--autovacuum=off", // It would change statistics, plans and locks at any time.
+                            // Autovacuum would change statistics and locks at any time. Turning it off changes plans.
+                            "--autovacuum_naptime=20d",
                             "--fsync=off"),
                     directory,
                     () -> DriverManager.getConnection(url).close());

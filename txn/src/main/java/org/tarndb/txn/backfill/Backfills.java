@@ -455,6 +455,7 @@ public final class Backfills {
         }
         Round round = round(statement, false);
         List<StagedTable> synced = sync(round);
+        transaction.migration().onStagesFinished(statement);
         return () -> synced.forEach(table -> table.adopt(round));
     }
 

@@ -426,6 +426,21 @@ public final class MigrationGuard implements VersionReadView.Guard {
         return newest;
     }
 
+    /**
+     * Counts the tables that a cut-over has locked as read. The client may now see the results of the stages, which
+     * depend on these tables, and then roll back to a savepoint that precedes the cut-over.
+     */
+    public void onStagesFinished(RunningStatement statement) {
+        DatabaseVersion tip = statement.tip();
+        for (long id : transaction.deferred().locks().keySet()) {
+            TableDef table = tip.catalog().table(id);
+            if (owner != null && table != null && isShared(table, tip) && find(id) == null) {
+                statement.lock(owner, LockKey.table(id), READ_MODE);
+                addRead(id, tip);
+            }
+        }
+    }
+
     /** Records the committed definition, because the transaction's own changes may be rolled back. */
     private void addRead(long tableId, DatabaseVersion version) {
         TableDef committed = version.catalog().table(tableId);
