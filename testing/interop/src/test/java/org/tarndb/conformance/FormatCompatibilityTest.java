@@ -231,7 +231,10 @@ class FormatCompatibilityTest {
         int port = ExternalPrograms.freePort();
         Connection connection = DriverManager.getConnection(
                 "jdbc:tarn:" + directory + ";node=a;peers=a=127.0.0.1:1;peer_bind=127.0.0.1:" + port);
-        await(connection, "SELECT role = 'LEADER' FROM information_schema.tarn_cluster");
+        // A node has the leader's role before it accepts writes.
+        while (!query(connection, "SHOW transaction_read_only").equals(List.of("off"))) {
+            Thread.sleep(10);
+        }
         return connection;
     }
 
