@@ -114,12 +114,8 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlPrinter> {
     @Override
     public SqlPrinter visitLogicalExpression(LogicalExpression node) {
         int precedence = Precedence.of(node);
-        String separator = "";
-        for (Expression operand : node.operands()) {
-            out.add(separator).expression(operand, precedence + 1);
-            separator = " " + node.operator() + " ";
-        }
-        return out;
+        return out.list(
+                node.operands(), " " + node.operator() + " ", operand -> out.expression(operand, precedence + 1));
     }
 
     @Override
@@ -301,9 +297,7 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlPrinter> {
     }
 
     private SqlPrinter subscripted(Expression operand, boolean chained) {
-        return chained || operand instanceof ColumnReference
-                ? out.expression(operand)
-                : out.add("(").expression(operand).add(")");
+        return out.parenthesizeIf(!chained && !(operand instanceof ColumnReference), () -> out.expression(operand));
     }
 
     @Override

@@ -165,6 +165,10 @@ public class SqlPrinter implements QueryVisitor<SqlPrinter>, TableReferenceVisit
         return condition ? add(sql) : this;
     }
 
+    public final SqlPrinter parenthesizeIf(boolean condition, Runnable printer) {
+        return addIf(condition, "(").add(printer).addIf(condition, ")");
+    }
+
     public final <T> SqlPrinter list(List<T> elements, String separator, Consumer<T> printer) {
         for (int i = 0; i < elements.size(); i++) {
             addIf(i > 0, separator);
@@ -489,11 +493,7 @@ public class SqlPrinter implements QueryVisitor<SqlPrinter>, TableReferenceVisit
     }
 
     private void operand(Query query, int precedence) {
-        if (precedence(query) >= precedence) {
-            query(query);
-        } else {
-            subquery(query);
-        }
+        parenthesizeIf(precedence(query) < precedence, () -> query(query));
     }
 
     @Override
@@ -548,22 +548,13 @@ public class SqlPrinter implements QueryVisitor<SqlPrinter>, TableReferenceVisit
 
     private void grouping(GroupingElement element) {
         if (element instanceof GroupingElement.GroupingSet set) {
-            groupingSet(set);
+            parenthesizeIf(set.expressions().size() != 1, () -> list(set.expressions(), this::expression));
         } else if (element instanceof GroupingElement.Rollup rollup) {
-            add("ROLLUP (").list(rollup.sets(), this::groupingSet).add(")");
+            add("ROLLUP (").list(rollup.sets(), this::grouping).add(")");
         } else if (element instanceof GroupingElement.Cube cube) {
-            add("CUBE (").list(cube.sets(), this::groupingSet).add(")");
+            add("CUBE (").list(cube.sets(), this::grouping).add(")");
         } else if (element instanceof GroupingElement.GroupingSets sets) {
             add("GROUPING SETS (").list(sets.elements(), this::grouping).add(")");
-        }
-    }
-
-    private void groupingSet(GroupingElement.GroupingSet set) {
-        List<Expression> expressions = set.expressions();
-        if (expressions.size() == 1) {
-            expression(expressions.get(0));
-        } else {
-            add("(").list(expressions, this::expression).add(")");
         }
     }
 
@@ -668,11 +659,7 @@ public class SqlPrinter implements QueryVisitor<SqlPrinter>, TableReferenceVisit
     private void join(Join join) {
         add(join.natural() ? " NATURAL " : " ");
         addIf(join.type() != Join.Type.INNER, join.type() + " ").add("JOIN ");
-        if (join.right() instanceof Join) {
-            add("(").table(join.right()).add(")");
-        } else {
-            table(join.right());
-        }
+        parenthesizeIf(join.right() instanceof Join, () -> table(join.right()));
         clause(" ON ", join.on()).enclosed(" USING (", join.using(), this::name);
     }
 

@@ -63,6 +63,7 @@ import org.tarndb.planner.analyzer.ResolvedTree;
 import org.tarndb.planner.analyzer.RoutineBinder;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.Coercions;
 import org.tarndb.planner.function.ComparisonType;
 import org.tarndb.planner.function.ResolvedCall;
@@ -101,8 +102,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         CONSTANT,
         CALL,
         SIMPLE,
-        /** A row constructor without a cast. */
-        ROW,
+
         ADDITIVE,
         MULTIPLICATIVE,
         /** Another operator, a test or a subquery. */
@@ -127,13 +127,13 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             Runnable printer,
             @Nullable Term inner,
             @Nullable String collation) {
-        Term(Form form, ColumnDef type, @Nullable String literal, Runnable printer) {
-            this(form, type, literal, printer, null, null);
+        Term(Form form, ColumnDef type, Runnable printer) {
+            this(form, type, null, printer, null, null);
         }
 
         /** Returns the term for a place that does not show implicit casts. */
         Term withHiddenCast() {
-            return inner == null || collation != null ? this : new Term(form, type, null, inner.printer);
+            return inner == null || collation != null ? this : new Term(form, type, inner.printer);
         }
 
         SqlType base() {
@@ -195,7 +195,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         boolean needed = operand.type.typeOid() != type.typeOid()
                 || (modifier(type) >= 0 && modifier(type) != modifier(operand.type));
         return needed && operand.collation == null
-                ? new Term(cast(operand, type).form, type, null, () -> operand(operand, Form.OTHER, false))
+                ? new Term(cast(operand, type).form, type, () -> operand(operand, Form.OTHER, false))
                 : operand;
     }
 
@@ -243,7 +243,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     /** Converts a row constructor to a composite type by converting its fields. Returns any other term unchanged. */
     private Term implicitRow(Expression node, Term term, SqlType type) {
         return type.compositeDef() != null && out.asConstructor(node) instanceof RowConstructor row
-                ? new Term(Form.SIMPLE, of(type), null, () -> list("ROW(", fields(row, type), ")"))
+                ? new Term(Form.SIMPLE, of(type), () -> list("ROW(", fields(row, type), ")"))
                 : term;
     }
 
@@ -259,9 +259,8 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Prints a key of ON CONFLICT. */
     void indexKey(Expression node) {
-        Term term = term(node);
         boolean bare = node instanceof ColumnReference || (node instanceof FunctionCall call && call.syntax() == null);
-        out.add(bare ? "" : "(").add(term.printer).add(bare ? "" : ")");
+        out.parenthesizeIf(!bare, term(node).printer);
     }
 
     /** Prints a key of ORDER BY, DISTINCT ON or PARTITION BY, where an output could hide a column. */
@@ -289,6 +288,16 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         } else {
             out.add("(").add(term.printer).add(")");
         }
+    }
+
+    /** Prints an item of ORDER BY, whose key is {@code converted} unless that is null. */
+    void sortItem(SortItem item, @Nullable Term converted) {
+        if (converted == null) {
+            sortKey(item.expression());
+        } else {
+            key(item.expression(), converted);
+        }
+        direction(item);
     }
 
     void direction(SortItem item) {
@@ -322,11 +331,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private Term make(Form form, Expression node, Runnable printer) {
-        return new Term(form, typeOf(node), null, printer);
+        return new Term(form, typeOf(node), printer);
     }
 
     private static Term test(Form form, Runnable printer) {
-        return new Term(form, BOOLEAN, null, printer);
+        return new Term(form, BOOLEAN, printer);
     }
 
     private static long modifier(ColumnDef type) {
@@ -347,11 +356,17 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private Term constant(@Nullable String text, SqlType type) {
-        return new Term(Form.CONSTANT, of(type), text, () -> {
+        Runnable printer = () -> {
             String sql = constantText(text, type);
             boolean implied = text != null && (type.kind() == TypeKind.UNKNOWN || !sql.startsWith("'"));
             out.add(sql + (implied ? "" : "::" + typeName(of(type))));
-        });
+        };
+        return new Term(Form.CONSTANT, of(type), text, printer, null, null);
+    }
+
+    /** Returns a constant that is read as one type, and shown with a cast to another. */
+    private Term castConstant(Form form, @Nullable String text, SqlType base, ColumnDef type) {
+        return new Term(form, type, () -> out.add(constantText(text, base) + "::" + typeName(type)));
     }
 
     String constantText(@Nullable String text, SqlType type) {
@@ -413,11 +428,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             return type.domain() == null
                     ? typed
                     : type.domain().array()
-                            ? new Term(
-                                    Form.SIMPLE,
-                                    type,
-                                    null,
-                                    () -> out.add(constantText(term.literal, type.type()) + "::" + typeName(type)))
+                            ? castConstant(Form.SIMPLE, term.literal, type.type(), type)
                             : cast(typed, type);
         }
         return term.type.typeOid() == type.typeOid()
@@ -439,11 +450,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             return collate(converted, operand.collation);
         }
         if (operand.form == Form.CONSTANT && operand.type.typeOid() == type.typeOid() && modifier(operand.type) < 0) {
-            return new Term(
-                    Form.CALL,
-                    type,
-                    null,
-                    () -> out.add(constantText(operand.literal, operand.base()) + "::" + typeName(type)));
+            return castConstant(Form.CALL, operand.literal, operand.base(), type);
         }
         // A cast that calls no function is as simple as its operand.
         boolean relabels = type.domain() != null
@@ -456,7 +463,6 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         return new Term(
                 form,
                 type,
-                null,
                 () -> out.strict(() -> operand(operand.withHiddenCast(), Form.OTHER, false))
                         .add("::" + typeName(type)));
     }
@@ -524,7 +530,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     private static boolean isSimple(Term operand, Form parent, boolean first) {
         boolean inLogical = parent == Form.AND || parent == Form.OR || parent == Form.NOT;
         return switch (operand.form) {
-            case CONSTANT, CALL, SIMPLE, ROW -> true;
+            case CONSTANT, CALL, SIMPLE -> true;
             case ADDITIVE -> inLogical || (parent == Form.ADDITIVE && first);
             case MULTIPLICATIVE -> inLogical || parent == Form.ADDITIVE || (parent == Form.MULTIPLICATIVE && first);
             case PREDICATE -> inLogical;
@@ -535,15 +541,13 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     private void operand(Term operand, Form parent, boolean first) {
-        boolean parentheses = out.pretty && !isSimple(operand, parent, first);
-        out.add(parentheses ? "(" : "").add(operand.printer).add(parentheses ? ")" : "");
+        out.parenthesizeIf(out.pretty && !isSimple(operand, parent, first), operand.printer);
     }
 
     private Term operation(Form form, ColumnDef type, String prefix, List<Term> operands, String infix, String suffix) {
         return new Term(
                 form,
                 type,
-                null,
                 () -> out.strict(() -> {
                     out.add(prefix);
                     for (int i = 0; i < operands.size(); i++) {
@@ -572,7 +576,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     /** Returns a term with a cast to its own type. */
     private Term labeled(Term term) {
-        return new Term(Form.SIMPLE, term.type, null, () -> {
+        return new Term(Form.SIMPLE, term.type, () -> {
             operand(term, Form.OTHER, false);
             out.add("::" + typeName(term.type));
         });
@@ -649,7 +653,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     private Term joinColumn(TableReference item, String label) {
         ColumnDef type = out.joins.typeOf(item, label);
         if (!(item instanceof Join join)) {
-            return new Term(Form.SIMPLE, type, null, () -> out.add(out.column(item, label)));
+            return new Term(Form.SIMPLE, type, () -> out.add(out.column(item, label)));
         }
         List<Term> inputs = new ArrayList<>();
         for (TableReference side : out.joins.inputs(join, label)) {
@@ -660,9 +664,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                             ? value
                             : new Term(converted.form, type, null, converted.printer, value.withHiddenCast(), null));
         }
-        return inputs.size() == 1
-                ? inputs.get(0)
-                : new Term(Form.SIMPLE, type, null, () -> list("COALESCE(", inputs, ")"));
+        return inputs.size() == 1 ? inputs.get(0) : new Term(Form.SIMPLE, type, () -> list("COALESCE(", inputs, ")"));
     }
 
     @Override
@@ -786,8 +788,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         Term pattern = converted(node.pattern());
         if (node.escape() != null) {
             List<Term> arguments = List.of(pattern, converted(node.escape()));
-            pattern = new Term(
-                    Form.CALL, pattern.type, null, () -> list(names.quote("like_escape") + "(", arguments, ")"));
+            pattern = new Term(Form.CALL, pattern.type, () -> list(names.quote("like_escape") + "(", arguments, ")"));
         }
         return binary(
                 node,
@@ -916,7 +917,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     private Term castRow(RowConstructor row, ColumnDef type) {
         String suffix = type.domain() == null ? ")::" + typeName(type) : ")";
-        Term value = new Term(Form.SIMPLE, of(type.type()), null, () -> list("ROW(", fields(row, type.type()), suffix));
+        Term value = new Term(Form.SIMPLE, of(type.type()), () -> list("ROW(", fields(row, type.type()), suffix));
         return type.domain() == null ? value : cast(value, type);
     }
 
@@ -1008,10 +1009,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     private Term array(List<Term> elements, ColumnDef type) {
         return new Term(
-                Form.SIMPLE,
-                type,
-                null,
-                () -> list("ARRAY[", elements, elements.isEmpty() ? "]::" + typeName(type) : "]"));
+                Form.SIMPLE, type, () -> list("ARRAY[", elements, elements.isEmpty() ? "]::" + typeName(type) : "]"));
     }
 
     @Override
@@ -1025,7 +1023,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     @Override
     public Term visitRowConstructor(RowConstructor node) {
         return make(
-                Form.ROW,
+                Form.SIMPLE,
                 node,
                 () -> list("ROW(", node.values().stream().map(this::single).toList(), ")"));
     }
@@ -1049,7 +1047,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 : node instanceof FieldSelection;
         boolean sliced = steps.stream().anyMatch(Slice.class::isInstance);
         return make(Form.SIMPLE, last, () -> {
-            out.add(bare ? "" : "(").add(container.printer).add(bare ? "" : ")");
+            out.parenthesizeIf(!bare, container.printer);
             // Beside a slice, a subscript is an upper bound.
             steps.forEach(step -> {
                 if (sliced && step instanceof Subscript upper) {
@@ -1068,15 +1066,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             return make(Form.SIMPLE, node, () -> out.add(column));
         }
         boolean bare = node.operand() instanceof Subscript || node.operand() instanceof FieldSelection;
+        String field = node.field() == null ? "*" : names.quote(node.field().text());
         return make(
                 Form.SIMPLE,
                 node,
-                () -> out.add(bare ? "" : "(")
-                        .add(term(node.operand()).printer)
-                        .add((bare ? "." : ").")
-                                + (node.field() == null
-                                        ? "*"
-                                        : names.quote(node.field().text()))));
+                () -> out.parenthesizeIf(!bare, term(node.operand()).printer).add("." + field));
     }
 
     @Override
@@ -1240,14 +1234,12 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         try {
             List<SqlType> types = arguments.stream().map(Term::base).toList();
             ResolvedCall call = BuiltinFunctions.REGISTRY.resolve(name, types);
-            return PgSignatures.parameterTypes(call, types).stream()
-                            .map(type -> of(type).typeOid())
-                            .toList()
-                            .equals(arguments.stream()
-                                    .map(term -> term.type.typeOid())
-                                    .toList())
+            List<SqlType> parameters = PgSignatures.parameterTypes(call, types);
+            return parameters.size() == types.size()
                     && IntStream.range(0, types.size())
-                            .allMatch(i -> call.definition().pseudoTypeOf(i) == null);
+                            .allMatch(i -> of(parameters.get(i)).typeOid()
+                                            == arguments.get(i).type.typeOid()
+                                    && call.definition().pseudoTypeOf(i) == null);
         } catch (TarnException e) {
             return false;
         }
@@ -1290,29 +1282,18 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
             List<SortItem> order = out.distinct(node.orderBy(), SortItem::expression);
             out.clause(" ORDER BY ", order, item -> {
                 // A key that is also an argument has the argument's cast.
-                int position = node.arguments().stream()
-                        .map(SqlPrinter::print)
-                        .toList()
-                        .indexOf(SqlPrinter.print(item.expression()));
-                if (position >= 0
-                        && given.get(position).collation == null
-                        && (given.get(position).base().kind() == TypeKind.VARCHAR
-                                || ExtensionType.isString(given.get(position).base()))) {
-                    key(item.expression(), arguments.get(position));
-                } else {
-                    sortKey(item.expression());
-                }
-                direction(item);
+                int position =
+                        Lists.map(node.arguments(), SqlPrinter::print).indexOf(SqlPrinter.print(item.expression()));
+                Term key = position < 0 ? null : given.get(position);
+                boolean isCast = key != null
+                        && key.collation == null
+                        && (key.base().kind() == TypeKind.VARCHAR || ExtensionType.isString(key.base()));
+                sortItem(item, isCast ? arguments.get(position) : null);
             });
             out.clause(") WITHIN GROUP (ORDER BY ", node.withinGroup(), item -> {
                 Term key = term(item.expression());
                 Term converted = converted(item.expression(), key);
-                if (converted != key) {
-                    key(item.expression(), converted);
-                } else {
-                    sortKey(item.expression());
-                }
-                direction(item);
+                sortItem(item, converted == key ? null : converted);
             });
             out.add(")").aggregateClauses(node);
         });

@@ -65,17 +65,14 @@ final class JoinColumns {
                         label, List.of(find(join.left(), label).findAny().isPresent() ? join.left() : join.right()));
     }
 
-    private boolean converts(Join join, TableReference side, String label) {
-        return !ExpressionDeparser.isSameType(typeOf(side, label), typeOf(join, label));
-    }
-
     /** Returns the join that computes a column of a FROM item, or else the item from which it is copied. */
     TableReference origin(TableReference item, String label) {
         if (!(item instanceof Join join)) {
             return item;
         }
         List<TableReference> inputs = inputs(join, label);
-        return inputs.size() > 1 || converts(join, inputs.get(0), label) ? join : origin(inputs.get(0), label);
+        boolean converts = !ExpressionDeparser.isSameType(typeOf(inputs.get(0), label), typeOf(join, label));
+        return inputs.size() > 1 || converts ? join : origin(inputs.get(0), label);
     }
 
     /** Returns the origin of a column name, or null if it belongs to no FROM item. */

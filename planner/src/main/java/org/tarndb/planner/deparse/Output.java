@@ -28,7 +28,7 @@ abstract class Output extends SqlPrinter {
 
     /** Appends something in parentheses that the pretty form omits. */
     SqlPrinter strict(Runnable printer) {
-        return addIf(!pretty, "(").add(printer).addIf(!pretty, ")");
+        return parenthesizeIf(!pretty, printer);
     }
 
     @Override

@@ -40,6 +40,7 @@ import org.tarndb.parser.ast.query.GroupingElement;
 import org.tarndb.parser.ast.query.Join;
 import org.tarndb.parser.ast.query.JsonTable;
 import org.tarndb.parser.ast.query.LockClause;
+import org.tarndb.parser.ast.query.LockClause.WaitPolicy;
 import org.tarndb.parser.ast.query.ModifyingQuery;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
@@ -71,6 +72,7 @@ import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
@@ -791,9 +793,7 @@ final class QueryDeparser extends Output {
     /** Prints the keys of DISTINCT ON in the order in which the query sorts by them. */
     @Override
     protected SqlPrinter distinctOn(List<Expression> written) {
-        List<String> sorted = block.order.stream()
-                .map(item -> keyText(resolve(item.expression())))
-                .toList();
+        List<String> sorted = Lists.map(block.order, item -> keyText(resolve(item.expression())));
         List<Expression> keys = distinctKeys(written, key -> key).stream()
                 .map(this::resolve)
                 .sorted(Comparator.comparing(
@@ -836,10 +836,7 @@ final class QueryDeparser extends Output {
 
     @Override
     public SqlPrinter orderBy(String keywords, List<SortItem> items) {
-        return clause(keywords, distinct(items, SortItem::expression), item -> {
-            expressions.sortKey(item.expression());
-            expressions.direction(item);
-        });
+        return clause(keywords, distinct(items, SortItem::expression), item -> expressions.sortItem(item, null));
     }
 
     @Override
@@ -1008,8 +1005,8 @@ final class QueryDeparser extends Output {
     private void grouping(GroupingElement element, boolean mayOmitParentheses) {
         if (element instanceof GroupingElement.GroupingSet set) {
             List<Expression> keys = distinctKeys(set.expressions(), key -> key);
-            boolean bare = mayOmitParentheses && keys.size() == 1;
-            addIf(!bare, "(").list(keys, key -> expressions.key(resolve(key))).addIf(!bare, ")");
+            parenthesizeIf(
+                    !mayOmitParentheses || keys.size() != 1, () -> list(keys, key -> expressions.key(resolve(key))));
         } else if (element instanceof GroupingElement.GroupingSets sets) {
             enclosed("GROUPING SETS (", flatten(sets).toList(), inner -> grouping(inner, false));
         } else {
@@ -1162,10 +1159,7 @@ final class QueryDeparser extends Output {
 
     private void setOperation(Query query, List<String> labels, List<OutputColumn> results, boolean namesMatter) {
         if (!(query instanceof SetOperation last)) {
-            boolean hasClauses = query instanceof QueryExpression;
-            add(hasClauses ? "(" : "")
-                    .add(() -> query(query, labels, results, namesMatter))
-                    .add(hasClauses ? ")" : "");
+            parenthesizeIf(query instanceof QueryExpression, () -> query(query, labels, results, namesMatter));
             return;
         }
         // Recursion could overflow the stack on a long chain.
@@ -1231,18 +1225,11 @@ final class QueryDeparser extends Output {
                             .add(lock));
         }
         locked.forEach((alias, locks) -> {
-            List<LockClause.WaitPolicy> policies =
-                    locks.stream().map(LockClause::policy).toList();
-            line(
-                            " FOR "
-                                    + Collections.max(locks.stream()
-                                            .map(LockClause::strength)
-                                            .toList()) + " OF " + names.quote(alias.printed),
-                            0)
-                    .add(
-                            policies.contains(LockClause.WaitPolicy.NOWAIT)
-                                    ? " NOWAIT"
-                                    : policies.contains(LockClause.WaitPolicy.SKIP_LOCKED) ? " SKIP LOCKED" : "");
+            var strength = Collections.max(Lists.map(locks, LockClause::strength));
+            List<WaitPolicy> policies = Lists.map(locks, LockClause::policy);
+            boolean nowait = policies.contains(WaitPolicy.NOWAIT);
+            line(" FOR " + strength + " OF " + names.quote(alias.printed), 0)
+                    .add(nowait ? " NOWAIT" : policies.contains(WaitPolicy.SKIP_LOCKED) ? " SKIP LOCKED" : "");
         });
     }
 }

@@ -84,12 +84,12 @@ public final class DatabaseRegistry implements SessionFactory {
             ParsedSettings parsed,
             Function<DefaultSession, T> start) {
         try {
-            session.setIsolation(parsed.isolation());
+            session.transaction().setSessionIsolation(parsed.isolation());
             session.setReadOnly(parsed.readOnly());
             session.settings().setDefaults(parsed.sessionDefaults(), "client");
             T opened = start.apply(session);
             if (settings.isSet(ConnectionProperty.ISOLATION)) {
-                session.setIsolation(parsed.isolation());
+                session.transaction().setSessionIsolation(parsed.isolation());
             }
             for (ConnectionProperty property :
                     List.of(ConnectionProperty.ONLINE_DDL, ConnectionProperty.LOG_MIN_DURATION_STATEMENT)) {

@@ -116,7 +116,7 @@ final class DefaultNamedStatement implements NamedStatement {
         } else {
             customPlans++;
         }
-        StatementExecutor.Mode mode = StatementExecutor.Mode.of(false, onDemand);
+        StatementExecutor.Mode mode = new StatementExecutor.Mode(false, onDemand);
         return prepared.session()
                 .executor()
                 .execute(prepared, arguments, StatementExecutor.NO_TIMEOUT, cancellation, mode, null, 0);

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -47,7 +48,6 @@ final class DefaultPortal implements Portal {
     private final IntPredicate binaryColumns;
     private final Cancellation cancellation;
     private Lifetime lifetime = Lifetime.UNTIL_TRANSACTION_END;
-    private long number;
     private String command = "";
     private boolean started;
     private boolean failed;
@@ -112,15 +112,6 @@ final class DefaultPortal implements Portal {
 
     void setLifetime(Lifetime lifetime) {
         this.lifetime = lifetime;
-    }
-
-    /** Returns the position of a named portal in the order of creation. */
-    long number() {
-        return number;
-    }
-
-    void setNumber(long number) {
-        this.number = number;
     }
 
     /**
@@ -431,14 +422,19 @@ final class DefaultPortal implements Portal {
         };
     }
 
-    /** Returns a view of the remaining rows. Closing it leaves the portal open. */
-    Rows remainingRows() {
+    /** Returns a view of the rows that {@code fetch} takes from this portal. Closing it leaves the portal open. */
+    Rows remainingRows(Supplier<@Nullable Rows> fetch, boolean alwaysStreams) {
         return new ForwardingRows(rows == null ? new ListRows(statement.columns(), List.of()) : withoutKeys(rows)) {
             @Override
             public boolean next() {
-                Rows row = nextRow();
+                Rows row = fetch.get();
                 source = row == null ? source : row;
                 return row != null;
+            }
+
+            @Override
+            public boolean isStreaming() {
+                return alwaysStreams || super.isStreaming();
             }
 
             @Override

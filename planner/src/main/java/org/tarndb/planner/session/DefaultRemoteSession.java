@@ -103,7 +103,7 @@ final class DefaultRemoteSession implements RemoteSession, ClientConnection {
         end.onCancel(() -> onTerminate.accept(Objects.requireNonNull(end.reason())));
         DefaultRemoteSession remote = new DefaultRemoteSession(session, client, server);
         session.applyDatabaseSettings();
-        session.engine().addConnection(remote);
+        session.engine().server().connections.put(remote.processId(), remote);
         int limit = remote.database.connectionLimit();
         if (limit >= 0
                 && !session.identity().isAdministrator()

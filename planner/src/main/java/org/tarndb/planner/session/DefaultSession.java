@@ -58,6 +58,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.job.RefreshJob;
@@ -110,9 +111,9 @@ public final class DefaultSession implements Session {
         this.onClose = onClose;
         this.engine = engine;
         this.memory = engine.database().newSessionMemory();
-        this.processId = engine.nextProcessId();
+        this.processId = engine.server().lastProcessId.incrementAndGet() & Integer.MAX_VALUE;
         this.notifications = new SessionNotifications(this, sessionCancellation);
-        RetainedMemory.Account retained = engine.retainedMemory().newAccount();
+        RetainedMemory.Account retained = engine.server().retainedMemory.newAccount();
         this.objects = new SessionObjects(retained, engine.database().env().clock());
         this.transaction = new SessionTransaction(
                 engine.database(),
@@ -138,15 +139,15 @@ public final class DefaultSession implements Session {
     /** Returns an action that opens, on any thread, a session with the current users and settings of this one. */
     Supplier<DefaultSession> copyFor(RefreshJob background) {
         Map<String, SessionSettings.Saved> values = settings.inheritable();
-        Consumer<SessionIdentity> users = identity.copier();
+        List<Long> users = identity.userIds();
         ExternalAccess access = executor.access();
         int id = processId;
         return () -> {
             DefaultSession copy = engine.openSession(access, List.of(), () -> {});
             copy.job = background;
             copy.processId = id;
-            copy.settings.inherit(values);
-            users.accept(copy.identity);
+            copy.settings.restore(values);
+            copy.identity.assume(users);
             return copy;
         };
     }
@@ -279,10 +280,6 @@ public final class DefaultSession implements Session {
         executor.copyStreams.output = output;
     }
 
-    void warn(String message) {
-        services.warn(message);
-    }
-
     void warn(ErrorCode code, String message) {
         notice(new Notice(Notice.Severity.WARNING, code.sqlState(), message, null, null));
     }
@@ -388,7 +385,7 @@ public final class DefaultSession implements Session {
     private void runDeferredWork(Cancellation cancellation) {
         do {
             if (transaction.hasDeferredTriggers()) {
-                executor.fireDeferredTriggers(cancellation);
+                executor.runInternal("COMMIT", cancellation, StatementScope::fireDeferredTriggers);
             }
         } while (objects.bufferHeldCursors(rows -> materialize(rows, 0), cancellation));
     }
@@ -428,15 +425,6 @@ public final class DefaultSession implements Session {
     public void release(SessionSavepoint savepoint) {
         requireOpen();
         transaction.release(savepoint);
-    }
-
-    IsolationLevel isolation() {
-        return transaction.isolation();
-    }
-
-    void setIsolation(IsolationLevel isolation) {
-        requireOpen();
-        transaction.setSessionIsolation(isolation);
     }
 
     @Override
@@ -537,7 +525,8 @@ public final class DefaultSession implements Session {
                         value,
                         ofBoth.containsKey(name) ? "database user" : ofUser.containsKey(name) ? "user" : "database");
             } catch (TarnException e) {
-                warn(e.primaryMessage()); // An error would keep everyone from connecting to correct the setting.
+                services.warn(
+                        e.primaryMessage()); // An error would keep everyone from connecting to correct the setting.
             }
         });
     }

@@ -56,10 +56,9 @@ import org.tarndb.txn.view.ReadView;
 /** The implementation of {@link SessionCatalog}, with the state behind {@code currval}. Not thread-safe. */
 final class DefaultSessionCatalog implements SessionCatalog {
     private static final int MAX_CACHED_NAMES = 1024;
+    private static final int MAX_DRAWS = 4_096;
 
     private final DefaultSession session;
-    /** The latest values by sequence ID. */
-    private static final int MAX_DRAWS = 4_096;
 
     /** A value that {@code nextval} has returned. */
     record Draw(long counterId, long value) {}
@@ -73,6 +72,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
     /** The results of {@code currval} whose rows a repair may have replaced, by sequence ID. */
     private final Map<Long, Long> outdatedValues = new HashMap<>();
 
+    /** The latest values by sequence ID. */
     private final Map<Long, Long> currentValues = new HashMap<>();
 
     private long lastSequenceId;

@@ -103,7 +103,7 @@ final class FunctionServices implements SessionServices {
 
     @Override
     public Collection<ClientConnection> connections() {
-        return session.engine().connections();
+        return session.engine().server().connections.values();
     }
 
     @Override
@@ -137,7 +137,7 @@ final class FunctionServices implements SessionServices {
 
     @Override
     public Instant startTime() {
-        return session.engine().startTime();
+        return session.engine().server().started;
     }
 
     @Override

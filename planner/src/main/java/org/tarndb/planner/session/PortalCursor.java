@@ -56,22 +56,8 @@ record PortalCursor(SessionObjects objects, String name, DefaultPortal portal, C
 
     @Override
     public Rows remainingRows() {
-        return new ForwardingRows(portal.remainingRows()) {
-            @Override
-            public boolean next() {
-                Rows current = moveTo(position() + 1);
-                source = current == null ? source : current;
-                return current != null;
-            }
-
-            @Override
-            public boolean isStreaming() {
-                return true; // The end of the transaction closes the cursor.
-            }
-
-            @Override
-            public void close() {}
-        };
+        return portal.remainingRows(
+                () -> moveTo(position() + 1), true); // The end of the transaction closes the cursor.
     }
 
     @Override

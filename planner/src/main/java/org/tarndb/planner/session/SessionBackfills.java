@@ -222,7 +222,7 @@ final class SessionBackfills {
             return true;
         }
         Set<Long> blocked = transaction.blockedTableIds();
-        return (blocked.isEmpty() || session.settings().onlineDdl() != OnlineDdl.REQUIRE)
+        return (blocked.isEmpty() || !isRequired())
                 && (relatedTableIds(planned).anyMatch(current.deferredObjectIds()::contains)
                         || tablesOf(planned)
                                 .anyMatch(table -> stages.sharedRows(table) >= 0
@@ -271,7 +271,7 @@ final class SessionBackfills {
             done = true;
             return result;
         } catch (BlockingRequiredException e) {
-            if (session.settings().onlineDdl() == OnlineDdl.REQUIRE && isLarge(prepared.planned())) {
+            if (isRequired() && isLarge(prepared.planned())) {
                 throw DdlCommand.wouldBlock(e.reason());
             }
             return null;
@@ -311,7 +311,7 @@ final class SessionBackfills {
         long count = current.executeBackfill(
                 prepared.sql(),
                 context.cancellation(),
-                session.settings().onlineDdl() == OnlineDdl.REQUIRE,
+                isRequired(),
                 scope -> stages.plan(statement, prepared, parameters, scope.view(), context, true));
         transaction.migrationRules().requireNoWaitingWriter(current);
         return count;

@@ -180,7 +180,7 @@ final class SessionCommands {
     void shutdown(Shutdown node) {
         control.requireWritable("SHUTDOWN");
         session.identity().requireUnrestricted("shut down the database"); // A job would wait for its own thread.
-        session.engine().shutdown();
+        session.engine().server().shutdown.run();
     }
 
     static CommandPlan planExecute(StatementPlanner planner, SessionStatement.Execute node) {
@@ -373,7 +373,7 @@ final class SessionCommands {
         try (Cancellation.Registration link = cursor.cancellation().follow(control.cancellation())) {
             cursor.run(true);
             if (!node.move()) {
-                return Result.ofRows(session.materialize(cursor.remainingRows(), node.count()));
+                return Result.ofRows(session.materialize(cursor.remainingRows(cursor::nextRow, false), node.count()));
             }
             long moved = 0;
             while (moved < node.count() && cursor.nextRow() != null) {

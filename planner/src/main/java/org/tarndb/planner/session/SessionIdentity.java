@@ -53,20 +53,6 @@ final class SessionIdentity {
         authorizer().require(ObjectAddress.DATABASE, Privilege.CONNECT);
     }
 
-    /** Returns an action that gives a new session the current users of this one. */
-    Consumer<SessionIdentity> copier() {
-        UserDef login = authenticated;
-        UserDef user = sessionUser;
-        UserDef assumed = role;
-        return copy -> {
-            copy.loggedIn = true;
-            copy.authenticated = login;
-            copy.sessionUser = user;
-            copy.role = assumed;
-            copy.session.settings().setCurrentUser(copy.current().name());
-        };
-    }
-
     /** Returns the IDs of the authenticated user, the session user and the current user. */
     List<Long> userIds() {
         return List.of(authenticated.id(), sessionUser.id(), current().id());

@@ -32,8 +32,8 @@ final class SessionObjects {
     /** Smaller unnamed objects are not counted, so ordinary queries do not contend for the shared counter. */
     private static final long MIN_UNNAMED_BYTES = 64 << 10;
 
-    /** The command that created a named object. */
-    private record Origin(String sql, Instant time, boolean fromSql) {}
+    /** The command that created a named object, and the number of portals created by then. */
+    private record Origin(String sql, Instant time, boolean fromSql, long number) {}
 
     private final Map<String, DefaultNamedStatement> statements = new HashMap<>();
     private final Map<String, DefaultPortal> portals = new HashMap<>();
@@ -65,7 +65,7 @@ final class SessionObjects {
         reserve(name, statement, statement.footprint());
         statements.put(name, statement);
         if (!name.isEmpty()) {
-            origins.put(statement, new Origin(sql, clock.now(), fromSql));
+            origins.put(statement, new Origin(sql, clock.now(), fromSql, lastPortalNumber));
         }
     }
 
@@ -151,9 +151,9 @@ final class SessionObjects {
             throw new TarnException(ErrorCode.DUPLICATE_CURSOR, "cursor \"" + name + "\" already exists");
         }
         reserve(name, portal, portal.footprint());
-        portal.setNumber(++lastPortalNumber);
+
         portals.put(name, portal);
-        origins.put(portal, new Origin(sql, clock.now(), fromSql));
+        origins.put(portal, new Origin(sql, clock.now(), fromSql, ++lastPortalNumber));
     }
 
     DefaultPortal portal(String name) {
@@ -239,7 +239,8 @@ final class SessionObjects {
 
     void closePortalsAfter(long number) {
         Map.copyOf(portals).forEach((name, portal) -> {
-            if (portal.number() > number) {
+            Origin origin = origins.get(portal); // Closing one portal can close another.
+            if (origin != null && origin.number > number) {
                 closePortal(name);
             }
         });

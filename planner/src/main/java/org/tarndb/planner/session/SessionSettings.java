@@ -182,7 +182,7 @@ final class SessionSettings {
         for (String name : COMPUTED) {
             defineReadOnly(name, "");
         }
-        session.engine().serverParameters().forEach(this::defineReadOnly);
+        session.engine().server().parameters.forEach(this::defineReadOnly);
     }
 
     void setCurrentUser(String name) {
@@ -212,7 +212,7 @@ final class SessionSettings {
             case "transaction_durability" -> print(transaction.durability());
             case DEFERRABLE ->
                 state(name).equals("default") ? Objects.requireNonNull(get("default_" + name)) : state(name);
-            case "transaction_isolation" -> print(session.isolation());
+            case "transaction_isolation" -> print(transaction.isolation());
             case "default_transaction_isolation" -> print(transaction.sessionIsolation());
             case "transaction_read_only" -> onOff(session.readOnly() || !database.isLeader());
             case "default_transaction_read_only" -> onOff(transaction.sessionReadOnly());
@@ -272,7 +272,8 @@ final class SessionSettings {
             case "transaction_durability" -> transaction.setSessionDurability(parse(name, text, Durability.values()));
             // This mode is only recorded: no read-only transaction can have a serialization failure.
             case DEFERRABLE -> storedValues.put(name, text.equals("default") ? text : onOff(parseBoolean(name, text)));
-            case "transaction_isolation", "default_transaction_isolation" -> session.setIsolation(parseIsolation(text));
+            case "transaction_isolation", "default_transaction_isolation" ->
+                transaction.setSessionIsolation(parseIsolation(text));
             case "transaction_read_only", "default_transaction_read_only" ->
                 session.setAccessMode(text.equals("default") ? null : parseBoolean("transaction_read_only", text));
             case "role" -> session.identity().setRole(text);
@@ -700,10 +701,6 @@ final class SessionSettings {
         return values;
     }
 
-    void inherit(Map<String, Saved> values) {
-        restore(values);
-    }
-
     /** Returns the state that {@link #rollbackTo} restores. */
     Snapshot snapshot() {
         if (afterRollback.isEmpty()) {
@@ -752,7 +749,7 @@ final class SessionSettings {
     }
 
     /** Keeps a current value if the earlier one has become invalid. An error would misreport a successful commit. */
-    private void restore(Map<String, Saved> values) {
+    void restore(Map<String, Saved> values) {
         // This order restores session_authorization, which resets the role, before role.
         for (String name :
                 values.keySet().stream().sorted(Comparator.reverseOrder()).toList()) {
@@ -766,7 +763,7 @@ final class SessionSettings {
                     assigned.remove(name);
                 }
             } catch (TarnException e) {
-                session.warn("could not restore parameter \"" + name + "\": " + e.primaryMessage());
+                session.services().warn("could not restore parameter \"" + name + "\": " + e.primaryMessage());
             }
         }
     }

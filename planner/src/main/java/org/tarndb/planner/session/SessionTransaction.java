@@ -201,7 +201,7 @@ final class SessionTransaction {
     void failBlock(TarnException error) {
         moveTo(Block.FAILED, hasFailed() ? blockFailure : error);
         if (savepoints.isEmpty()) {
-            abort();
+            end(detach());
         } else {
             undoTo(savepoints.get(savepoints.size() - 1));
         }
@@ -217,7 +217,7 @@ final class SessionTransaction {
         if (!fatal && (transaction == null || transaction.isActive())) {
             return;
         }
-        abort();
+        end(detach());
         if (block != Block.NONE) {
             moveTo(Block.FAILED, error);
         } else {
@@ -245,10 +245,7 @@ final class SessionTransaction {
                 transaction.commitCancellable(cancellation);
             }
         } finally {
-            if (transaction != null) {
-                transaction.rollback();
-            }
-            locks.releaseTransactionLocksAfter(0);
+            end(transaction);
         }
     }
 
@@ -288,11 +285,11 @@ final class SessionTransaction {
 
     void rollback() {
         endBlock();
-        abort();
+        end(detach());
     }
 
-    private void abort() {
-        Transaction transaction = detach();
+    /** Rolls back a detached transaction unless it has committed, and releases the explicit locks. */
+    private void end(@Nullable Transaction transaction) {
         if (transaction != null) {
             transaction.rollback();
         }

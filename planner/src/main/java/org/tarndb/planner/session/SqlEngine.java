@@ -1,7 +1,5 @@
 package org.tarndb.planner.session;
 
-import java.time.Instant;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -100,10 +98,6 @@ public final class SqlEngine implements AutoCloseable {
         database.jobs().setStatementRunner(job -> StatementJobs.run(this, job));
     }
 
-    RetainedMemory retainedMemory() {
-        return shared.retainedMemory;
-    }
-
     DatabaseServer server() {
         return shared;
     }
@@ -150,27 +144,6 @@ public final class SqlEngine implements AutoCloseable {
                 "ssl",
                 settings.certificate() == null ? "off" : "on");
         return started.startupWarnings();
-    }
-
-    /** Returns the read-only configuration parameters that describe the server, if there is one. */
-    Map<String, String> serverParameters() {
-        return shared.parameters;
-    }
-
-    Instant startTime() {
-        return shared.started;
-    }
-
-    int nextProcessId() {
-        return shared.lastProcessId.incrementAndGet() & Integer.MAX_VALUE;
-    }
-
-    void addConnection(ClientConnection connection) {
-        shared.connections.put(connection.processId(), connection);
-    }
-
-    Collection<ClientConnection> connections() {
-        return shared.connections.values();
     }
 
     /** Closes the network connections, so that their pools look for the new leader, and the listening
@@ -345,10 +318,6 @@ public final class SqlEngine implements AutoCloseable {
             shared.connections.remove(session.processId());
         }
         sessions.remove(session);
-    }
-
-    void shutdown() {
-        shared.shutdown.run();
     }
 
     /** The choice of planner. Differential tests compare the two paths. */

@@ -143,6 +143,7 @@ final class StagePlanner {
         private final String sql;
         private final Parameters parameters;
         private boolean hasUnits;
+        private long count;
         /** Whether the values of a sequence would have to follow the order of rows that a repair does not see. */
         private boolean mustNotDraw;
         /** The values that the statement has drawn, unless it has units. */
@@ -160,15 +161,15 @@ final class StagePlanner {
         public DataStatement.Counts get() {
             DefaultSessionCatalog sequences = session.services().catalog();
             long readBefore = transaction.rowsRead();
-            long[] count = {0};
+
             List<Draw> latest = new ArrayList<>();
             Supplier<Long> statement = () -> hasUnits ? run() : sequences.recordingDraws(latest, this::run);
             if (drawn == null) {
-                count[0] = statement.get();
+                count = statement.get();
                 drawn = sequences.currentValues();
             } else {
                 // A statement that is repeated as a whole numbers its rows as before.
-                Runnable again = () -> count[0] = sequences.reusingDraws(draws, statement);
+                Runnable again = () -> count = sequences.reusingDraws(draws, statement);
                 if (hasUnits) {
                     sequences.repair(drawn, again);
                 } else {
@@ -177,19 +178,18 @@ final class StagePlanner {
             }
             draws = latest.size() > draws.size() ? latest : draws;
             return new DataStatement.Counts(
-                    count[0], Math.max(0, transaction.rowsRead() - readBefore - BackfillPlanner.SMALL_ROWS));
+                    count, Math.max(0, transaction.rowsRead() - readBefore - BackfillPlanner.SMALL_ROWS));
         }
 
         private long run() {
-            long[] count = {0};
             Supplier<Long> statement = () -> {
                 executor.runInternal(
                         sql,
                         executor.currentContext().cancellation(),
                         parameters,
-                        scope -> count[0] =
+                        scope -> count =
                                 plan.run(scope, executor.currentContext()).updateCount());
-                return count[0];
+                return count;
             };
             return mustNotDraw
                     ? session.services().catalog().rejectingDraws(BackfillPlanner.DEPENDS_ON_ORDER, statement)

@@ -98,25 +98,14 @@ final class StatementExecutor {
         R run(Transaction transaction, String description, Cancellation cancellation, StatementBody<B> body);
     }
 
-    enum Mode {
-        NORMAL,
-        /** A query whose locks and side effects occur only for the fetched rows. */
-        CURSOR,
-        /** A query that reads its caller's read snapshot. */
-        READ_ONLY,
-        READ_ONLY_CURSOR;
-
-        static Mode of(boolean readOnly, boolean cursor) {
-            return readOnly ? (cursor ? READ_ONLY_CURSOR : READ_ONLY) : (cursor ? CURSOR : NORMAL);
-        }
-
-        boolean isCursor() {
-            return this == CURSOR || this == READ_ONLY_CURSOR;
-        }
-
-        boolean isReadOnly() {
-            return this == READ_ONLY || this == READ_ONLY_CURSOR;
-        }
+    /**
+     * The way in which a statement runs.
+     *
+     * @param isReadOnly whether it is a query that reads its caller's read snapshot
+     * @param isCursor whether its locks and side effects occur only for the fetched rows
+     */
+    record Mode(boolean isReadOnly, boolean isCursor) {
+        static final Mode NORMAL = new Mode(false, false);
     }
 
     private final DefaultSession session;
@@ -168,7 +157,7 @@ final class StatementExecutor {
                 engine.database(),
                 settings::info,
                 session.memory(),
-                session::warn,
+                session.services()::warn,
                 transaction::onRowsRead,
                 transaction.activity(),
                 copyStreams,
@@ -682,11 +671,6 @@ final class StatementExecutor {
         }
     }
 
-    /** Fires the deferred triggers of the open transaction, as part of any running statement that commits it. */
-    void fireDeferredTriggers(Cancellation commit) {
-        runInternal("COMMIT", commit, StatementScope::fireDeferredTriggers);
-    }
-
     /** Runs an action that may call routines as a statement of the open transaction. */
     void runInternal(String description, Cancellation parent, Consumer<StatementScope> action) {
         runInternal(description, parent, new Parameters(0), action);
@@ -966,7 +950,7 @@ final class StatementExecutor {
             if (!readOnly) {
                 joinTransaction();
             }
-            Mode mode = Mode.of(readOnly, maxRows == ON_DEMAND);
+            Mode mode = new Mode(readOnly, maxRows == ON_DEMAND);
             return run(statement, values, mode, mode.isCursor() ? 0 : maxRows, caller.cancellation());
         }
 
@@ -1022,7 +1006,7 @@ final class StatementExecutor {
             String key = name == null || name.isEmpty() ? session.objects().newPortalName() : name;
             session.objects().add(key, portal, prepared.sql(), true);
             try (Cancellation.Registration link = portal.cancellation().follow(caller.cancellation())) {
-                Result result = run(() -> prepared, values, Mode.of(readOnly, true), 0, portal.cancellation());
+                Result result = run(() -> prepared, values, new Mode(readOnly, true), 0, portal.cancellation());
                 Rows rows = Objects.requireNonNull(result.rows());
                 portal.start(rows, scroll ? session.newBuffer(rows.columns()) : null);
                 if (!Objects.requireNonNull(prepared.parsed().variables())

@@ -27,8 +27,13 @@ public sealed interface SqlReference {
      */
     SqlReference resolve(NameSource names, Predicate<String> claim);
 
+    @Nullable
+    String current();
+
     /** Returns the text that replaces the placeholder. */
-    String sql();
+    default String sql() {
+        return Objects.requireNonNull(current());
+    }
 
     private static String quote(String name) {
         return ComputedKey.compiler().quote(name);
@@ -199,11 +204,6 @@ public sealed interface SqlReference {
                     : position < 0 ? null : position == 0 ? "" : ", ";
             return new Delimiter(constructor, type, number, last, text);
         }
-
-        @Override
-        public String sql() {
-            return Objects.requireNonNull(current);
-        }
     }
 
     /**
@@ -220,11 +220,6 @@ public sealed interface SqlReference {
             SchemaObject object = names.object(column.id());
             boolean dropped = object != null && object.droppedColumnNumbers().contains((int) column.part());
             return new Listed(column, written, dropped ? "NULL" : written);
-        }
-
-        @Override
-        public String sql() {
-            return current;
         }
     }
 
@@ -319,11 +314,6 @@ public sealed interface SqlReference {
                         .append(quote(aliases.get(i)));
             }
             return sql + (aliases.size() > 1 ? ")" : "");
-        }
-
-        @Override
-        public String sql() {
-            return current;
         }
     }
 }

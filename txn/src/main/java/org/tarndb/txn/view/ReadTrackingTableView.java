@@ -25,10 +25,6 @@ final class ReadTrackingTableView implements TableView {
         this.reads = reads;
     }
 
-    TableView untracked() {
-        return table;
-    }
-
     @Override
     public TableDef table() {
         return table.table();
