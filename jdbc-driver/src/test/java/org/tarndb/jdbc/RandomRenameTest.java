@@ -138,7 +138,8 @@ class RandomRenameTest {
 
     static IntStream seeds() {
         int first = Integer.getInteger("seed", 0);
-        return IntStream.range(first, first + Integer.getInteger("seeds", 4));
+        // In the first two, no cast selects a called overload.
+        return IntStream.concat(IntStream.of(54, 119), IntStream.range(first, first + Integer.getInteger("seeds", 3)));
     }
 
     @ParameterizedTest

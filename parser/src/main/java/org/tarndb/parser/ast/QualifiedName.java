@@ -10,11 +10,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record QualifiedName(
         List<Identifier> parts, @Nullable Node signature, Position position) implements Node {
-    /** The comment {@code tarn:id} before the last part of a called name. Only stored SQL gives it a meaning. */
-    public record RoutineId(long id, Position position) implements Node {
+    /**
+     * The comment before the last part of a called name that selects an overload.
+     *
+     * @param isHash whether the number is a hash of the signature, as in a dump. Only stored SQL gives an ID a meaning.
+     */
+    public record RoutineId(long id, boolean isHash, Position position) implements Node {
         @Override
         public String toString() {
-            return "/* tarn:id " + id + " */ ";
+            return "/* tarn:" + (isHash ? "overload " : "id ") + id + " */ ";
         }
     }
 

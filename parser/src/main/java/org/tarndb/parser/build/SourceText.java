@@ -14,7 +14,7 @@ import org.tarndb.parser.error.ParseException;
 
 /** The text being parsed. It maps tokens to positions. */
 public final class SourceText {
-    private static final Pattern ROUTINE_ID = Pattern.compile("/\\* tarn:id (\\d{1,18}) \\*/ ");
+    private static final Pattern ROUTINE_ID = Pattern.compile("/\\* tarn:(id|overload) (\\d{1,18}) \\*/ ");
 
     /** Recent names by a hash code, because statements repeat them. Races are harmless. */
     private static final @Nullable String[] WORDS = new String[1024];
@@ -88,7 +88,10 @@ public final class SourceText {
         Matcher comment = ROUTINE_ID
                 .matcher(text)
                 .region(Math.max(0, text.lastIndexOf("/*", position.offset())), position.offset());
-        return comment.matches() ? new RoutineId(Long.parseLong(comment.group(1)), position) : null;
+        return comment.matches()
+                ? new RoutineId(
+                        Long.parseLong(comment.group(2)), !comment.group(1).equals("id"), position)
+                : null;
     }
 
     /** Returns the text from the start of one node to the start of another. */

@@ -116,6 +116,9 @@ public final class RoutineBinder {
             if (!routines.isEmpty() && !names.path().hasUsage(schema, names.catalog())) {
                 throw errorAt(name, ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for schema " + schema);
             }
+            if (name.signature() instanceof QualifiedName.RoutineId chosen && chosen.isHash()) {
+                routines = Lists.filter(routines, routine -> routine.signatureHash() == chosen.id());
+            }
             found |= !routines.isEmpty();
             path.add(routines);
             if (schema.equals(Catalog.PG_CATALOG)

@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.QualifiedName.RoutineId;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
 import org.tarndb.parser.ast.expression.ArraySubquery;
@@ -77,7 +78,6 @@ import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SearchPath;
-import org.tarndb.storage.catalog.SqlReference;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.OidAlias;
@@ -1117,10 +1117,16 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     .map(RoutineDef.Parameter::mode)
                     .toList()
                     .indexOf(RoutineDef.Mode.VARIADIC);
-            String printed = deparser.purpose() == Deparser.Purpose.STORAGE
-                    ? names.quote(routine.name().schema()) + "." + SqlReference.Name.mark(routine.id())
-                            + names.quote(name)
-                    : functionName(routine.name().schema(), name, denotes(node, arguments, variadic, routine));
+            String schema = routine.name().schema();
+            boolean stores = deparser.purpose() == Deparser.Purpose.STORAGE;
+            // Casts cannot select every overload.
+            boolean marks = stores
+                    || (deparser.purpose() == Deparser.Purpose.DUMP
+                            && !denotes(List.of(schema, name), node, arguments, variadic, routine));
+            RoutineId mark = new RoutineId(stores ? routine.id() : routine.signatureHash(), !stores, node.position());
+            String printed = marks
+                    ? names.quote(schema) + "." + mark + names.quote(name)
+                    : functionName(schema, name, denotes(List.of(name), node, arguments, variadic, routine));
             return call(node, printed, given, arguments, variadic);
         }
         List<Term> given = terms(node.arguments());
@@ -1177,7 +1183,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                 qualifier == null ? Catalog.PG_CATALOG : qualifier.last().text();
         boolean visible = names.prefix(schema).isEmpty()
                 && !(names.precedes(Catalog.PG_CATALOG, schema) && isBuiltIn(name, arguments))
-                && denotes(node, arguments, -1, null);
+                && denotes(List.of(name), node, arguments, -1, null);
         String printed = name.equals("unnest") && given.size() > 1 ? "UNNEST" : functionName(schema, name, visible);
         ResolvedCall overload = tree.of(node.name()).call;
         return call(node, printed, given, arguments, overload == null ? -1 : overload.variadicStart());
@@ -1200,12 +1206,13 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
     }
 
     /**
-     * Returns whether the printed call denotes a routine without its schema.
+     * Returns whether the printed call denotes a routine under a name.
      *
      * @param variadic the position from which the arguments are collected in an array, or -1
      * @param routine null for a built-in function
      */
-    private boolean denotes(FunctionCall node, List<Term> arguments, int variadic, @Nullable RoutineDef routine) {
+    private boolean denotes(
+            List<String> printed, FunctionCall node, List<Term> arguments, int variadic, @Nullable RoutineDef routine) {
         Catalog catalog = names.objects().catalog();
         String name = node.name().last().text();
         if (routine == null && deparser.purpose() == Deparser.Purpose.DUMP) {
@@ -1224,8 +1231,11 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
                     .inputs()
                     .get(variadic));
         }
-        FunctionCall unqualified = FunctionCall.of(new Identifier(name, true, node.position()), node.arguments());
-        RoutineBinder binder = RoutineBinder.of(BindContext.of(catalog, names.path()), unqualified);
+        FunctionCall call = FunctionCall.of(
+                new QualifiedName(
+                        Lists.map(printed, part -> new Identifier(part, true, node.position())), node.position()),
+                node.arguments());
+        RoutineBinder binder = RoutineBinder.of(BindContext.of(catalog, names.path()), call);
         return binder == null ? routine == null : binder.chooses(routine, types, collects);
     }
 

@@ -175,6 +175,11 @@ public record RoutineDef(
         return inputs().stream().map(Parameter::typeName).collect(Collectors.joining(",", name + "(", ")"));
     }
 
+    /** Returns a number that distinguishes the routine from its overloads, and that a dump preserves. */
+    public long signatureHash() {
+        return Integer.toUnsignedLong(signature().hashCode());
+    }
+
     /** Returns the parameters and the result. */
     public Stream<Parameter> parametersAndResult() {
         return Stream.concat(parameters.stream(), Stream.of(result));
