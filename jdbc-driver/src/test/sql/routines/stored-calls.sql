@@ -65,3 +65,7 @@ SELECT * FROM cheapest, labeled;
 CREATE DOMAIN caption AS text;
 SELECT caption(priced) FROM priced;
 --> ERROR 42883
+
+-- The argument of such a call is bound once, however deep the nesting.
+SELECT quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(quantity(count(*)::int)))))))))))))))))))))))))))))))))))))))) FROM priced;
+--> 2

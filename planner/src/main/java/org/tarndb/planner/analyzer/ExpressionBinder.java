@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
@@ -21,6 +22,7 @@ import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FieldSelection;
 import org.tarndb.parser.ast.expression.FunctionCall;
+import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.ScalarSubquery;
 import org.tarndb.parser.ast.expression.Subscript;
@@ -60,6 +62,9 @@ public final class ExpressionBinder {
     private final String clause;
     private final Coercer coercer;
     private Map<Expression, String> subqueryLabels = Map.of();
+    /** The nodes that have been bound within {@link #bindingOnce}, or null. */
+    private @Nullable Map<Expression, Expr> known;
+
     /** The number of set-returning calls so far, which detects such calls inside conditional constructs. */
     private int setReturningCalls;
 
@@ -98,13 +103,28 @@ public final class ExpressionBinder {
     public Expr bindOperand(Expression node) {
         context.enter();
         try {
-            Expr value = node.accept(new NodeBinder(this, context));
+            Expr value = known == null ? null : known.get(node);
+            value = value == null ? node.accept(new NodeBinder(this, context)) : value;
+            if (known != null && !(node instanceof Parameter)) { // A parameter may get its type in between.
+                known.put(node, value);
+            }
             context.tree().record(node).value = value;
             return value;
         } catch (TarnException e) {
             throw StatementErrors.locate(node, e);
         } finally {
             context.exit();
+        }
+    }
+
+    /** Runs an action that needs the type of an operand before it binds the whole expression, and binds each node once. */
+    Expr bindingOnce(Supplier<Expr> action) {
+        Map<Expression, Expr> outer = known;
+        known = outer == null ? new IdentityHashMap<>() : outer;
+        try {
+            return action.get();
+        } finally {
+            known = outer;
         }
     }
 

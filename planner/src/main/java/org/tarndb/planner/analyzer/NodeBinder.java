@@ -358,7 +358,12 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (name.equals("merge_action") && node.arguments().isEmpty()) {
             return binder.mergeAction(node);
         }
-        Cast cast = asCast(node);
+        return namesType(node)
+                ? binder.bindingOnce(() -> castOrCall(name, node, asCast(node)))
+                : castOrCall(name, node, null);
+    }
+
+    private Expr castOrCall(String name, FunctionCall node, @Nullable Cast cast) {
         if (cast != null) {
             CallKind.rejectAggregateClauses(node);
             tree.of(node).expansion = List.of(cast);
@@ -371,21 +376,25 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         return isCoalesce ? result : withDomain(node, name, node.arguments(), result);
     }
 
+    /** Returns whether a call of one argument has the name of a domain or an enum. */
+    private boolean namesType(FunctionCall node) {
+        if (node.arguments().size() != 1
+                || node.arguments().get(0) instanceof NamedArgument
+                || context.isStoredSql()
+                || node.name().signature() != null
+                || BuiltinFunctions.REGISTRY.contains(node.name().last().text())) {
+            return false;
+        }
+        SchemaObject named = context.names().find(node.name());
+        return named instanceof DomainDef || named instanceof TypeDef;
+    }
+
     /**
-     * Returns the cast for a call that names a domain or an enum, or null. As in PostgreSQL, the conversion must need no
-     * function, and only a routine with the exact parameter type takes precedence.
+     * Returns the cast for a call that names a type, or null. As in PostgreSQL, the conversion must need no function, and
+     * only a routine with the exact parameter type takes precedence.
      */
     private @Nullable Cast asCast(FunctionCall node) {
-        if (node.arguments().size() != 1
-                || context.isStoredSql()
-                || BuiltinFunctions.REGISTRY.contains(node.name().last().text())) {
-            return null;
-        }
         Expression argument = node.arguments().get(0);
-        SchemaObject named = context.names().find(node.name());
-        if (argument instanceof NamedArgument || !(named instanceof DomainDef || named instanceof TypeDef)) {
-            return null;
-        }
         TypeName type = new TypeName(node.name(), List.of(), null, false, node.position());
         SqlType to = context.declare(type).type().unconstrained();
         SqlType from = binder.bindOperand(argument).type().unconstrained();
