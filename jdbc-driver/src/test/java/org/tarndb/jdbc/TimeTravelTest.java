@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.jdbc.Sql.assertState;
 import static org.tarndb.jdbc.Sql.column;
@@ -88,6 +89,22 @@ class TimeTravelTest {
             }
             run(copy, "INSERT INTO t VALUES (1)");
             assertEquals(List.of("1"), column(copy, "TABLE present"));
+        }
+    }
+
+    @Test
+    void viewReportsColumnThatIsNewerThanItsPoint() throws SQLException {
+        String past = "t AS OF CSN " + csn();
+        run(connection, "ALTER TABLE t ADD later int");
+        run(connection, "CREATE VIEW mixed AS SELECT t.later, p.id FROM t, " + past + " p");
+        assertEquals(4, column(connection, "TABLE mixed").size());
+        for (String query :
+                List.of("SELECT * FROM " + past, "SELECT (SELECT later FROM (SELECT) s, " + past + ") FROM t")) {
+            run(connection, "CREATE VIEW old AS " + query);
+            String message = assertThrows(SQLException.class, () -> run(connection, "TABLE old"))
+                    .getMessage();
+            assertTrue(message.contains("column \"later\" of table \"t\" did not exist at that point"), message);
+            run(connection, "DROP VIEW old");
         }
     }
 

@@ -147,6 +147,11 @@ public final class RowScope implements Scope {
 
     private int width;
 
+    /** The columns that stored SQL may name, but that the version of their table lacks. */
+    private List<Absent> absent = List.of();
+
+    private record Absent(String item, String label, String description) {}
+
     private final List<OutputColumn> systemColumns = new ArrayList<>();
 
     /** Creates the scope of one table row, in which a column's index is its ordinal. */
@@ -267,6 +272,9 @@ public final class RowScope implements Scope {
      */
     public List<OutputColumn> append(RowScope side, boolean nullExtended) {
         int offset = width;
+        if (!side.absent.isEmpty()) {
+            side.absent.forEach(this::addAbsent);
+        }
         if (offset == 0 && relations.isEmpty() && !nullExtended) { // Copying the columns would take quadratic time.
             relations.addAll(side.relations);
             width = side.width;
@@ -338,6 +346,15 @@ public final class RowScope implements Scope {
         return condition;
     }
 
+    /** Makes a name fail that denotes a column in the current definition of the first item, but not in an earlier one. */
+    public void addAbsent(String label, String description) {
+        addAbsent(new Absent(Objects.requireNonNull(relations.get(0).name), label, description));
+    }
+
+    private void addAbsent(Absent column) {
+        absent = Stream.concat(absent.stream(), Stream.of(column)).toList();
+    }
+
     /** Appends columns that only the join tree refers to. */
     public void addUnnamed(int count) {
         width += count;
@@ -353,6 +370,16 @@ public final class RowScope implements Scope {
 
     @Override
     public @Nullable OutputColumn column(QualifiedName name) {
+        for (int i = 0; i < absent.size(); i++) {
+            Absent column = absent.get(i);
+            if (column.label.equals(name.last().text())
+                    && (name.isSimple() || name.texts().get(0).equals(column.item))) {
+                throw new TarnException(
+                                ErrorCode.UNDEFINED_COLUMN,
+                                column.description + " did not exist at that point, or had another type")
+                        .withHint("Use a later point after AS OF, or omit the column.");
+            }
+        }
         if (name.isSimple()) {
             OutputColumn column = find(visible, name.last());
             return column != null || !isTableColumn(name)

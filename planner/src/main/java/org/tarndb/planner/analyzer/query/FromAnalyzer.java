@@ -58,6 +58,7 @@ import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.RowField;
@@ -232,6 +233,11 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         }
         RowScope row = RowScope.of(
                 node, new TableAlias(FromItem.alias(node.alias(), node.name()).name(), labels, node.position()), table);
+        for (OutputColumn column : named.columns()) {
+            if (Lists.noneMatch(labels, label -> label.text().equals(column.label()))) {
+                row.addAbsent(column.label(), "column \"" + column.column().name() + "\" of " + current.describe());
+            }
+        }
         environment.context().privileges().add(table, Privilege.SELECT);
         locks.lockTable(row, environment.context());
         return new FromItem(environment.compilation().scan(new CatalogTable(table, version)), row, false);
