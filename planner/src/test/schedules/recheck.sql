@@ -478,3 +478,59 @@ b: DELETE FROM document WHERE body::text = '[1.0]'
 --> b waits
 a: COMMIT
 --> b: 0
+
+-- A key from a subquery: the subquery is not evaluated again, but the other conditions are.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, 0), (2, 0), (3, 0), (4, 0)
+--> a: 4
+a: BEGIN; UPDATE t SET n = 10 WHERE id = 1; INSERT INTO t VALUES (0, 0)
+--> a: 1
+b: UPDATE t SET n = n + 1 WHERE id = (SELECT min(id) FROM t) RETURNING *
+--> b waits
+a: COMMIT; BEGIN; UPDATE t SET n = 5 WHERE id = 0
+--> a: 1
+--> b: [[1, 11]]
+b: DELETE FROM t WHERE id = (SELECT min(id) FROM t) AND n = 0 RETURNING *
+--> b waits
+a: COMMIT; BEGIN; DELETE FROM t WHERE id = 0
+--> a: 1
+--> b: []
+b: DELETE FROM t WHERE id = (SELECT id FROM t ORDER BY id LIMIT 1) RETURNING *
+--> b waits
+a: COMMIT; BEGIN; UPDATE t SET id = 9 WHERE id = 1
+--> a: 1
+--> b: []
+b: UPDATE t SET n = -1 WHERE id = (SELECT min(id) FROM t) RETURNING *
+--> b waits
+a: COMMIT; BEGIN; UPDATE t SET n = 7 WHERE id = 2
+--> a: 1
+--> b: []
+b: DELETE FROM t WHERE id = (SELECT id FROM t ORDER BY id LIMIT 1 FOR UPDATE SKIP LOCKED) RETURNING *
+--> b: [[3, 0]]
+b: BEGIN ISOLATION LEVEL REPEATABLE READ; DELETE FROM t WHERE id = (SELECT min(id) FROM t)
+--> b waits
+a: COMMIT
+--> b: error 40001
+b: ROLLBACK; SELECT * FROM t ORDER BY id
+--> b: [[2, 7], [4, 0], [9, 11]]
+
+-- A key from a subquery that returns no row, NULL, a missing key or several rows.
+a: CREATE TABLE t (id int PRIMARY KEY, n int); INSERT INTO t VALUES (1, NULL), (2, 7), (3, 1)
+--> a: 3
+a: UPDATE t SET n = 0 WHERE id = (SELECT id FROM t WHERE id > 3) RETURNING *
+--> a: []
+a: DELETE FROM t WHERE id = (SELECT id FROM t WHERE id > 3) RETURNING *
+--> a: []
+a: UPDATE t SET n = 0 WHERE id = (SELECT n FROM t WHERE id = 1) RETURNING *
+--> a: []
+a: DELETE FROM t WHERE id = (SELECT n FROM t WHERE id = 1) RETURNING *
+--> a: []
+a: DELETE FROM t WHERE id = (SELECT n FROM t WHERE id = 2) RETURNING *
+--> a: []
+a: UPDATE t SET n = 0 WHERE id = (SELECT id FROM t)
+--> a: error 21000
+a: DELETE FROM t WHERE id = (SELECT id FROM t)
+--> a: error 21000
+a: UPDATE t u SET n = (SELECT sum(n) FROM t WHERE id > u.id) WHERE id = (SELECT n FROM t WHERE id = 3) RETURNING *
+--> a: [[1, 8]]
+a: SELECT * FROM t ORDER BY id
+--> a: [[1, 8], [2, 7], [3, 1]]
