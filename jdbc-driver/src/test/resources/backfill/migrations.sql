@@ -508,3 +508,15 @@ CREATE MATERIALIZED VIEW few AS SELECT id, n FROM users WHERE id < 50
 CREATE UNIQUE INDEX ON few (id)
 UPDATE users SET n = n + 5 WHERE id % 2 = 0
 REFRESH MATERIALIZED VIEW CONCURRENTLY few
+
+-- DISTINCT over the elements of arrays, as the guide advises
+CREATE TABLE parts AS SELECT id, unnest(string_to_array(email, '@')) AS part FROM users
+CREATE TABLE kinds (name text PRIMARY KEY)
+INSERT INTO kinds SELECT DISTINCT part FROM parts
+DROP TABLE parts
+
+-- generated column after an undone pass over the rows
+SAVEPOINT a
+CREATE INDEX ON users (n)
+ROLLBACK TO a
+ALTER TABLE tags ADD twice int GENERATED ALWAYS AS (id * 2) STORED

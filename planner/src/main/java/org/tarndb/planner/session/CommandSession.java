@@ -13,7 +13,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.OnlineDml;
-import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.JobProgress;
 import org.tarndb.planner.api.Parameters;
@@ -36,6 +35,7 @@ import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.StatementScope;
+import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
@@ -129,9 +129,8 @@ final class CommandSession implements SessionControl {
             // An auto-commit statement reads one version, and no later statement depends on its reads.
             transaction.setOnlineDdl(
                     onlineDdl() != OnlineDdl.OFF && !session.transaction().commitsEachStatement());
-            // Blocking DDL reads rows without opening their tables, and a refresh opens them too late.
-            if (prepared.planned().plan() instanceof DdlCommand
-                    || (transaction.hasStages() && prepared.parsed().statement() instanceof Refresh)) {
+            if (prepared.planned().plan()
+                    instanceof DdlCommand) { // Blocking DDL reads rows without opening their tables.
                 transaction.cutOver(cancellation);
             }
             return transaction.execute(sql, cancellation, scope -> {
@@ -139,6 +138,14 @@ final class CommandSession implements SessionControl {
                 return attempt.run(scope);
             });
         });
+    }
+
+    @Override
+    public void adoptStages() {
+        Transaction transaction = session.transaction().transactionWithDdl();
+        if (transaction != null && transaction.hasStages()) {
+            transaction.cutOver(cancellation());
+        }
     }
 
     private <R> R write(boolean alone, Consumer<StatementScope> body, TransactionCall<Boolean, R> call) {

@@ -287,12 +287,17 @@ public final class MigrationGuard implements VersionReadView.Guard {
         for (long id : deferred.locks().keySet()) {
             TableDef old = committed.table(id) == null ? null : earlier.table(id);
             TableDef own = statement.catalog().table(id);
-            if (old != null
-                    && (own == null
-                            || !columnNumbers(own).containsAll(columnNumbers(old))
-                            || !deferred.rewritesOf(id).stream()
-                                    .skip(before.deferred().rewritesOf(id).size())
-                                    .allMatch(RowConversion.Step::preservesValues))) {
+            if (old == null) {
+                continue;
+            }
+            // A step that computes a new column overwrites nothing.
+            List<Integer> columns = columnNumbers(old);
+            if (own == null
+                    || !columnNumbers(own).containsAll(columns)
+                    || deferred.rewritesOf(id).stream()
+                            .skip(before.deferred().rewritesOf(id).size())
+                            .anyMatch(step ->
+                                    !step.preservesValues() && columns.stream().anyMatch(step::rewrites))) {
                 return true;
             }
         }

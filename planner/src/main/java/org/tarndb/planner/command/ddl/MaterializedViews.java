@@ -135,6 +135,7 @@ public final class MaterializedViews {
             Function<@Nullable StoredSql, CreateTableAsPlan.SourcePlanner> sources,
             BiFunction<ReadView, StatementContext, QueryPlanner> queries) {
         MaterializedViews execution = new MaterializedViews(session, sources);
+        session.adoptStages();
         // A refresh starts a migration only if it changes whether the view is populated.
         Runnable statement = () -> session.write(scope -> execution.refresh(new DdlContext(session, scope), node));
         Jobs jobs = session.database().jobs();

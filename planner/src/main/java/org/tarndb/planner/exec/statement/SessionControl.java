@@ -49,6 +49,12 @@ public interface SessionControl {
      */
     void write(Consumer<StatementScope> body);
 
+    /**
+     * Cuts over if the transaction has stages. A command calls this before it writes rows of tables that its plan has not
+     * opened, because a statement would take the rows of a cut-over in its midst for its own.
+     */
+    void adoptStages();
+
     /** Runs DDL like {@link #write}, through {@link Transaction#executeProvisional}. */
     void writeProvisionally(JobSettings settings, Consumer<StatementScope> ddl);
 
