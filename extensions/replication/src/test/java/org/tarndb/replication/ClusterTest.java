@@ -428,6 +428,37 @@ class ClusterTest {
         }
     }
 
+    /** Of each pair of results, one goes through the write set and one through a shadow table. */
+    @Test
+    @Tag("slow")
+    void stagedTruncateAndMaterializedViewsReachFollowers() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        cluster.run(leader, """
+        CREATE TABLE t AS SELECT id FROM generate_series(1, 3000) id;
+        CREATE TABLE few (id int UNIQUE); CREATE TABLE many (id int UNIQUE)""");
+        try (Connection migrator = DriverManager.getConnection(cluster.url(leader) + ";online_ddl=require")) {
+            TestCluster.run(migrator, """
+        BEGIN; TRUNCATE few, many;
+        INSERT INTO few SELECT id FROM t WHERE id < 5; INSERT INTO many SELECT id FROM t;
+        CREATE MATERIALIZED VIEW few_view AS TABLE few; CREATE MATERIALIZED VIEW many_view AS TABLE t;
+        CREATE UNIQUE INDEX ON many_view (id)""");
+            cluster.run(
+                    leader,
+                    "INSERT INTO few VALUES (-1); INSERT INTO many VALUES (-1); UPDATE t SET id = 0 WHERE id = 4");
+            TestCluster.run(migrator, "COMMIT");
+        }
+        for (String node : List.of("a", "b", "c")) {
+            for (String table : List.of("few", "few_view", "many", "many_view")) {
+                cluster.assertReads(
+                        table.startsWith("few") ? "4 6" : "3000 4501496",
+                        node,
+                        "SELECT count(*) || ' ' || sum(id) FROM " + table);
+            }
+            cluster.awaitIndexes(node);
+            cluster.assertReads("OK,OK", node, "CHECK TABLE many_view");
+        }
+    }
+
     @Test
     @Tag("slow")
     void laggingWipedAndNewNodesCatchUp() throws Exception {

@@ -7,7 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
+import java.sql.PreparedStatement;
 import java.sql.SQLException;
+import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -18,6 +20,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs interleavings of a migration and a writer that once lost writes, embedded and over the network. */
 class MigrationSessionsTest {
@@ -58,6 +61,41 @@ class MigrationSessionsTest {
             write.join();
         } finally {
             threads.shutdownNow();
+        }
+    }
+
+    /** The writer would fail with a lock timeout if the migration made it wait. */
+    @ParameterizedTest
+    @ValueSource(strings = {"simple", "extended"})
+    void dataStatementsRunOnline(String protocol) throws SQLException {
+        try (TestServer server = new TestServer("mem:;listen=0");
+                Connection migration = server.connect("options=-c%20online_ddl=require&preferQueryMode=" + protocol);
+                PreparedStatement fill = migration.prepareStatement("UPDATE t SET m = n + ?")) {
+            server.run("CREATE TABLE t (id int PRIMARY KEY, n int); CREATE TABLE old AS SELECT 1 AS id");
+            server.run("INSERT INTO t SELECT i, i FROM generate_series(1, 2100) i");
+            migration.setAutoCommit(false);
+            fill.setInt(1, 10);
+            for (String missing : List.of("NULL", "0")) {
+                TestServer.run(migration, "ALTER TABLE t ADD m int");
+                fill.executeUpdate();
+                server.run("DELETE FROM t WHERE id <= 1");
+                TestServer.run(migration, """
+        ALTER TABLE t ALTER m SET NOT NULL; DELETE FROM t WHERE n > 2090;
+        CREATE TABLE copy AS SELECT id, m FROM t; TRUNCATE old; INSERT INTO old SELECT id FROM t""");
+                server.run("INSERT INTO t VALUES (0, " + missing + "); INSERT INTO old VALUES (-1)");
+                if (missing.equals("NULL")) {
+                    TestServer.assertState("23502", migration::commit);
+                } else {
+                    migration.commit();
+                }
+            }
+            migration.setAutoCommit(true);
+            TestServer.run(migration, "UPDATE t SET m = m + 1 ONLINE");
+            assertEquals(
+                    "2090,2090,2090",
+                    server.run(
+                            "SELECT count(*) FILTER (WHERE m = id + 11) FROM t"
+                                    + " UNION ALL SELECT count(*) FROM copy WHERE m = id + 10 UNION ALL SELECT count(*) FROM old"));
         }
     }
 
