@@ -16,7 +16,11 @@ CREATE TABLE c (a int) PARTITION BY RANGE (a);
 --> ERROR 0A000
 CREATE TABLE c PARTITION OF t DEFAULT;
 --> ERROR 0A000
-CREATE TABLE c (a int, EXCLUDE USING gist (a WITH =));
+CREATE TABLE c (a int4range, EXCLUDE USING gist (a WITH -|-));
+--> ERROR 0A000
+CREATE TABLE c (a int4multirange, EXCLUDE USING gist (a WITH &&));
+--> ERROR 0A000
+CREATE TABLE c (a int4range, b int4range, EXCLUDE USING gist (a WITH &&, b WITH &&));
 --> ERROR 0A000
 CREATE TABLE c (a point);
 --> ERROR 0A000

@@ -165,6 +165,15 @@ constraintBody
     | CHECK LPAREN expression RPAREN
     | FOREIGN KEY identifierList references
     | NOT NULL_ identifier
+    | exclusion included? (WITH optionList)? (WHERE LPAREN expression RPAREN)? deferrability?
+    ;
+
+exclusion
+    : EXCLUDE (USING identifier)? LPAREN exclusionKey (COMMA exclusionKey)* RPAREN
+    ;
+
+exclusionKey
+    : indexKey WITH (operatorSymbol | qualifiedOperator)
     ;
 
 included

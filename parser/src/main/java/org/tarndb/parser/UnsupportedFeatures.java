@@ -57,7 +57,6 @@ final class UnsupportedFeatures {
             new Feature("(NOT ENFORCED|USING HEAP|USING INDEX|AUTHORIZATION)", "$1"),
             new Feature("(SET (?:LOGGED|UNLOGGED)|RECURSIVE VIEW)", "$1"),
             new Feature("(GEOMETRY|GEOGRAPHY) \\( \\w+", "the PostGIS type $1"),
-            new Feature("EXCLUDE (USING|\\()", "an exclusion constraint"),
             new Feature("(ENABLE|DISABLE|FORCE|NO FORCE) ROW LEVEL SECURITY", "row-level security"),
             new Feature(
                     "((?:ENABLE|DISABLE)(?: REPLICA| ALWAYS)? RULE|OWNER TO|REPLICA IDENTITY USING INDEX|CLUSTER ON|TABLESPACE)",

@@ -333,7 +333,7 @@ public final class RowWriter {
         }
         for (int i = 0; i < table.entries().size(); i++) {
             IndexEntries index = table.entries().get(i);
-            if (index.index().unique()
+            if (index.index().shape().isKey()
                     && !index.isComputed()
                     && !index.haveSameInputs(oldRow, newRow)
                     && !Arrays.equals(index.keyIfComputable(oldRow), index.keyIfComputable(newRow))) {
@@ -651,18 +651,17 @@ public final class RowWriter {
             if (Arrays.equals(oldKey, newKey)) {
                 continue;
             }
-            if (!index.index().isAlwaysUnique()) {
+            if (index.index().deferral().isDeferrable()) {
                 if (newKey != null) {
                     addDeferrableKey(index, newKey, rowKey);
                 }
                 continue;
             }
-            long indexId = index.index().id();
             if (oldKey != null) {
-                statement.lockKey(table, LockKey.uniqueKey(indexId, oldKey), LockMode.EXCLUSIVE);
+                statement.lockKey(table, UniqueChecks.lockOf(index, oldKey), LockMode.EXCLUSIVE);
             }
             if (newKey != null) {
-                statement.lockKey(table, LockKey.uniqueKey(indexId, newKey), LockMode.EXCLUSIVE);
+                statement.lockKey(table, UniqueChecks.lockOf(index, newKey), LockMode.EXCLUSIVE);
                 uniqueChecks().add(index, newKey, rowKey);
             }
         }

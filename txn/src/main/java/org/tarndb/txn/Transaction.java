@@ -646,8 +646,7 @@ public final class Transaction {
         state.migration().onError(statement, error);
         // An error that only a prepared commit explains would be untrue if that commit rolled back.
         // Uniqueness checks have already waited for the commits that matter.
-        if (error.code() != ErrorCode.UNIQUE_VIOLATION
-                && error.code().sqlState().matches("(22|23|42)...")) {
+        if (!error.code().isKeyConflict() && error.code().sqlState().matches("(22|23|42)...")) {
             scope.awaitReadsConfirmed();
         }
         awaitDefinitions(error, statement);

@@ -63,13 +63,22 @@ final class UniqueChecks {
     }
 
     void addDeferrable(IndexEntries index, byte[] key, byte[] rowKey) {
-        statement.tryLockKey(index.table(), LockKey.uniqueKey(index.index().id(), key), LockMode.EXCLUSIVE);
+        statement.tryLockKey(index.table(), lockOf(index, key), LockMode.EXCLUSIVE);
         if (!isDeferred(index, transaction.constraintModes())) {
             if (deferrableKeys == null) {
                 deferrableKeys = statement.newQueue();
             }
             deferrableKeys.add(index, key, rowKey);
         }
+    }
+
+    /** Returns the lock that excludes the writers of all keys that conflict with a key. */
+    static LockKey lockOf(IndexEntries index, byte[] key) {
+        if (!index.excludesOverlaps()) {
+            return LockKey.uniqueKey(index.index().id(), key);
+        }
+        IndexEntries.Span span = index.span(key);
+        return LockKey.range(index.index().id(), key, span.from(), span.to());
     }
 
     /** A job's copy of a key is always deferred, because SET CONSTRAINTS cannot name it. */
@@ -165,9 +174,8 @@ final class UniqueChecks {
         // The statement may have changed the row again.
         if (Arrays.equals(keyOf(added.index, row), added.key)) {
             checkOwn(added, own);
-            if (!added.index.index().isAlwaysUnique()) {
-                statement.lockKey(
-                        added.table, LockKey.uniqueKey(added.index.index().id(), added.key), LockMode.EXCLUSIVE);
+            if (index.index().deferral().isDeferrable()) {
+                statement.lockKey(added.table, lockOf(index, key), LockMode.EXCLUSIVE);
                 awaitWriterOfHolder(added, own);
             }
             checkOthers(added, own);
@@ -179,7 +187,9 @@ final class UniqueChecks {
         byte[] noRow = {};
         SortedStore own = transaction.changes().writeSet().changesOf(table.id());
         byte[] holder = own.isEmpty() ? null : DuplicateKeys.findDuplicate(ownEntries(index, own), index, key, noRow);
-        return holder != null ? holder : findConflict(statement.tip(), new AddedKey(table, index, key, noRow), own);
+        return holder != null
+                ? index.rowKey(holder)
+                : findConflict(statement.tip(), new AddedKey(table, index, key, noRow), own);
     }
 
     private SortedStore ownEntries(IndexEntries index, SortedStore own) {
@@ -193,14 +203,17 @@ final class UniqueChecks {
             SortedStore entries = ownEntries(added.index, own);
             byte[] holder = DuplicateKeys.findDuplicate(entries, added.index, added.key, added.rowKey);
             if (holder != null) {
-                throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key);
+                throw DuplicateKeys.violation(added.index, added.key, holder);
             }
         }
     }
 
+    /** Waits until the first conflicting row stays the same. A range can overlap several rows that are being deleted. */
     private void awaitWriterOfHolder(AddedKey added, SortedStore own) {
-        byte[] holder = findConflict(statement.tip(), added, own);
-        if (holder != null) {
+        byte[] awaited = null;
+        for (byte[] holder;
+                (holder = findConflict(statement.tip(), added, own)) != null && !Arrays.equals(holder, awaited);
+                awaited = holder) {
             int lockCount = transaction.owner().heldCount();
             statement.lock(LockKey.row(added.table.id(), holder), LockMode.KEY_CHECK);
             transaction.releaseLocksAfter(lockCount);
@@ -218,7 +231,9 @@ final class UniqueChecks {
             byte[] row = statement.rowIn(tip, added.table, holder);
             if (row != null && isConfirmed(added, holder, row) && statement.recordViolation(added.table, tip)) {
                 RowWriter.requireVisible(transaction, view, added.table, holder, row);
-                throw DuplicateKeys.uniqueViolation(added.table, added.index, added.key);
+                byte[] existing = added.index.expectedKey(
+                        statement.values().in(tip, added.table).attach(added.index, row));
+                throw DuplicateKeys.violation(added.index, added.key, existing == null ? added.key : existing);
             }
             statement.awaitDecided(tip);
         }
@@ -236,7 +251,7 @@ final class UniqueChecks {
         return added.table.layout().sameVersion(statement.rowIn(statement.confirmed(), added.table, holder), row);
     }
 
-    /** Returns the row key of another row with the unique key, ignoring rows in the write set, or null. */
+    /** Returns the row key of another row with a conflicting key, ignoring rows in the write set, or null. */
     private byte @Nullable [] findConflict(DatabaseVersion database, AddedKey added, SortedStore own) {
         if (transaction.changes().writeSet().isTruncated(added.table.id())) {
             return null; // All rows are in the write set.
@@ -264,7 +279,7 @@ final class UniqueChecks {
     }
 
     private static byte @Nullable [] findIn(SortedStore store, AddedKey added, SortedStore own) {
-        for (Cursor<byte[]> entries = store.lookup(added.key); entries.next(); ) {
+        for (Cursor<byte[]> entries = added.index.conflicting(store, added.key); entries.next(); ) {
             byte[] holder = added.index.rowKey(entries);
             if (!Arrays.equals(holder, added.rowKey) && own.get(holder) == null) {
                 return holder;

@@ -1,7 +1,6 @@
 package org.tarndb.txn;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +38,12 @@ public final class Upsert {
     private record Key(@Nullable IndexEntries index, LockKey lock) {
         LockMode modeToInsert() {
             return index == null ? LockMode.WRITE : LockMode.EXCLUSIVE;
+        }
+
+        /** Returns whether the row that a search for this key has found still conflicts with it. */
+        boolean conflictsWith(byte[] row) {
+            byte[] other = index == null ? null : index.expectedKey(row);
+            return index == null || (other != null && index.conflict(lock.key(), other));
         }
     }
 
@@ -148,13 +153,14 @@ public final class Upsert {
             if (index.index().deferral().isDeferrable() && index.index().isActive() && isArbiter(index)) {
                 throw new TarnException(
                                 ErrorCode.OBJECT_NOT_IN_STATE,
-                                "ON CONFLICT does not support deferrable unique constraints as arbiters")
+                                "ON CONFLICT does not support deferrable unique constraints/exclusion constraints as arbiters")
                         .withSubject(
                                 table.name().constraintSubject(index.index().name()));
             }
-            byte[] key = index.index().isAlwaysUnique() ? index.expectedKey(row) : null;
+            byte[] key =
+                    index.index().unique() && !index.index().deferral().isDeferrable() ? index.expectedKey(row) : null;
             if (key != null && index.mustBeUnique(key)) {
-                keys.add(new Key(index, LockKey.uniqueKey(index.index().id(), key)));
+                keys.add(new Key(index, UniqueChecks.lockOf(index, key)));
             }
         }
         return keys;
@@ -183,7 +189,7 @@ public final class Upsert {
                     forUpdate ? LockKey.row(table.id(), holder) : key.lock,
                     updateMode != null ? updateMode : key.index == null ? LockMode.KEY_CHECK : LockMode.SHARE);
             byte[] row = newest(holder, key.index);
-            if (row != null && (key.index == null || Arrays.equals(key.index.expectedKey(row), key.lock.key()))) {
+            if (row != null && key.conflictsWith(row)) {
                 if (!forUpdate) {
                     transaction.releaseLocksAfter(lockCount);
                 }

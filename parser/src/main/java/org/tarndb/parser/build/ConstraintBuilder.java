@@ -11,6 +11,7 @@ import org.tarndb.parser.ast.statement.TableConstraint.ReferentialAction;
 import org.tarndb.parser.grammar.TarnParser.ColumnConstraintContext;
 import org.tarndb.parser.grammar.TarnParser.ConstraintBodyContext;
 import org.tarndb.parser.grammar.TarnParser.DeferrabilityContext;
+import org.tarndb.parser.grammar.TarnParser.ExclusionKeyContext;
 import org.tarndb.parser.grammar.TarnParser.MatchTypeContext;
 import org.tarndb.parser.grammar.TarnParser.NullsDistinctContext;
 import org.tarndb.parser.grammar.TarnParser.ReferencesContext;
@@ -32,12 +33,27 @@ final class ConstraintBuilder {
         Position position = builders.source.position(context);
         ConstraintBodyContext body = context.constraintBody();
         List<Identifier> columns = builders.names.list(body.identifierList());
-        if (context.VALID() != null && (body.PRIMARY() != null || body.UNIQUE() != null)) {
-            throw builders.source.unsupported(context, "NOT VALID on a primary key or unique constraint");
+        if (context.VALID() != null && (body.PRIMARY() != null || body.UNIQUE() != null || body.exclusion() != null)) {
+            throw builders.source.unsupported(context, "NOT VALID on a primary key, unique or exclusion constraint");
         }
         Deferrability deferrability = deferrability(body.deferrability());
         List<Identifier> included = builders.names.list(
                 body.included() == null ? null : body.included().identifierList());
+        if (body.exclusion() != null) {
+            List<ExclusionKeyContext> keys = body.exclusion().exclusionKey();
+            return new TableConstraint.Exclusion(
+                    name,
+                    builders.names.optional(body.exclusion().identifier()),
+                    keys.stream()
+                            .map(key -> builders.ddl.indexKey(key.indexKey()))
+                            .toList(),
+                    keys.stream().map(ConstraintBuilder::operator).toList(),
+                    included,
+                    builders.statements.options(body.optionList()),
+                    builders.expressions.optional(body.expression()),
+                    deferrability,
+                    position);
+        }
         if (body.identifier() != null) {
             return new TableConstraint.NotNull(name, builders.names.identifier(body.identifier()), position);
         }
@@ -51,6 +67,10 @@ final class ConstraintBuilder {
         return body.references() != null
                 ? foreignKey(name, columns, body.references(), position)
                 : new TableConstraint.Check(name, builders.expressions.expression(body.expression()), position);
+    }
+
+    private static String operator(ExclusionKeyContext key) {
+        return key.getChild(2).getText().replaceAll("^.*[(.]|\\)$", "");
     }
 
     TableConstraint ofColumn(

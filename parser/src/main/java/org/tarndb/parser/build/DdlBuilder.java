@@ -424,7 +424,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 source.position(context));
     }
 
-    private CreateIndex.Key indexKey(TarnParser.IndexKeyContext context) {
+    CreateIndex.Key indexKey(TarnParser.IndexKeyContext context) {
         NullOrder nulls = context.NULLS() == null
                 ? NullOrder.UNSPECIFIED
                 : context.FIRST() != null ? NullOrder.FIRST : NullOrder.LAST;

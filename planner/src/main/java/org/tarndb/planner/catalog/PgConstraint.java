@@ -18,7 +18,7 @@ import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * A primary key, unique, foreign key, check or trigger constraint.
+ * A primary key, unique, exclusion, foreign key, check or trigger constraint.
  *
  * @param index the index of a key, the referenced index of a foreign key, or null for a check or trigger
  * @param onDomain whether {@code table} stands for a domain
@@ -44,7 +44,7 @@ public record PgConstraint(
         if (foreignKey != null) {
             return 'f';
         }
-        return index.isPrimaryKey() ? 'p' : 'u';
+        return index.isPrimaryKey() ? 'p' : index.requireIndex().shape().isExclusion() ? 'x' : 'u';
     }
 
     /** Returns the ordinals of the constrained columns. */
@@ -68,7 +68,7 @@ public record PgConstraint(
 
     /** Returns the ordinals of the key columns of {@link #index}, in the order of {@link #columns}. */
     public List<Integer> indexColumns() {
-        List<Integer> ordinals = Objects.requireNonNull(index).requireIndex().columns().stream()
+        List<Integer> ordinals = Objects.requireNonNull(index).parts().stream()
                 .map(IndexColumn::ordinal)
                 .toList();
         return foreignKey == null ? ordinals : foreignKey.inDeclaredOrder(ordinals);
@@ -110,6 +110,14 @@ public record PgConstraint(
                                     + names.quote(table.columns()
                                             .get(columns().get(0))
                                             .name());
+        }
+        if (type() == 'x') {
+            return PgRelation.exclusion(
+                    table,
+                    index.requireIndex().shape(),
+                    i -> index.keyPart(i, definitions, pretty),
+                    definitions,
+                    pretty);
         }
         String columns = PgRelation.columnList(table, columns(), definitions);
         if (foreignKey == null) {

@@ -3,6 +3,7 @@ package org.tarndb.planner.catalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -65,11 +66,11 @@ public record PgRelation(
             int part = columns.size();
             if (ordinal == IndexColumn.EXPRESSION) {
                 columns.add(new ColumnDef(
-                                unique(label(index.columns().get(part)), columns),
-                                table.entries(index).type(part),
+                                unique(label(index.shape().declaredColumns().get(part)), columns),
+                                table.entries(index).type(index.shape().partAt(part)),
                                 true,
                                 null)
-                        .withTuning(index.columns().get(part).tuning()));
+                        .withTuning(index.shape().declaredColumns().get(part).tuning()));
             } else {
                 ColumnDef column = table.columns().get(ordinal);
                 columns.add(new ColumnDef(unique(column.name(), columns), column.type(), true, null)
@@ -100,7 +101,9 @@ public record PgRelation(
 
     /** Returns the table columns of an index's key parts and included columns, with -1 for an expression. */
     public static List<Integer> ordinals(IndexDef index) {
-        return Stream.concat(index.columns().stream().map(IndexColumn::ordinal), index.shape().included().stream())
+        return Stream.concat(
+                        index.shape().declaredColumns().stream().map(IndexColumn::ordinal),
+                        index.shape().included().stream())
                 .toList();
     }
 
@@ -151,6 +154,11 @@ public record PgRelation(
         return Objects.requireNonNull(index);
     }
 
+    /** Returns the key parts of an index as they were declared. */
+    public List<IndexColumn> parts() {
+        return requireIndex().shape().declaredColumns();
+    }
+
     public boolean isPrimaryKey() {
         return index != null
                 && (index.id() == ForeignKeyDef.PRIMARY_KEY || index.shape().primary());
@@ -158,7 +166,7 @@ public record PgRelation(
 
     /** Returns the column name or expression at a zero-based position of an index. */
     public String indexColumn(int position, Definitions definitions, boolean pretty) {
-        List<IndexColumn> key = requireIndex().columns();
+        List<IndexColumn> key = parts();
         String sql = position < key.size() ? key.get(position).expression() : null;
         if (sql == null) {
             return definitions.quote(table().columns()
@@ -173,7 +181,7 @@ public record PgRelation(
     /** Returns the CREATE INDEX statement in PostgreSQL's format, from which psql extracts the part after USING. */
     public String indexDefinition(PgNames names, Definitions definitions, boolean pretty) {
         IndexShape shape = requireIndex().shape();
-        return "CREATE " + (shape.unique() ? "UNIQUE " : "") + "INDEX " + definitions.quote(name.name()) + " ON "
+        return "CREATE " + (shape.isKey() ? "UNIQUE " : "") + "INDEX " + definitions.quote(name.name()) + " ON "
                 + (pretty
                         ? names.printRelation(table().name())
                         : table().name().schema().equals(names.path().temporarySchema())
@@ -183,9 +191,24 @@ public record PgRelation(
                 + " USING "
                 + names.quote(shape.method().sqlName()) + " "
                 + IntStream.range(0, shape.columns().size())
-                        .mapToObj(i -> indexColumn(i, definitions, pretty) + keyOptions(i, definitions))
+                        .mapToObj(i -> keyPart(i, definitions, pretty))
                         .collect(Collectors.joining(", ", "(", ")"))
                 + included(table(), shape, definitions) + indexOptions(table(), shape, definitions, pretty);
+    }
+
+    /** Returns an exclusion constraint without its deferrability, given the text of each declared key part. */
+    public static String exclusion(
+            TableDef table, IndexShape shape, IntFunction<String> keyPart, Definitions definitions, boolean pretty) {
+        return "EXCLUDE USING " + shape.method().sqlName()
+                + IntStream.range(0, shape.columns().size())
+                        .mapToObj(i ->
+                                keyPart.apply(i) + " WITH " + shape.operators().get(i))
+                        .collect(Collectors.joining(", ", " (", ")"))
+                + included(table, shape, definitions)
+                + indexOptions(table, shape.withPredicate(null), definitions, pretty)
+                + (shape.predicate() == null
+                        ? ""
+                        : " WHERE (" + definitions.expression(shape.predicate(), table, null, pretty) + ")");
     }
 
     /** Returns the INCLUDE clause of an index or key after a space, or an empty string. */
@@ -202,14 +225,15 @@ public record PgRelation(
                         : " WHERE " + definitions.expression(shape.predicate(), table, null, pretty));
     }
 
-    private String keyOptions(int position, Definitions definitions) {
-        IndexColumn part = requireIndex().columns().get(position);
-        return keyOptions(hasOwnCollation(position) ? part : part.withCollation(null), definitions);
+    String keyPart(int position, Definitions definitions, boolean pretty) {
+        IndexColumn part = parts().get(position);
+        return indexColumn(position, definitions, pretty)
+                + keyOptions(hasOwnCollation(position) ? part : part.withCollation(null), definitions);
     }
 
     /** Returns whether a key part has another collation than its column or expression, whose type may have changed. */
     private boolean hasOwnCollation(int position) {
-        String name = requireIndex().columns().get(position).collation();
+        String name = parts().get(position).collation();
         return name != null
                 && !name.equals(Collation.of(columns().get(position).type()).sqlName());
     }

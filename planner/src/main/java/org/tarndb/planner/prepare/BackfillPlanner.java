@@ -259,6 +259,9 @@ public final class BackfillPlanner {
         }
         for (IndexDef index : target.indexes()) {
             if (index.unique() && (arbiters == null || arbiters.indexIds().contains(index.id()))) {
+                if (conflict != null && index.shape().excludesOverlaps()) {
+                    throw new BlockingRequiredException("Its ON CONFLICT clause depends on overlapping ranges.");
+                }
                 keys.add(index.columns().stream().map(IndexColumn::ordinal).toList());
             }
         }

@@ -214,9 +214,9 @@ final class DefaultSessionCatalog implements SessionCatalog {
         }
         Definitions definitions = definitions(
                 new PgNames(objects, session.searchPath(), session.style().quotesAll()));
-        StringJoiner stored = new StringJoiner(", ", "Key (", ")=");
-        StringJoiner printed = new StringJoiner(", ", "Key (", ")=");
-        List<IndexColumn> key = index.index().columns();
+        StringJoiner stored = new StringJoiner(", ", "ey (", ")=");
+        StringJoiner printed = new StringJoiner(", ", "ey (", ")=");
+        List<IndexColumn> key = index.parts();
         for (int i = 0; i < key.size(); i++) {
             String expression = key.get(i).expression();
             stored.add(
@@ -225,9 +225,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
                             : index.table().columns().get(key.get(i).ordinal()).name());
             printed.add(index.indexColumn(i, definitions, true));
         }
-        return detail.startsWith(stored.toString())
-                ? error.withDetail(printed + detail.substring(stored.length()))
-                : error;
+        return error.withDetail(detail.replace(stored.toString(), printed.toString())); // After "Key" or "key"
     }
 
     @Override

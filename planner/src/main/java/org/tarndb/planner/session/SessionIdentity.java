@@ -223,7 +223,7 @@ final class SessionIdentity {
 
     /** Returns the error of a statement, or of a commit if {@code failed} is null, as the user may see it. */
     TarnException redact(TarnException original, @Nullable DefaultPreparedSql failed) {
-        TarnException error = original.code() == ErrorCode.UNIQUE_VIOLATION
+        TarnException error = original.code().isKeyConflict()
                 ? new DefaultSessionCatalog(session).printKeyColumns(original)
                 : original;
         if (isAdministrator()) {

@@ -131,7 +131,7 @@ final class TableDescriptions {
     }
 
     private static TableInfo.Index describeIndex(TableDef table, IndexDef index) {
-        List<TableInfo.KeyPart> key = index.columns().stream()
+        List<TableInfo.KeyPart> key = index.shape().declaredColumns().stream()
                 .map(part -> part.isExpression()
                         ? new TableInfo.KeyPart(
                                 StoredSql.withoutIds(Objects.requireNonNull(part.expression())),
@@ -142,7 +142,7 @@ final class TableDescriptions {
         return new TableInfo.Index(
                 index.name(),
                 index.shape().primary(),
-                index.unique(),
+                index.shape().isKey(),
                 key,
                 StoredSql.display(index.shape().predicate()),
                 index.shape().method().sqlName());

@@ -51,6 +51,7 @@ final class ConstraintViews {
     private static Stream<PgConstraint> constraints(Stream<TableDef> tables, ViewBuilder.Scan scan) {
         return tables.flatMap(table -> scan.objects().constraintsOf(table).stream())
                 .filter(c -> c.trigger() == null
+                        && c.type() != 'x'
                         && (c.foreignKey() == null || c.foreignKey().isActive()));
     }
 

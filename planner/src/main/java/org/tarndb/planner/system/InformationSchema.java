@@ -478,12 +478,12 @@ public final class InformationSchema {
         return view("indexes", InformationSchema::listIndexes)
                 .name("table", index -> index.table.name())
                 .text("index_name", Index::name)
-                .yesNo("is_unique", index -> index.shape.unique())
+                .yesNo("is_unique", index -> index.shape.isKey())
                 .yesNo("is_primary", Index::primary)
                 .text("state", index -> index.state.name())
                 .text(
                         "nulls_distinct",
-                        index -> !index.shape.unique() ? null : index.shape.nullsDistinct() ? "YES" : "NO")
+                        index -> !index.shape.isKey() ? null : index.shape.nullsDistinct() ? "YES" : "NO")
                 .text("filter_condition", index -> StoredSql.display(index.shape.predicate()))
                 .key(Key.NAME, "table_name");
     }
@@ -529,7 +529,9 @@ public final class InformationSchema {
 
     private static Stream<IndexPart> listParts(Index index) {
         List<IndexPart> parts = new ArrayList<>();
-        index.shape.columns().forEach(part -> parts.add(new IndexPart(index, parts.size() + 1, part.ordinal(), part)));
+        index.shape
+                .declaredColumns()
+                .forEach(part -> parts.add(new IndexPart(index, parts.size() + 1, part.ordinal(), part)));
         index.shape.included().forEach(ordinal -> parts.add(new IndexPart(index, parts.size() + 1, ordinal, null)));
         return parts.stream();
     }

@@ -58,7 +58,8 @@ final class PgConstraintViews {
                 .column("indrelid", i -> TypeOids.ofObject(i.table().id()))
                 .column("indnatts", i -> i.columns().size())
                 .column("indnkeyatts", i -> i.requireIndex().columns().size())
-                .column("indisunique", i -> i.requireIndex().unique())
+                .column("indisunique", i -> i.requireIndex().shape().isKey())
+                .column("indisexclusion", i -> i.requireIndex().shape().isExclusion())
                 .column("indnullsnotdistinct", i -> !i.requireIndex().shape().nullsDistinct())
                 .column("indisprimary", PgRelation::isPrimaryKey)
                 .column("indimmediate", i -> !i.requireIndex().deferral().isDeferrable())
@@ -91,20 +92,22 @@ final class PgConstraintViews {
 
     private static List<Long> ofKeyParts(PgRelation index, BiFunction<IndexColumn, SqlType, Long> property) {
         List<ColumnDef> columns = index.columns();
-        List<IndexColumn> parts = index.requireIndex().columns();
+        List<IndexColumn> parts = index.parts();
         return IntStream.range(0, parts.size())
                 .mapToObj(i -> property.apply(parts.get(i), columns.get(i).type()))
                 .toList();
     }
 
     private static List<Long> sortOptions(PgRelation index) {
-        return index.requireIndex().columns().stream()
+        return index.parts().stream()
                 .map(part -> (part.descending() ? 1L : 0) | (part.nullsFirst() ? 2 : 0))
                 .toList();
     }
 
     private static @Nullable String expressions(PgRelation index) {
-        List<String> texts = index.requireIndex().shape().withPredicate(null).expressions();
+        List<String> texts = index.parts().stream()
+                .flatMap(part -> Stream.ofNullable(part.expression()))
+                .toList();
         return PgExpressions.tree(index.table(), texts);
     }
 
@@ -136,6 +139,20 @@ final class PgConstraintViews {
                     .orElse(0L));
         }
         return oids;
+    }
+
+    private static List<Long> exclusionOperators(PgRelation index) {
+        return ofKeyParts(
+                index,
+                (part, type) -> PgOperators.find(
+                                index.requireIndex()
+                                        .shape()
+                                        .operators()
+                                        .get(index.parts().indexOf(part)),
+                                type,
+                                type)
+                        .map(PgOperators.Operator::oid)
+                        .orElse(0L));
     }
 
     private static ViewBuilder<?> constraints() {
@@ -174,6 +191,9 @@ final class PgConstraintViews {
                                         || c.foreignKey().onDeleteColumns().isEmpty()
                                 ? null
                                 : numbers(c.table(), c.foreignKey().onDeleteColumns()))
+                .column(
+                        "conexclop",
+                        c -> c.type() == 'x' ? exclusionOperators(Objects.requireNonNull(c.index())) : null)
                 .column(
                         "conbin",
                         c -> c.check() == null || c.type() == 'n'

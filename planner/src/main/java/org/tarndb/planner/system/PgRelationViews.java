@@ -87,7 +87,7 @@ final class PgRelationViews {
                             shape.method(),
                             OperatorViews.className(
                                     shape.method(),
-                                    shape.columns().get(number - 1).operatorClass(),
+                                    shape.declaredColumns().get(number - 1).operatorClass(),
                                     type()),
                             objects);
             if (key != null && key.oid() == PseudoType.ANYELEMENT.oid()) {
@@ -105,7 +105,7 @@ final class PgRelationViews {
             if (relation.index() == null) {
                 return SystemType.isSerialized(type()) ? Collation.C.oid() : PgTypeViews.collation(type());
             }
-            List<IndexColumn> key = relation.requireIndex().columns();
+            List<IndexColumn> key = relation.parts();
             return number > key.size() ? 0 : PgConstraintViews.collation(key.get(number - 1), type());
         }
 

@@ -11,7 +11,7 @@ import org.tarndb.storage.format.Stored;
  *
  * @param id the object ID, which is never reused
  * @param constraint whether the index belongs to a constraint of the same name and cannot be dropped separately. A
- *     unique index backs a UNIQUE constraint; a non-unique index supports a foreign key.
+ *     unique index backs a UNIQUE or exclusion constraint; a non-unique index supports a foreign key.
  * @param options the build options, keyed by {@link IndexOption} name; empty once the index is active
  * @param replaces the ID of the index that this one rebuilds, or {@link #NO_INDEX}. A replacement has the original's
  *     name, is invisible to name lookups, and is removed when its build ends.
@@ -63,9 +63,9 @@ public record IndexDef(
         return shape.deferral();
     }
 
-    /** Returns whether no statement can see duplicate keys. */
+    /** Returns whether the index is a key in which no statement can see duplicates. */
     public boolean isAlwaysUnique() {
-        return unique() && !deferral().isDeferrable();
+        return shape.isKey() && !deferral().isDeferrable();
     }
 
     public IndexDef withName(String changed) {

@@ -21,6 +21,9 @@ import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
+import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.tree.Keys;
+import org.tarndb.storage.type.Multirange;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -42,6 +45,7 @@ public sealed class IndexEntries permits TaskEntries {
     private final @Nullable RowLayout included;
     private final boolean isComputed;
     private final boolean isInverted;
+    private final boolean excludesOverlaps;
     private final long fillId;
 
     /** The columns that the index {@link #reads}, once an update has needed them. */
@@ -56,6 +60,7 @@ public sealed class IndexEntries permits TaskEntries {
         this.index = index;
         this.isComputed = index.shape().isComputed();
         this.isInverted = index.shape().isInverted();
+        this.excludesOverlaps = index.shape().excludesOverlaps();
         IndexFill fill = index.shape().fill();
         this.fillId = fill == null ? 0 : fill.id();
         this.fillLayout = fill == null ? null : ComputedKey.layoutOf(fill);
@@ -494,11 +499,71 @@ public sealed class IndexEntries permits TaskEntries {
     }
 
     /**
-     * Returns whether the key must be unique. In a unique index, only keys that contain a NULL under NULLS DISTINCT are
-     * exempt.
+     * Returns whether the key must be unique. In a unique index, only keys that contain a NULL under NULLS DISTINCT, or
+     * an empty range that must not overlap, are exempt.
      */
     public boolean mustBeUnique(byte[] keyOrEntry) {
-        return index.unique() && (!index.shape().nullsDistinct() || !codec().hasNull(keyOrEntry));
+        return index.unique()
+                && (!index.shape().nullsDistinct() || !codec().hasNull(keyOrEntry))
+                && !(excludesOverlaps && range(keyOrEntry).isEmpty());
+    }
+
+    public boolean excludesOverlaps() {
+        return excludesOverlaps;
+    }
+
+    /**
+     * Returns whether two keys or entries cannot belong to different rows. If any keys of a sorted sequence conflict,
+     * two adjacent ones do.
+     */
+    public boolean conflict(byte[] a, byte[] b) {
+        if (excludesOverlaps) {
+            return mustBeUnique(a)
+                    && mustBeUnique(b)
+                    && Keys.compare(a, span(b).to()) < 0
+                    && Keys.compare(b, span(a).to()) < 0;
+        }
+        int mismatch = Arrays.mismatch(a, b);
+        return (mismatch < 0 || mismatch >= keyLength(a)) && mustBeUnique(a);
+    }
+
+    /**
+     * Returns the entries that conflict with a key that {@link #mustBeUnique}. Accepted ranges are disjoint, so only
+     * the nearest of those that start earlier can overlap it. A store that has conflicts may thus hide some, but each
+     * conflict of adjacent entries is found from both sides.
+     */
+    public Cursor<byte[]> conflicting(SortedStore entries, byte[] key) {
+        if (!excludesOverlaps) {
+            return entries.lookup(key);
+        }
+        Span span = span(key);
+        Cursor<byte[]> earlier =
+                entries.cursor(new KeyRange(codec().prefix(key, codec().parts() - 1), true, span.from, false), true);
+        byte[] from = earlier.next() && conflict(earlier.key(), key) ? earlier.key() : span.from;
+        return entries.cursor(new KeyRange(from, true, span.to, false));
+    }
+
+    /** The positions in index order at which a range starts and ends. Ranges overlap if and only if their spans do. */
+    @SuppressWarnings("ArrayRecordComponent")
+    public record Span(byte[] from, byte[] to) {}
+
+    /** Returns the span of a key that must be unique, in an index that {@link #excludesOverlaps}. */
+    public Span span(byte[] key) {
+        Multirange range = range(key);
+        return new Span(position(key, range, range.lower()), position(key, range, range.upper()));
+    }
+
+    /** Encodes a lone bound, which sorts just before all ranges that start there. */
+    private byte[] position(byte[] key, Multirange range, Multirange.Cut bound) {
+        int last = codec().parts() - 1;
+        KeyWriter writer = new KeyWriter();
+        writer.putRaw(codec().prefix(key, last));
+        writer.putValue(codec().part(last), new Multirange(range.subtype(), List.of(bound)));
+        return writer.toBytes();
+    }
+
+    private Multirange range(byte[] key) {
+        return (Multirange) Objects.requireNonNull(codec().decodePart(key, codec().parts() - 1));
     }
 
     /** Returns the length of the index key in an entry, which is also the offset of the row key. */
@@ -526,14 +591,15 @@ public sealed class IndexEntries permits TaskEntries {
         StringBuilder names = new StringBuilder();
         StringBuilder texts = new StringBuilder();
         for (int i = 0; i < values.length; i++) {
-            IndexColumn column = index.columns().get(i);
+            int part = index.shape().partAt(i);
+            IndexColumn column = index.columns().get(part);
             append(
                     names,
                     i,
                     column.expression() != null
                             ? StoredSql.withoutIds(column.expression())
                             : table.columns().get(column.ordinal()).name());
-            append(texts, i, describe(codec().part(i).type(), values[i]));
+            append(texts, i, describe(codec().part(part).type(), values[part]));
         }
         return "(" + names + ")=(" + texts + ")";
     }

@@ -7,6 +7,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
@@ -16,7 +17,7 @@ import org.tarndb.storage.index.IndexMethod;
  * The part of an index definition that determines the index's contents.
  *
  * @param columns the key parts
- * @param unique whether duplicate keys are rejected
+ * @param unique whether {@linkplain IndexEntries#conflict conflicting} keys are rejected
  * @param nullsDistinct whether keys that contain a NULL are exempt from uniqueness (NULLS DISTINCT in ISO/IEC
  *     9075-2:2023)
  * @param included the ordinals of non-key columns that are stored for index-only scans
@@ -25,7 +26,7 @@ import org.tarndb.storage.index.IndexMethod;
  * @param deferral whether a transaction's write set may hold duplicate keys for a time. A version never does.
  * @param primary whether the index is a deferrable primary key. Its table has row IDs, because row keys cannot repeat.
  * @param fill null unless an expression calls a stored function
- * @param using null for a B-tree without storage parameters
+ * @param using null for a plain B-tree without storage parameters
  */
 public record IndexShape(
         @Stored(1) List<IndexColumn> columns,
@@ -39,6 +40,8 @@ public record IndexShape(
         @Stored(value = 12, nullable = true) @Nullable IndexFill fill,
         @Stored(value = 10, nullable = true) @Nullable Using using) {
 
+    public static final String OVERLAPS = "&&";
+
     /** A quoted or unquoted name before a parenthesis. */
     private static final Pattern CALL =
             Pattern.compile("(?:\"([^\"\\n]++)\"|(?<![\\w\\P{ASCII}])([\\w\\P{ASCII}]++))\\s*+\\(");
@@ -49,13 +52,17 @@ public record IndexShape(
      * @param inverted whether the index has an entry for each key that its operator classes derive from a row.
      *     Otherwise it is ordered by its columns, whatever the method.
      * @param parameters the storage parameters as {@code name=value}, which have no effect
+     * @param operators the operators of an exclusion constraint as declared, or none. The operand of {@link #OVERLAPS}
+     *     is always the last key part.
      */
     public record Using(
             @Stored(1) IndexMethod method,
             @Stored(2) boolean inverted,
-            @Stored(3) List<String> parameters) {
+            @Stored(3) List<String> parameters,
+            @Stored(40) List<String> operators) {
         public Using {
             parameters = List.copyOf(parameters);
+            operators = List.copyOf(operators);
         }
     }
 
@@ -115,10 +122,59 @@ public record IndexShape(
     }
 
     public IndexShape withMethod(IndexMethod method, boolean inverted, List<String> parameters) {
+        return with(columns, new Using(method, inverted, parameters, operators()));
+    }
+
+    /** Returns the shape of an exclusion constraint that has an operator for each of these key parts. */
+    public IndexShape asExclusion(List<String> operators) {
+        List<IndexColumn> parts = new ArrayList<>(columns);
+        if (operators.contains(OVERLAPS)) {
+            parts.add(parts.remove(operators.indexOf(OVERLAPS)));
+        }
+        return with(parts, new Using(method(), isInverted(), parameters(), operators))
+                .withUnique(true);
+    }
+
+    private IndexShape with(List<IndexColumn> parts, Using declared) {
         Using changed =
-                method == IndexMethod.BTREE && parameters.isEmpty() ? null : new Using(method, inverted, parameters);
+                declared.method == IndexMethod.BTREE && declared.parameters.isEmpty() && declared.operators.isEmpty()
+                        ? null
+                        : declared;
         return new IndexShape(
-                columns, unique, nullsDistinct, included, condition, uses, deferral, primary, fill, changed);
+                parts, unique, nullsDistinct, included, condition, uses, deferral, primary, fill, changed);
+    }
+
+    public List<String> operators() {
+        return using == null ? List.of() : using.operators;
+    }
+
+    public boolean isExclusion() {
+        return unique && using != null && !using.operators.isEmpty();
+    }
+
+    /** Returns whether this is a unique index in the sense of SQL, which an exclusion constraint is not. */
+    public boolean isKey() {
+        return unique && !isExclusion();
+    }
+
+    /** Returns whether the last key part is a range that must not overlap another one with the same prefix. */
+    public boolean excludesOverlaps() {
+        return isExclusion() && operators().contains(OVERLAPS);
+    }
+
+    /** Returns the key part that was declared at a zero-based position. */
+    public int partAt(int position) {
+        int range = operators().indexOf(OVERLAPS);
+        return range < 0 || position < range ? position : position == range ? columns.size() - 1 : position - 1;
+    }
+
+    /** Returns the key parts in the order of their declaration. */
+    public List<IndexColumn> declaredColumns() {
+        return excludesOverlaps()
+                ? IntStream.range(0, columns.size())
+                        .mapToObj(i -> columns.get(partAt(i)))
+                        .toList()
+                : columns;
     }
 
     public IndexMethod method() {

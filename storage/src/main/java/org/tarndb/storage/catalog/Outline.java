@@ -163,13 +163,20 @@ final class Outline {
         ObjectAddress address = add(
                 ObjectKind.INDEX, index.id(), index.name(), index.isOwnedByForeignKey() ? null : Namespace.RELATION);
         List<ObjectAddress> columns = object.columnAddresses(index.shape().ordinals());
+        List<ObjectAddress> owners = columns.isEmpty() ? List.of(ObjectAddress.of(object)) : columns;
         if (index.isUniqueConstraint()) {
             ObjectAddress constraint = add(ObjectKind.CONSTRAINT, index.id(), index.name(), Namespace.CONSTRAINT);
-            depend(constraint, Dependency.Type.AUTOMATIC, columns);
+            depend(constraint, Dependency.Type.AUTOMATIC, owners);
             depend(address, Dependency.Type.INTERNAL, List.of(constraint));
         } else if (!index.isOwnedByForeignKey()) {
-            depend(address, Dependency.Type.AUTOMATIC, columns.isEmpty() ? List.of(ObjectAddress.of(object)) : columns);
-            depend(address, Dependency.Type.AUTOMATIC, select(index.shape().uses(), true));
+            depend(address, Dependency.Type.AUTOMATIC, owners);
+        }
+        if (!index.isOwnedByForeignKey()) {
+            // As in PostgreSQL, a constraint goes silently only with its plain columns.
+            depend(
+                    address,
+                    index.constraint() ? Dependency.Type.NORMAL : Dependency.Type.AUTOMATIC,
+                    select(index.shape().uses(), true));
             depend(address, Dependency.Type.NORMAL, select(index.shape().uses(), false));
         }
     }

@@ -138,7 +138,8 @@ public final class TableDef implements SchemaObject {
         }
         this.entries = List.copyOf(mappings);
         this.deferrableKeys = without(
-                entries, index -> !index.index().unique() || index.index().isAlwaysUnique());
+                entries,
+                index -> !index.index().unique() || !index.index().deferral().isDeferrable());
         this.filledIndexes = without(entries, index -> index.fillId() == 0);
         this.hasComputedUniqueIndex = computedUnique;
     }
@@ -655,7 +656,7 @@ public final class TableDef implements SchemaObject {
     public List<IndexDef> uniqueIndexesOn(List<Integer> ordinals) {
         return without(
                 indexes,
-                index -> !index.unique()
+                index -> !index.shape().isKey()
                         || index.shape().predicate() != null
                         || index.columns().size() != ordinals.size()
                         || !ordinals.contains(index.columns().get(0).ordinal())

@@ -321,8 +321,8 @@ public final class TableCheck {
         while (cursor.next()) {
             cancellation.throwIfCancelled();
             byte[] key = Arrays.copyOf(cursor.key(), index.keyLength(cursor.key()));
-            if (last != null && Arrays.equals(last, key) && index.mustBeUnique(key)) {
-                problems.add("duplicate key " + index.describe(key));
+            if (last != null && index.conflict(last, key)) {
+                problems.add((index.excludesOverlaps() ? "overlapping key " : "duplicate key ") + index.describe(key));
             }
             last = key;
         }

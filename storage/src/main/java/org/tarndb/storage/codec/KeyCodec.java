@@ -145,6 +145,15 @@ public final class KeyCodec {
         return Arrays.copyOf(bytes, offset);
     }
 
+    /** Decodes one part of the key at the start of the array. */
+    public @Nullable Object decodePart(byte[] bytes, int index) {
+        int start = 0;
+        for (int i = 0; i < index; i++) {
+            start = skip(parts[i], bytes, start);
+        }
+        return decode(parts[index], bytes, start, skip(parts[index], bytes, start));
+    }
+
     /** Returns the end offset, exclusive, of the key at {@code start}. */
     public int end(byte[] bytes, int start) {
         int offset = start;

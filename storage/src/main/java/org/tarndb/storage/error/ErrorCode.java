@@ -108,6 +108,7 @@ public enum ErrorCode {
     /** The object cannot be dropped without CASCADE because other objects depend on it. */
     DEPENDENT_OBJECTS(1206, "2BP01", false),
     RESTRICT_VIOLATION(1207, "23001", false),
+    EXCLUSION_VIOLATION(1208, "23P01", false),
     TRIGGERED_DATA_CHANGE(1208, "27000", false),
     TRIGGER_PROTOCOL_VIOLATED(1209, "39P01", false),
     EXTERNAL_ROUTINE_INVOCATION(1219, "39000", false),
@@ -266,5 +267,10 @@ public enum ErrorCode {
     /** Returns whether retrying the whole transaction unchanged can succeed. */
     public boolean retryable() {
         return retryable;
+    }
+
+    /** Returns whether this is the violation of a unique key or of an exclusion constraint. */
+    public boolean isKeyConflict() {
+        return this == UNIQUE_VIOLATION || this == EXCLUSION_VIOLATION;
     }
 }

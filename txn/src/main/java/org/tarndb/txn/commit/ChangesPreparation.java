@@ -285,7 +285,7 @@ public final class ChangesPreparation implements Preparation {
                 return changed != null && !Arrays.equals(key, keyOf(index, changed));
             });
             if (holder != null) {
-                throw DuplicateKeys.uniqueViolation(index.table(), index, key);
+                throw DuplicateKeys.violation(index, key, key);
             }
         }
     }

@@ -216,7 +216,7 @@ final class RowChangeApplier {
                     holder = DuplicateKeys.findDuplicate(written, index, added.key, added.rowKey);
                 }
                 if (holder != null) {
-                    throw DuplicateKeys.uniqueViolation(table, index, added.key);
+                    throw DuplicateKeys.violation(index, added.key, holder);
                 }
             }
             return version.withEntries(entries).withWrittenKeys(written);

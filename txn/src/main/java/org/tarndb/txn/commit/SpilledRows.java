@@ -27,7 +27,6 @@ import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.index.EntryChange;
 import org.tarndb.txn.index.EntryChangeSorter;
-import org.tarndb.txn.index.IndexLoader;
 import org.tarndb.txn.index.SortSpace;
 import org.tarndb.txn.view.WriteSet;
 
@@ -314,8 +313,8 @@ final class SpilledRows {
         byte[] key = row == null || !index.index().unique() ? null : index.keyIfComputable(values.attach(index, row));
         if (key != null && index.mustBeUnique(key)) {
             byte[] holder = DuplicateKeys.findDuplicate(entries, index, key, other.key());
-            if (holder != null && changes.get(holder) != null) {
-                throw DuplicateKeys.uniqueViolation(index.table(), index, key);
+            if (holder != null && changes.get(index.rowKey(holder)) != null) {
+                throw DuplicateKeys.violation(index, holder, key);
             }
         }
     }
@@ -337,24 +336,25 @@ final class SpilledRows {
         public void accept(byte[] entry) {
             if (index.mustBeUnique(entry)) {
                 byte[] key = Arrays.copyOf(entry, index.keyLength(entry));
-                byte[] holder = previous != null && IndexLoader.haveSameKey(index, previous, entry)
-                        ? index.rowKey(previous)
-                        : findRemainingHolder(key);
+                byte[] holder =
+                        previous != null && index.conflict(previous, entry) ? previous : findRemainingEntry(key);
                 if (holder != null) {
-                    throw DuplicateKeys.uniqueViolation(index.table(), index, key);
+                    throw DuplicateKeys.violation(index, key, holder);
                 }
                 previous = entry;
             }
         }
 
-        private byte @Nullable [] findRemainingHolder(byte[] key) {
-            for (Cursor<byte[]> entries = existing.lookup(key); entries.next(); ) {
-                byte[] holder = index.rowKey(entries);
-                byte[] row = changes.get(holder);
+        private byte @Nullable [] findRemainingEntry(byte[] key) {
+            for (Cursor<byte[]> entries = index.conflicting(existing, key); entries.next(); ) {
+                byte[] entry = entries.key();
+                byte[] row = changes.get(index.rowKey(entry));
                 if (row == null
                         || (row != WriteSet.DELETED
-                                && Arrays.equals(key, index.keyIfComputable(values.attach(index, row))))) {
-                    return holder;
+                                && Arrays.equals(
+                                        Arrays.copyOf(entry, index.keyLength(entry)),
+                                        index.keyIfComputable(values.attach(index, row))))) {
+                    return entry;
                 }
             }
             return null;

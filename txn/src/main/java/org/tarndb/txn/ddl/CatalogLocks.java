@@ -110,7 +110,9 @@ public final class CatalogLocks {
         for (TableDef table : catalog.tables()) {
             IndexDef index = table.index(key.objectId());
             if (index != null) {
-                return "key " + table.entries(index).describe(key.key()) + " of unique index \"" + index.name() + "\"";
+                return "key " + table.entries(index).describe(key.key()) + " of "
+                        + (index.shape().isExclusion() ? "exclusion constraint" : "unique index") + " \"" + index.name()
+                        + "\"";
             }
         }
         return key.toString();

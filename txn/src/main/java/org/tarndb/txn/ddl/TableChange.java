@@ -182,7 +182,10 @@ public sealed interface TableChange {
                 throw conflict(table, "The altered index was dropped.");
             }
             return TableAlterations.withChangedIndex(
-                    table, indexId, index -> index.withShape(index.shape().withTuning(part, tuning)));
+                    table,
+                    indexId,
+                    index -> index.withShape(
+                            index.shape().withTuning(index.shape().partAt(part), tuning)));
         }
     }
 

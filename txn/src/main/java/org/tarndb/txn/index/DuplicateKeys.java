@@ -13,21 +13,29 @@ import org.tarndb.storage.tree.Cursor;
 public final class DuplicateKeys {
     private DuplicateKeys() {}
 
-    /** Returns the row key of a row other than {@code rowKey} that has the index key, or null. */
+    /** Returns an entry that conflicts with the index key and belongs to another row than {@code rowKey}, or null. */
     public static byte @Nullable [] findDuplicate(SortedStore entries, IndexEntries index, byte[] key, byte[] rowKey) {
-        Cursor<byte[]> cursor = entries.lookup(key);
+        Cursor<byte[]> cursor = index.conflicting(entries, key);
         while (cursor.next()) {
-            byte[] holder = index.rowKey(cursor);
-            if (!Arrays.equals(holder, rowKey)) {
-                return holder;
+            if (!Arrays.equals(index.rowKey(cursor), rowKey)) {
+                return cursor.key();
             }
         }
         return null;
     }
 
-    /** Creates the error for a write that duplicates the key of a unique index. */
-    public static TarnException uniqueViolation(TableDef table, IndexEntries index, byte[] key) {
-        return index.rejection(violation(table, index.index().name(), index.describe(key)));
+    /** Creates the error for a write whose key conflicts with an existing key or entry. */
+    public static TarnException violation(IndexEntries index, byte[] key, byte[] existing) {
+        String name = index.index().name();
+        if (!index.index().shape().isExclusion()) {
+            return index.rejection(violation(index.table(), name, index.describe(key)));
+        }
+        return index.rejection(new TarnException(
+                        ErrorCode.EXCLUSION_VIOLATION,
+                        "conflicting key value violates exclusion constraint \"" + name + "\"")
+                .withSubject(index.table().name().constraintSubject(name))
+                .withDetail("Key " + index.describe(key) + " conflicts with existing key " + index.describe(existing)
+                        + "."));
     }
 
     /** Creates the error for a write that duplicates a primary key. */

@@ -97,13 +97,13 @@ public final class EntryChangeSorter implements AutoCloseable {
         return layer.buildLayer();
     }
 
-    /** Ends the input, and returns whether two entries have the same index key. */
+    /** Ends the input, and returns whether two entries conflict. */
     public boolean hasDuplicateKey() {
         byte[] previous = null;
         for (SortedEntries sorted = sorter.sort(); sorted.next(); ) {
             cancellationCheck.run();
             byte[] entry = Arrays.copyOfRange(sorted.bytes(), sorted.start(), sorted.end());
-            if (previous != null && IndexLoader.haveSameKey(index, previous, entry)) {
+            if (previous != null && index.conflict(previous, entry)) {
                 return true;
             }
             previous = entry;

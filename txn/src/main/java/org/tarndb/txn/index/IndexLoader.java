@@ -43,7 +43,7 @@ public final class IndexLoader implements AutoCloseable {
     /** A loop that is called for each chunk is compiled much earlier than one that is called once. */
     private static final int CHUNK_ENTRIES = 64;
 
-    /** Two entries with the same unique key, in ascending order. */
+    /** Two conflicting entries, in ascending order. */
     public record Duplicate(byte[] entry, byte[] next) {}
 
     /** One pass over rows that feeds the loaders of several indexes. Closing it closes them. */
@@ -364,7 +364,7 @@ public final class IndexLoader implements AutoCloseable {
                 sequence.add(old.keyBytes(), old.keyStart(), old.keyEnd(), 0);
                 if (copy) {
                     output.add(old.keyBytes(), old.keyStart(), old.keyEnd(), old.value());
-                } else if (++gap == MAX_SCANNED_GAP) {
+                } else if (++gap == MAX_SCANNED_GAP && !index.excludesOverlaps()) {
                     skipToKeyOf(sorted, old);
                 }
                 hasOld = old.next();
@@ -449,7 +449,7 @@ public final class IndexLoader implements AutoCloseable {
         /** @param minKeyLength a lower bound of the length of the index key, which saves parsing most entries */
         void add(byte[] bytes, int start, int end, int minKeyLength) {
             if (unique) {
-                if (lastLength >= 0 && hasKeyOfLast(bytes, start, end, minKeyLength)) {
+                if (lastLength >= 0 && conflictsWithLast(bytes, start, end, minKeyLength)) {
                     duplicate = new Duplicate(Arrays.copyOf(last, lastLength), Arrays.copyOfRange(bytes, start, end));
                     return;
                 }
@@ -460,12 +460,14 @@ public final class IndexLoader implements AutoCloseable {
             }
         }
 
-        private boolean hasKeyOfLast(byte[] bytes, int start, int end, int minKeyLength) {
+        private boolean conflictsWithLast(byte[] bytes, int start, int end, int minKeyLength) {
             int mismatch = Arrays.mismatch(last, 0, lastLength, bytes, start, end);
-            if (mismatch >= 0 && (mismatch < minKeyLength || mismatch < index.keyLength(last))) {
+            if (!index.excludesOverlaps()
+                    && mismatch >= 0
+                    && (mismatch < minKeyLength || mismatch < index.keyLength(last))) {
                 return false;
             }
-            return haveSameKey(index, Arrays.copyOf(last, lastLength), Arrays.copyOfRange(bytes, start, end));
+            return index.conflict(Arrays.copyOf(last, lastLength), Arrays.copyOfRange(bytes, start, end));
         }
 
         private void keepLast(byte[] bytes, int start, int end) {
@@ -479,6 +481,12 @@ public final class IndexLoader implements AutoCloseable {
 
     /** Creates the error for a duplicate found while creating a unique index. */
     public static TarnException duplicateError(TableDef table, IndexEntries index, byte[] entry, byte[] other) {
+        if (index.index().shape().isExclusion()) {
+            return new TarnException(
+                            ErrorCode.EXCLUSION_VIOLATION, "could not create exclusion constraint \"" + index + "\"")
+                    .withSubject(table.name().constraintSubject(index.index().name()))
+                    .withDetail("Key " + index.describe(entry) + " conflicts with key " + index.describe(other) + ".");
+        }
         return new TarnException(ErrorCode.UNIQUE_VIOLATION, "could not create unique index \"" + index + "\"")
                 .withDetail("Key " + index.describe(entry) + " is duplicated. It occurs in rows "
                         + table.describeKey(index.rowKey(entry)) + " and " + table.describeKey(index.rowKey(other))
@@ -492,15 +500,5 @@ public final class IndexLoader implements AutoCloseable {
                         + table.describeKey(index.rowKey(entry)) + " and " + table.describeKey(index.rowKey(other))
                         + " of table \"" + table.name() + "\".")
                 .withHint("Delete or update one of the rows and run REINDEX again.");
-    }
-
-    /** Returns whether two entries have the same index key and that key is subject to uniqueness. */
-    public static boolean haveSameKey(IndexEntries index, byte[] a, byte[] b) {
-        int mismatch = Arrays.mismatch(a, b);
-        if (mismatch < 0) {
-            return true;
-        }
-        int keyLength = index.keyLength(a);
-        return mismatch >= keyLength && index.keyLength(b) == keyLength && index.mustBeUnique(a);
     }
 }

@@ -1,7 +1,6 @@
 package org.tarndb.txn.job;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -201,7 +200,7 @@ final class IndexBuilder {
         loader.close();
         pacer.check(); // A very small step may not have reached a cancellation check.
         if (duplicate != null) {
-            return resolveConflict(state, conflict(entries, duplicate));
+            return resolveConflict(state, conflict(duplicate));
         }
         if (tree == null) {
             throw TarnException.internal("index load returned neither a tree nor a duplicate");
@@ -226,11 +225,8 @@ final class IndexBuilder {
         }
     }
 
-    private static Conflict conflict(IndexEntries entries, IndexLoader.Duplicate found) {
-        return new Conflict.DuplicateKey(
-                Arrays.copyOf(found.next(), entries.keyLength(found.next())),
-                entries.rowKey(found.entry()),
-                entries.rowKey(found.next()));
+    private static Conflict conflict(IndexLoader.Duplicate found) {
+        return new Conflict.DuplicateKey(found.entry(), found.next());
     }
 
     /**
@@ -332,7 +328,7 @@ final class IndexBuilder {
             }
             IndexLoader.Duplicate found =
                     IndexLoader.findDuplicate(state.entries(), state.index().entries(), pacer::check);
-            StepOutcome outcome = found == null ? null : resolveConflict(state, conflict(state.entries(), found));
+            StepOutcome outcome = found == null ? null : resolveConflict(state, conflict(found));
             return outcome instanceof StepOutcome.Retry
                     ? new StepOutcome.WaitFor(pipeline.tip().csn())
                     : outcome;
@@ -372,12 +368,11 @@ final class IndexBuilder {
     private StepOutcome failure(BuildState state, Conflict conflict) {
         IndexEntries entries = state.entries();
         if (conflict instanceof Conflict.DuplicateKey duplicate) {
-            byte[] first = IndexEntries.join(duplicate.key(), duplicate.otherRowKey());
-            byte[] second = IndexEntries.join(duplicate.key(), duplicate.rowKey());
+
             return new StepOutcome.Failed(
                     state.definition().isReplacement()
-                            ? IndexLoader.corruptionError(state.table(), entries, first, second)
-                            : IndexLoader.duplicateError(state.table(), entries, first, second));
+                            ? IndexLoader.corruptionError(state.table(), entries, duplicate.entry(), duplicate.other())
+                            : IndexLoader.duplicateError(state.table(), entries, duplicate.entry(), duplicate.other()));
         }
         Conflict.UncomputableKey uncomputable = (Conflict.UncomputableKey) conflict;
         return new StepOutcome.Failed(
@@ -387,8 +382,8 @@ final class IndexBuilder {
     /** Returns whether {@code version} contains the conflicting rows exactly as they are in {@code state}. */
     private boolean containsConflict(DatabaseVersion version, BuildState state, Conflict conflict) {
         if (conflict instanceof Conflict.DuplicateKey duplicate) {
-            return containsRow(version, state, duplicate.rowKey())
-                    && containsRow(version, state, duplicate.otherRowKey());
+            return containsRow(version, state, state.entries().rowKey(duplicate.entry()))
+                    && containsRow(version, state, state.entries().rowKey(duplicate.other()));
         }
         return containsRow(version, state, ((Conflict.UncomputableKey) conflict).rowKey());
     }

@@ -200,7 +200,7 @@ public final class Job {
                 table.id(),
                 (current == null ? table : current).name(),
                 kind(),
-                target instanceof JobTarget.Index built && built.index().unique(),
+                target instanceof JobTarget.Index built && built.index().shape().isKey(),
                 isPaused() ? JobPhase.PAUSED : progress.phase(),
                 metrics(),
                 wait == null ? null : wait.reason(),

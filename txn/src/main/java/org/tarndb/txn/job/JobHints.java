@@ -32,9 +32,11 @@ final class JobHints implements AutoCloseable {
      *     so new hints of these indexes are left to it.
      */
     void collect(List<IndexDef> indexes, List<IndexDef> scanned) {
-        // The index that a REINDEX replaces rejects all duplicates.
+        // The index that a REINDEX replaces rejects all duplicates. A hash cannot find an overlap.
         List<IndexDef> unique = indexes.stream()
-                .filter(index -> index.unique() && !index.isReplacement())
+                .filter(index -> index.unique()
+                        && !index.isReplacement()
+                        && !index.shape().excludesOverlaps())
                 .toList();
         for (IndexDef index : unique) {
             try (Pin pin = space.stores().pin()) {

@@ -20,8 +20,8 @@ import org.tarndb.txn.index.DuplicateKeys;
 final class StepTree {
     /** Rows that prevent the index from being built. */
     sealed interface Conflict {
-        /** Two rows with the same key in a unique index. */
-        record DuplicateKey(byte[] key, byte[] rowKey, byte[] otherRowKey) implements Conflict {}
+        /** Two conflicting entries of a unique index. */
+        record DuplicateKey(byte[] entry, byte[] other) implements Conflict {}
 
         /** A row for which an index expression failed with {@code reason}. */
         record UncomputableKey(byte[] rowKey, TarnException reason) implements Conflict {}
@@ -169,7 +169,7 @@ final class StepTree {
             if (key != null && index.mustBeUnique(key) && !Arrays.equals(key, keyOf(index, diff.before()))) {
                 byte[] other = DuplicateKeys.findDuplicate(changed, index, key, diff.key());
                 if (other != null) {
-                    return new Conflict.DuplicateKey(key, diff.key(), other);
+                    return new Conflict.DuplicateKey(other, IndexEntries.join(key, diff.key()));
                 }
             }
             listener.onRowProcessed();

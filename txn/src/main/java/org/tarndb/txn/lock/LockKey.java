@@ -1,6 +1,7 @@
 package org.tarndb.txn.lock;
 
 import com.google.errorprone.annotations.Immutable;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -8,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The identity of a lockable object. Compared by value. */
 @Immutable
-public final class LockKey {
+public sealed class LockKey {
     /** The kind of object, which determines the meaning of the object ID and the key bytes. */
     public enum Kind {
         /** A whole table, or a view, sequence or type, identified by its ID. */
@@ -68,6 +69,35 @@ public final class LockKey {
         return new LockKey(Kind.UNIQUE_KEY, indexId, indexColumns);
     }
 
+    /** Returns a {@link #uniqueKey} that also conflicts with every key of the index whose interval overlaps its own. */
+    public static LockKey range(long indexId, byte[] indexColumns, byte[] from, byte[] toExclusive) {
+        return Range.of(indexId, indexColumns, from, toExclusive);
+    }
+
+    /** A key with an interval, which the key determines. {@link LockedRanges} grants it, always exclusively. */
+    @SuppressWarnings("Immutable")
+    static final class Range extends LockKey {
+        final byte[] from;
+        final byte[] to;
+
+        /** Returns the supertype, so that verifying {@link LockKey} does not load this class. */
+        static LockKey of(long indexId, byte[] key, byte[] from, byte[] to) {
+            return new Range(indexId, key, from, to);
+        }
+
+        private Range(long indexId, byte[] key, byte[] from, byte[] to) {
+            super(Kind.UNIQUE_KEY, indexId, key);
+            this.from = ByteBuffer.allocate(Long.BYTES + from.length)
+                    .putLong(indexId)
+                    .put(from)
+                    .array();
+            this.to = ByteBuffer.allocate(Long.BYTES + to.length)
+                    .putLong(indexId)
+                    .put(to)
+                    .array();
+        }
+    }
+
     /** Returns the key for a name. Equal names in different namespaces do not conflict. */
     public static LockKey name(long namespace, String name) {
         return new LockKey(Kind.NAME, namespace, name.getBytes(StandardCharsets.UTF_8));
@@ -76,6 +106,10 @@ public final class LockKey {
     /** Returns the key for an advisory lock. */
     public static LockKey advisory(String key) {
         return new LockKey(Kind.ADVISORY, 0, key.getBytes(StandardCharsets.UTF_8));
+    }
+
+    boolean isRange() {
+        return getClass() != LockKey.class;
     }
 
     public Kind kind() {
@@ -93,7 +127,7 @@ public final class LockKey {
     }
 
     @Override
-    public boolean equals(@Nullable Object other) {
+    public final boolean equals(@Nullable Object other) {
         return this == other
                 || (other instanceof LockKey that
                         && hash == that.hash
@@ -103,7 +137,7 @@ public final class LockKey {
     }
 
     @Override
-    public int hashCode() {
+    public final int hashCode() {
         return hash;
     }
 

@@ -25,8 +25,8 @@ import org.tarndb.storage.metrics.Metrics;
 /**
  * The lock manager of a database. Thread-safe, provided that calls for one {@link LockOwner} are not concurrent.
  *
- * <p>The latch order is the {@link WaitGraph}, needed only to begin or end a wait, and then one {@link LockStripe}.
- * Neither is held while blocking or running a callback. Callers of {@link #acquire} must not hold a latch.
+ * <p>The latch order is the {@link WaitGraph}, needed only to begin or end a wait, or the {@link LockedRanges}, and
+ * then one {@link LockStripe}. None is held while blocking or running a callback. Callers of {@link #acquire} must not hold a latch.
  */
 @ThreadSafe
 public final class LockTable {
@@ -41,6 +41,7 @@ public final class LockTable {
     private final LockStripe[] stripes;
     private final WaitGraph graph = new WaitGraph();
     private final Queue<Gate> gates = new ConcurrentLinkedQueue<>();
+    private volatile @Nullable LockedRanges ranges;
     private final LongAdder waitCount = new LongAdder();
     private final LongAdder waitNanos = new LongAdder();
     private final LongAdder deadlockCount = new LongAdder();
@@ -70,6 +71,10 @@ public final class LockTable {
      */
     public void acquire(LockOwner owner, LockKey key, LockMode mode, long timeoutNanos, Cancellation cancellation) {
         cancellation.throwIfCancelled();
+        if (key.isRange()) {
+            acquireRange(owner, key, timeoutNanos, cancellation);
+            return;
+        }
         if (isGated(owner, key)) {
             long deadlineNanos = deadline(timeoutNanos);
             awaitGate(owner, key, deadlineNanos, cancellation);
@@ -82,6 +87,38 @@ public final class LockTable {
                 && (timeoutNanos == 0 || !waits.spin(() -> stripe.tryAcquire(owner, key, mode)))) {
             waitFor(owner, key, mode, timeoutNanos, deadline(timeoutNanos), false, cancellation);
         }
+    }
+
+    /** Waits for the holder of each overlapping key in turn. The owner holds no part of the range meanwhile. */
+    private void acquireRange(LockOwner owner, LockKey key, long timeoutNanos, Cancellation cancellation) {
+        long deadlineNanos = deadline(timeoutNanos);
+        int count = owner.heldCount();
+        for (LockKey blocker; (blocker = ranges().acquire(owner, key, stripeOf(key))) != null; ) {
+            releaseAfter(owner, count);
+            cancellation.throwIfCancelled();
+            waitFor(owner, blocker, LockMode.EXCLUSIVE, timeoutNanos, deadlineNanos, false, cancellation);
+            if (!blocker.equals(key)) { // Two owners that want the same key would otherwise pass it back and forth.
+                releaseAfter(owner, count);
+            }
+        }
+    }
+
+    /** Returns the ranges, which are created on first use because most databases have no exclusion constraint. */
+    private LockedRanges ranges() {
+        if (ranges == null) {
+            synchronized (this) {
+                ranges = ranges == null ? new LockedRanges() : ranges;
+            }
+        }
+        return Objects.requireNonNull(ranges);
+    }
+
+    private void release(Grant grant) {
+        LockKey key = grant.entry().key();
+        if (key.isRange()) {
+            ranges().release(key);
+        }
+        stripeOf(key).release(grant);
     }
 
     /**
@@ -176,7 +213,9 @@ public final class LockTable {
 
     /** Acquires or upgrades a lock if that is possible without waiting, and returns whether it succeeded. */
     public boolean tryAcquire(LockOwner owner, LockKey key, LockMode mode) {
-        return !isGated(owner, key) && stripeOf(key).tryAcquire(owner, key, mode);
+        return key.isRange()
+                ? ranges().acquire(owner, key, stripeOf(key)) == null
+                : !isGated(owner, key) && stripeOf(key).tryAcquire(owner, key, mode);
     }
 
     /**
@@ -194,7 +233,7 @@ public final class LockTable {
     /** Releases the locks that the owner acquired after its first {@code count}. The owner must not be waiting. */
     public void releaseAfter(LockOwner owner, int count) {
         for (Grant newest; owner.heldCount() > count && (newest = owner.takeNewest()) != null; ) {
-            stripeOf(newest.entry().key()).release(newest);
+            release(newest);
         }
     }
 
@@ -210,7 +249,7 @@ public final class LockTable {
         }
         for (Grant grant = owner.takeAll(); grant != null; ) {
             Grant older = grant.older();
-            stripeOf(grant.entry().key()).release(grant);
+            release(grant);
             grant = older;
         }
     }

@@ -85,7 +85,7 @@ public final class Replay {
         try {
             return ChangeApplier.apply(version, changes, sorts);
         } catch (TarnException e) {
-            if (e.code() != ErrorCode.UNIQUE_VIOLATION) {
+            if (!e.code().isKeyConflict()) {
                 throw e;
             }
             return ChangeApplier.apply(version.withBuildsRestarted(), changes, sorts);

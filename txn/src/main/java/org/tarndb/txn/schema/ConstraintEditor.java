@@ -125,15 +125,15 @@ public final class ConstraintEditor {
         statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key.withDeferral(deferral)));
     }
 
-    /** Adds a UNIQUE constraint, blocking writers. Throws UNIQUE_VIOLATION, DUPLICATE_TABLE or DUPLICATE_OBJECT. */
-    public void addUnique(TableDef planned, IndexSpec spec) {
+    /** Adds a UNIQUE or exclusion constraint, blocking writers. Throws its violation, DUPLICATE_TABLE or DUPLICATE_OBJECT. */
+    public IndexDef addUnique(TableDef planned, IndexSpec spec) {
         schema.lockToScan(planned);
         if (spec.shape().primary()) {
             requireNoPrimaryKey(statement.currentTable(planned));
         }
         schema.reserveName(new ObjectName(planned.name().schema(), spec.name()));
         reserveConstraintName(planned, spec.name());
-        schema.indexes().createIndex(planned, spec);
+        return schema.indexes().createIndex(planned, spec);
     }
 
     /** Turns a unique index of a locked table into a constraint, without reading rows. Throws DUPLICATE_OBJECT. */

@@ -126,7 +126,7 @@ class IndexLoaderTest {
             assertEquals(tree == null, duplicate != null);
             if (duplicate != null) {
                 assertTrue(Arrays.compareUnsigned(duplicate.entry(), duplicate.next()) < 0);
-                assertTrue(IndexLoader.haveSameKey(index, duplicate.entry(), duplicate.next()));
+                assertTrue(index.conflict(duplicate.entry(), duplicate.next()));
             }
             return tree;
         }

@@ -42,6 +42,37 @@ public sealed interface TableConstraint extends Node {
         }
     }
 
+    /** {@code EXCLUDE [USING method] (key WITH operator, ...) [INCLUDE (included)] [WITH (options)] [WHERE (where)]}. */
+    record Exclusion(
+            @Nullable Identifier name,
+            @Nullable Identifier method,
+            List<CreateIndex.Key> keys,
+            List<String> operators,
+            List<Identifier> included,
+            List<Option> options,
+            @Nullable Expression where,
+            Deferrability deferrability,
+            Position position)
+            implements TableConstraint {
+        /** Returns the definition of an ordinary index with the same contents. */
+        public CreateIndex indexOn(Identifier table) {
+            return new CreateIndex(
+                    null,
+                    false,
+                    false,
+                    new QualifiedName(List.of(table), position),
+                    method,
+                    keys,
+                    included,
+                    true,
+                    where,
+                    false,
+                    false,
+                    options,
+                    position);
+        }
+    }
+
     /** {@code NOT NULL column}, or the NOT NULL clause of a column if it has a name. */
     record NotNull(@Nullable Identifier name, Identifier column, Position position) implements TableConstraint {}
 

@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -47,7 +48,7 @@ final class ArbiterInference {
      */
     Upsert.@Nullable Arbiters infer(ConflictClause clause, RowScope scope) {
         if (clause.constraint() != null) {
-            return named(clause.constraint());
+            return named(clause.constraint(), !clause.updates().isEmpty());
         }
         if (clause.keys().isEmpty()) {
             if (!clause.updates().isEmpty()) {
@@ -81,7 +82,7 @@ final class ArbiterInference {
         return arbiters;
     }
 
-    private Upsert.Arbiters named(Identifier name) {
+    private Upsert.Arbiters named(Identifier name, boolean updates) {
         if (!table.hasConstraint(name.text())) {
             throw errorAt(
                     name,
@@ -94,6 +95,15 @@ final class ArbiterInference {
         if (isEmpty(arbiters)) {
             throw errorAt(
                     name, ErrorCode.WRONG_OBJECT_TYPE, "constraint in ON CONFLICT clause has no associated index");
+        }
+        if (updates
+                && arbiters.indexIds().stream()
+                        .anyMatch(id ->
+                                Objects.requireNonNull(table.index(id)).shape().isExclusion())) {
+            throw errorAt(
+                    name,
+                    ErrorCode.WRONG_OBJECT_TYPE,
+                    "ON CONFLICT DO UPDATE not supported with exclusion constraints");
         }
         long key = arbiters.primaryKey() ? table.primaryKeyIndex().id() : Collections.min(arbiters.indexIds());
         context.tree().use(name, ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), key));
@@ -116,7 +126,8 @@ final class ArbiterInference {
 
     private boolean matches(IndexDef index, Set<Expr> keys, List<Expr> conditions) {
         StoredSql predicate = index.shape().condition();
-        return keys.equals(normalize(index.columns().stream()
+        return index.shape().isKey()
+                && keys.equals(normalize(index.columns().stream()
                         .map(part -> part.sql() == null ? column(part.ordinal()) : bind(part.sql()))))
                 && (predicate == null
                         || new ImplicationProver(TableTerms.ofColumns(table))

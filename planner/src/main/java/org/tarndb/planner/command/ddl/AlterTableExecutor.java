@@ -603,7 +603,8 @@ final class AlterTableExecutor {
         require(
                 ddl.catalog().dependentsOf(ObjectAddress.column(table, column.name())).stream()
                         .noneMatch(edge -> edge.type() == Dependency.Type.NORMAL
-                                && edge.dependent().kind() != ObjectKind.CONSTRAINT),
+                                && edge.dependent().kind() != ObjectKind.CONSTRAINT
+                                && edge.dependent().kind() != ObjectKind.INDEX),
                 set,
                 ErrorCode.FEATURE_NOT_SUPPORTED,
                 "is used by a view, a trigger or a generated column, so its type cannot change");
@@ -827,6 +828,8 @@ final class AlterTableExecutor {
                                 notValid ? ForeignKeyState.NOT_VALID : ForeignKeyState.ACTIVE);
             } else if (constraint instanceof TableConstraint.Unique unique) {
                 ddl.schema().constraints().addUnique(current, specs.unique(unique));
+            } else if (constraint instanceof TableConstraint.Exclusion exclusion) {
+                CreateIndexPlan.build(ddl, current, specs.exclusion(exclusion, ddl.session()));
             }
         }
     }

@@ -34,13 +34,14 @@ public final class AlterTablePlan extends DdlCommand {
         return "ALTER TABLE";
     }
 
-    /** Returns the constraint if the statement only adds a unique or foreign key ONLINE, which needs no cut-over. */
+    /** Returns the constraint if the statement only adds an index or a foreign key ONLINE, which needs no cut-over. */
     private @Nullable TableConstraint builtKey() {
         return node.online() != null
                         && node.actions().size() == 1
                         && node.actions().get(0) instanceof AlterTableAction.AddConstraint add
                         && !add.notValid()
                         && (add.constraint() instanceof TableConstraint.Unique
+                                || add.constraint() instanceof TableConstraint.Exclusion
                                 || add.constraint() instanceof TableConstraint.ForeignKey)
                 ? add.constraint()
                 : null;
@@ -62,6 +63,10 @@ public final class AlterTablePlan extends DdlCommand {
         NameResolver names = DdlContext.names(session);
         TableDef table = names.requireTable(node.table());
         ConstraintSpecs specs = new ConstraintSpecs(table, names.catalog());
+        if (builtKey() instanceof TableConstraint.Exclusion exclusion) {
+            return CreateIndexPlan.start(
+                    session, table, specs.exclusion(exclusion, session).withOptions(settings.toOptions()));
+        }
         Jobs jobs = session.database().jobs();
         return builtKey() instanceof TableConstraint.Unique unique
                 ? jobs.start(table, specs.unique(unique).withOptions(settings.toOptions()), session.cancellation())

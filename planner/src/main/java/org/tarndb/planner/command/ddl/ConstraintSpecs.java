@@ -22,6 +22,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.constraint.CheckCondition;
+import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Catalog;
@@ -73,6 +74,15 @@ final class ConstraintSpecs {
                                 .map(Identifier::text)),
                         "key"),
                 shape.withNullsDistinct(node.nullsDistinct()).withDeferral(deferral(node.deferrability()), false),
+                true,
+                Collections.emptySortedMap());
+    }
+
+    IndexSpec exclusion(TableConstraint.Exclusion node, SessionControl session) {
+        List<String> columns = CreateIndexPlan.columnNames(node.keys(), node.included());
+        return new IndexSpec(
+                name(node.name(), columns, "excl"),
+                CreateIndexPlan.shapeBuilder(table, session).shape(node),
                 true,
                 Collections.emptySortedMap());
     }

@@ -4,13 +4,18 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
+import org.tarndb.parser.ast.statement.AlterTable;
+import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.OnlineClause;
+import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.catalog.ColumnLabels;
 import org.tarndb.planner.constraint.TableChecks;
@@ -19,6 +24,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -73,11 +79,10 @@ public final class CreateIndexPlan extends DdlCommand {
         try {
             return List.of(OnlineJobs.startWithRetry(session, () -> {
                 TableDef table = DdlContext.names(session).requireStored(node.table());
-                IndexSpec spec = spec(table, indexName(table, session.view().catalog()), session);
-                try (Pin pin = session.database().stores().pin()) {
-                    TableChecks.checkZonedKeys(table, spec.name(), spec.shape(), session::view, session.context());
-                }
-                return session.database().jobs().start(table, spec, session.cancellation());
+                return start(
+                        session,
+                        table,
+                        spec(table, indexName(table, session.view().catalog()), session));
             }));
         } catch (TarnException e) {
             if (e.code() == ErrorCode.DUPLICATE_TABLE && skipIfExists(session)) {
@@ -117,13 +122,7 @@ public final class CreateIndexPlan extends DdlCommand {
         IndexSpec spec = spec(table, name, ddl.session());
         ddl.schema().requireNoPendingEvents(table);
         if (ddl.reserve(name, node.ifNotExists())) {
-            TableChecks.checkZonedKeys(
-                    table,
-                    spec.name(),
-                    spec.shape(),
-                    ddl.scope()::view,
-                    ddl.session().context());
-            create(ddl, table, spec);
+            build(ddl, table, spec);
         } else {
             lockTable(ddl);
         }
@@ -133,7 +132,9 @@ public final class CreateIndexPlan extends DdlCommand {
     private static IndexDef create(DdlContext ddl, TableDef table, IndexSpec spec) {
         spec.shape().routines(ddl.catalog()).forEach(routine -> ddl.lockUsed(routine, table.name()));
         ddl.lockExtensions(spec.shape().uses());
-        return ddl.schema().indexes().createIndex(table, spec);
+        return spec.constraint()
+                ? ddl.schema().constraints().addUnique(table, spec)
+                : ddl.schema().indexes().createIndex(table, spec);
     }
 
     /** Drops an index on expressions, and returns the step that binds and builds it again after a change. */
@@ -142,29 +143,45 @@ public final class CreateIndexPlan extends DdlCommand {
             throw new TarnException(
                     ErrorCode.OBJECT_IN_USE, "cannot convert index \"" + index.name() + "\" while it is being built");
         }
-        CreateIndex node =
-                (CreateIndex) new SqlParser().parse(new DdlGenerator(ddl.catalog()).createIndex(table, index));
-        String comment = ddl.catalog().comment(ObjectAddress.index(index));
-        ddl.drop(List.of(ObjectAddress.index(index)), false);
+        Statement node = new SqlParser().parse(new DdlGenerator(ddl.catalog()).createIndex(table, index));
+        Consumer<IndexShape> rebuild = drop(ddl, table, index);
         return () -> {
-            TableDef current = ddl.current(table);
-            IndexShape shape =
-                    new IndexShapeBuilder(current, ddl.catalog(), ddl.session().context()).shape(node);
+            IndexShapeBuilder builder = new IndexShapeBuilder(
+                    ddl.current(table), ddl.catalog(), ddl.session().context());
+            IndexShape shape = node instanceof AlterTable alter
+                    ? builder.shape((TableConstraint.Exclusion)
+                            ((AlterTableAction.AddConstraint) alter.actions().get(0)).constraint())
+                    : builder.shape((CreateIndex) node);
             for (int part = 0; part < shape.columns().size(); part++) {
                 shape = shape.withTuning(part, index.columns().get(part).tuning());
             }
-            IndexDef created =
-                    create(ddl, current, new IndexSpec(index.name(), shape, false, Collections.emptySortedMap()));
-            ddl.schema().setComment(ObjectAddress.index(created), comment);
+            rebuild.accept(shape);
         };
     }
 
     /** Replaces an index on expressions with an equal one. Unlike REINDEX, this can run as a migration's job. */
     static void recreate(DdlContext ddl, TableDef table, IndexDef index) {
-        String comment = ddl.catalog().comment(ObjectAddress.index(index));
-        ddl.drop(List.of(ObjectAddress.index(index)), false);
-        IndexSpec spec = new IndexSpec(index.name(), index.shape(), false, Collections.emptySortedMap());
-        ddl.schema().setComment(ObjectAddress.index(create(ddl, ddl.current(table), spec)), comment);
+        drop(ddl, table, index).accept(index.shape());
+    }
+
+    /** Drops an index and its exclusion constraint, if any. Returns the step that creates them with their comments. */
+    private static Consumer<IndexShape> drop(DdlContext ddl, TableDef table, IndexDef index) {
+        List<ObjectKind> kinds =
+                index.constraint() ? List.of(ObjectKind.CONSTRAINT, ObjectKind.INDEX) : List.of(ObjectKind.INDEX);
+        Catalog before = ddl.catalog();
+        ddl.drop(List.of(ObjectAddress.of(kinds.get(0), table.id(), index.id())), false);
+        return shape -> {
+            IndexDef created = create(
+                    ddl,
+                    ddl.current(table),
+                    new IndexSpec(index.name(), shape, index.constraint(), Collections.emptySortedMap()));
+            for (ObjectKind kind : kinds) {
+                ddl.schema()
+                        .setComment(
+                                ObjectAddress.of(kind, table.id(), created.id()),
+                                before.comment(ObjectAddress.of(kind, table.id(), index.id())));
+            }
+        };
     }
 
     /** Returns the qualified index name. An index always belongs to the schema of its table. */
@@ -172,7 +189,10 @@ public final class CreateIndexPlan extends DdlCommand {
         QualifiedName name = node.name();
         String schema = table.name().schema();
         if (name == null) {
-            return new ObjectName(schema, new ConstraintNames(table.name(), catalog).generate(columnNames(), "idx"));
+            return new ObjectName(
+                    schema,
+                    new ConstraintNames(table.name(), catalog)
+                            .generate(columnNames(node.keys(), node.include()), "idx"));
         }
         if (!name.isSimple() && !name.texts().equals(List.of(schema, name.last().text()))) {
             throw errorAt(
@@ -185,22 +205,37 @@ public final class CreateIndexPlan extends DdlCommand {
     }
 
     /** Returns the distinct names of the key parts and included columns, from which an index name is generated. */
-    private List<String> columnNames() {
+    static List<String> columnNames(List<CreateIndex.Key> keys, List<Identifier> included) {
         return ConstraintNames.distinct(Stream.concat(
-                node.keys().stream()
-                        .map(key -> ColumnLabels.ofIndexKey(key.item().expression())),
-                node.include().stream().map(Identifier::text)));
+                keys.stream().map(key -> ColumnLabels.ofIndexKey(key.item().expression())),
+                included.stream().map(Identifier::text)));
     }
 
     private IndexSpec spec(TableDef table, ObjectName name, SessionControl session) {
-        return new IndexSpec(
-                name.name(),
-                new IndexShapeBuilder(
-                                table,
-                                session.context().session().services().catalog().catalog(),
-                                session.context())
-                        .shape(node),
-                false,
-                settings.toOptions());
+        return new IndexSpec(name.name(), shapeBuilder(table, session).shape(node), false, settings.toOptions());
+    }
+
+    static IndexShapeBuilder shapeBuilder(TableDef table, SessionControl session) {
+        return new IndexShapeBuilder(
+                table, session.context().session().services().catalog().catalog(), session.context());
+    }
+
+    /** Checks the existing rows against the session's time zone, and builds an index within the transaction. */
+    static void build(DdlContext ddl, TableDef table, IndexSpec spec) {
+        TableChecks.checkZonedKeys(
+                table,
+                spec.name(),
+                spec.shape(),
+                ddl.scope()::view,
+                ddl.session().context());
+        create(ddl, table, spec);
+    }
+
+    /** Acts like {@link #build}, but starts a job. */
+    static Job start(SessionControl session, TableDef table, IndexSpec spec) {
+        try (Pin pin = session.database().stores().pin()) {
+            TableChecks.checkZonedKeys(table, spec.name(), spec.shape(), session::view, session.context());
+        }
+        return session.database().jobs().start(table, spec, session.cancellation());
     }
 }

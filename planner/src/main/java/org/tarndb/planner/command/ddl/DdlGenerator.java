@@ -191,6 +191,17 @@ public final class DdlGenerator {
     String createIndex(TableDef table, IndexDef index) {
         IndexShape shape = index.shape();
         String build = index.isActive() ? "" : " ONLINE NOWAIT" + options(" WITH ", index.options());
+        if (shape.isExclusion()) {
+            return addConstraint(table, index.name())
+                    + PgRelation.exclusion(
+                            table,
+                            shape,
+                            i -> keyPart(table, shape.declaredColumns().get(i)),
+                            definitions,
+                            false)
+                    + index.deferral().sql()
+                    + build;
+        }
         if (index.isUniqueConstraint()) {
             return addConstraint(table, index.name())
                     + (shape.primary() ? "PRIMARY KEY" : "UNIQUE")
@@ -223,7 +234,7 @@ public final class DdlGenerator {
     }
 
     private String indexColumns(TableDef table, IndexShape shape) {
-        return list(shape.columns().stream().map(part -> keyPart(table, part)))
+        return list(shape.declaredColumns().stream().map(part -> keyPart(table, part)))
                 + PgRelation.included(table, shape, definitions);
     }
 

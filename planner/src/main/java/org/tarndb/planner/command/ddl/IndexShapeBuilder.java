@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,6 +27,7 @@ import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.parser.ast.query.SortItem.NullOrder;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.Option;
+import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
@@ -57,6 +59,7 @@ import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.index.InvertedKeys;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -73,6 +76,7 @@ final class IndexShapeBuilder {
     private final List<ObjectAddress> uses = new ArrayList<>();
     private final List<ColumnDef> values = new ArrayList<>();
     private final Set<RoutineDef> routines = new LinkedHashSet<>();
+    private final List<SqlType> types = new ArrayList<>();
     private boolean inverted;
 
     IndexShapeBuilder(TableDef table, Catalog catalog, EvaluationContext statement) {
@@ -102,6 +106,47 @@ final class IndexShapeBuilder {
                 .withPredicate(node.where() == null ? null : predicate(node.where()))
                 .withUses(uses)
                 .withFill(routines.isEmpty() ? null : new IndexFill(0, values, buildSettings(), false));
+    }
+
+    /** Validates an exclusion constraint and returns the shape of its index. */
+    IndexShape shape(TableConstraint.Exclusion node) {
+        CreateIndex index = node.indexOn(Identifiers.of(table.name().name()));
+        if (node.method() != null) {
+            reject(
+                    node.method(),
+                    "exclusion constraints",
+                    Set.of(IndexMethod.GIN, IndexMethod.BRIN).contains(method(index)));
+        }
+        if (!IndexOptions.buildOptions(node.options()).isEmpty()) {
+            throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, "build options must follow ONLINE");
+        }
+        IndexShape shape = shape(index);
+        for (int i = 0; i < types.size(); i++) {
+            requireOperator(shape, node.operators().get(i), types.get(i));
+        }
+        if (Collections.frequency(node.operators(), IndexShape.OVERLAPS) > 1) {
+            throw StatementErrors.unsupported("an exclusion constraint with several && operators", node);
+        }
+        return shape.asExclusion(node.operators()).withDeferral(ConstraintSpecs.deferral(node.deferrability()), false);
+    }
+
+    /** Checks that the order of an index puts the keys that an operator relates next to each other. */
+    static void requireOperator(IndexShape shape, String operator, SqlType type) {
+        boolean overlaps =
+                operator.equals(IndexShape.OVERLAPS) && type instanceof RangeType range && !range.isMultirange();
+        if (shape.isInverted() || !(overlaps || operator.equals("="))) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "operator " + operator + " for type " + type.unconstrained()
+                                    + " is not supported in an exclusion constraint")
+                    .withHint("Use = on types with an order, and && on one range.");
+        }
+        if (overlaps && shape.method() != IndexMethod.GIST && shape.method() != IndexMethod.SPGIST) {
+            throw new TarnException(
+                            ErrorCode.WRONG_OBJECT_TYPE,
+                            "operator &&(anyrange,anyrange) is not a member of operator family \"range_ops\"")
+                    .withHint("Specify USING gist.");
+        }
     }
 
     /** Returns the settings that commonly affect a function that is declared immutable. */
@@ -210,6 +255,7 @@ final class IndexShapeBuilder {
             values.add(new ColumnDef("value", type.get(0), true, null));
             column = new IndexColumn(sql, item.descending(), nullsFirst);
         }
+        types.add(type.get(0));
         if (key.collation() != null) {
             Collation collation = Collation.named(key.collation());
             TypeNames.collate(type.get(0), collation); // Rejects a type that has no collation.

@@ -223,8 +223,9 @@ public final class MaterializedViews {
 
     private static @Nullable IndexDef keyOf(TableDef view) {
         return view.indexes().stream()
-                .filter(index ->
-                        index.unique() && index.isActive() && !index.shape().isComputed())
+                .filter(index -> index.shape().isKey()
+                        && index.isActive()
+                        && !index.shape().isComputed())
                 .findFirst()
                 .orElse(null);
     }

@@ -83,7 +83,8 @@ final class StoredExpressions {
     private static void validateKeys(TableDef table, TableDef changed, IndexEntries index) {
         IndexShape shape = index.index().shape();
         boolean inverted = false;
-        for (IndexColumn part : shape.columns()) {
+        List<IndexColumn> parts = shape.declaredColumns();
+        for (IndexColumn part : parts) {
             SqlType type = typeOf(changed, index, part);
             if (part.collation() != null) {
                 Collation named = Collation.named(part.collation());
@@ -96,6 +97,9 @@ final class StoredExpressions {
             if (shape.method() != IndexMethod.BTREE || part.operatorClass() != null) {
                 inverted |= !OperatorClasses.isOrdered(OperatorClasses.find(
                         OperatorClasses.of(shape.uses()), shape.method(), part.operatorClass(), type));
+            }
+            if (shape.isExclusion()) {
+                IndexShapeBuilder.requireOperator(shape, shape.operators().get(parts.indexOf(part)), type);
             }
         }
         if (inverted != shape.isInverted()) {

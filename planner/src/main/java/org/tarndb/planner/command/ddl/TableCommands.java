@@ -142,6 +142,11 @@ public final class TableCommands {
         definitions.assignSequences(table);
         copies.assignSequences(table);
 
+        for (TableConstraint.Exclusion exclusion : ofType(TableConstraint.Exclusion.class, constraints)) {
+            TableDef current = ddl.current(table);
+            CreateIndexPlan.build(
+                    ddl, current, new ConstraintSpecs(current, ddl.catalog()).exclusion(exclusion, ddl.session()));
+        }
         templates.forEach(template -> template.complete(table));
         for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {
             NameResolver names = ddl.latestNames();

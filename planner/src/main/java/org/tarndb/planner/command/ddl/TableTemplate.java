@@ -151,7 +151,7 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
         shape.routines(ddl.catalog()).forEach(routine -> ddl.lockUsed(routine, copy.name()));
         ddl.lockExtensions(shape.uses());
         Stream<String> labels = Stream.concat(
-                shape.columns().stream()
+                shape.declaredColumns().stream()
                         .map(part -> part.expression() == null
                                 ? copy.columns().get(part.ordinal()).name()
                                 : ColumnLabels.ofIndexKey(new SqlParser().parseExpression(part.expression()))),
@@ -160,7 +160,9 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
         ConstraintNames names = new ConstraintNames(copy.name(), ddl.catalog());
         String name = shape.primary()
                 ? names.generate(List.of(), "pkey")
-                : names.generate(ConstraintNames.distinct(labels), index.constraint() ? "key" : "idx");
+                : names.generate(
+                        ConstraintNames.distinct(labels),
+                        shape.isExclusion() ? "excl" : index.constraint() ? "key" : "idx");
         if (shape.primary()) {
             ConstraintEditor.requireNoPrimaryKey(ddl.current(copy));
         }

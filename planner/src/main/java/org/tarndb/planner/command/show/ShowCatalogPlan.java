@@ -108,7 +108,7 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
             }
             for (IndexDef index : table.indexes()) {
                 if (!index.isReplacement()) {
-                    String definition = (index.unique() ? "UNIQUE " : "") + ddl.shape(table, index.shape());
+                    String definition = (index.shape().isKey() ? "UNIQUE " : "") + ddl.shape(table, index.shape());
                     rows.add(row(
                             name.schema(),
                             index.name(),

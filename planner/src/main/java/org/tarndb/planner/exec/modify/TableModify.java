@@ -80,7 +80,7 @@ public record TableModify(
             return table.primaryKey().contains(ordinal)
                     || table.entries().stream()
                             .anyMatch(index ->
-                                    index.index().unique() && !index.isComputed() && index.usesColumn(ordinal));
+                                    index.index().shape().isKey() && !index.isComputed() && index.usesColumn(ordinal));
         }
     }
 

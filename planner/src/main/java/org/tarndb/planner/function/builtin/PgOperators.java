@@ -101,7 +101,11 @@ public final class PgOperators {
 
     /** Returns the equality operator that takes two types without a conversion. */
     public static Optional<Operator> equality(SqlType left, SqlType right) {
-        return named("=")
+        return find("=", left, right);
+    }
+
+    public static Optional<Operator> find(String name, SqlType left, SqlType right) {
+        return named(name)
                 .filter(operator -> operator.left == operandOid(left) && operator.right == operandOid(right))
                 .findFirst();
     }

@@ -466,7 +466,7 @@ public final class TableStatistics {
     private static boolean isUnique(TableDef table, @Nullable IndexDef index, int parts) {
         return index == null
                 ? parts >= table.primaryKey().size()
-                : index.unique() && parts >= index.columns().size();
+                : index.shape().isKey() && parts >= index.columns().size();
     }
 
     /** Returns the sample of an earlier statement unless the data has changed noticeably since. */
