@@ -641,3 +641,13 @@ m: COMMIT
 --> a: 1
 m: SELECT n FROM copy
 --> m: [[2]]
+
+-- A stage that runs again as a whole passes on only the rows whose values differ, so one more value is drawn.
+a: CREATE SEQUENCE s; CREATE TABLE few (v int); CREATE TABLE t AS SELECT id, 0 AS n, 0 AS m FROM generate_series(1, 1500) id
+--> a: 1500
+a: SET online_ddl = require; BEGIN; UPDATE t SET n = (SELECT count(*) FROM few WHERE v > t.id); UPDATE t SET m = nextval('s')
+--> a: 1500
+b: INSERT INTO few VALUES (2)
+--> b: 1
+a: COMMIT; SELECT sum(n), max(m) FROM t
+--> a: [[1, 1501]]

@@ -232,6 +232,24 @@ class OnlineDmlTest {
         }
     }
 
+    @Test
+    void completesByItselfAfterCrash() {
+        SimulatedFileSystem image;
+        try (Node node = Node.withRows(3000, 0)) {
+            node.run(INCREMENT + SLOWLY);
+            node.pass(1500);
+            node.run("INSERT INTO t VALUES (0, 10)");
+            image = node.files.crash(0);
+        }
+        try (Node node = new Node(image, 0)) {
+            node.pass(2500); // The scan starts again at the first row, at the same rate.
+            node.expect("[[0, 3000], [10, 1]]", VALUES);
+            node.pass(2500);
+            node.expect("[[1, 3000], [11, 1]]", VALUES);
+            node.expect("[[UPDATE, DONE, null]]", JOBS);
+        }
+    }
+
     /** The larger table needs a shadow table. */
     @ParameterizedTest
     @ValueSource(ints = {10, 2100})

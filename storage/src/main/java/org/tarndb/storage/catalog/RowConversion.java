@@ -386,7 +386,8 @@ public final class RowConversion {
                 .toArray();
     }
 
-    private static void requireValues(TableDef table, int[] ordinals, byte[] row) {
+    /** Throws NOT_NULL_VIOLATION unless a row has a value in each of some columns. */
+    public static void requireValues(TableDef table, int[] ordinals, byte[] row) {
         for (int ordinal : ordinals) {
             if (table.layout().isNull(row, ordinal)) {
                 throw nullValueError(table, ordinal);

@@ -139,18 +139,40 @@ final class DataStage extends Stage {
         tables.put(target.id(), base);
         WriteSet rows = run(round, tables, key -> true);
         requireSameKeys(rows, key -> base.rows().get(key) != null);
-        result = round.apply(target, base, rows, true);
+        TableVersion fresh = round.apply(target, base, rows, true);
         SortedStore changed = rows.changesOf(target.id());
         if (statement.kind() == Kind.UPDATE
                 && changed.hasRuns()
                 && changed.size() == base.rows().size()
                 && rows.isAdoptable(target.id())) {
             // Later scans need not read the old rows, which have all been replaced.
-            result = result.withRows(changed.asLayer(changed.size()).apply(SortedStore.empty()));
+            fresh = fresh.withRows(changed.asLayer(changed.size()).apply(SortedStore.empty()));
         }
+        result = result == null ? fresh : keepUnchanged(round, result, fresh, changed);
         insertedRows = inserts ? changed : SortedStore.empty();
         written = null;
         count = latestCount;
+    }
+
+    /**
+     * Returns the result of a repeated run as a change to the previous one, unless many rows differ. Each written row has a
+     * new stamp, so later stages and the shadow table would otherwise process them all again.
+     */
+    private TableVersion keepUnchanged(Round round, TableVersion previous, TableVersion fresh, SortedStore rewritten) {
+        RowChanges rows = new RowChanges(round);
+        long remaining = fresh.rows().size() / 4;
+        DiffCursor<byte[]> change = fresh.rows().changesSince(previous.rows(), KeyRange.all(), round::throwIfCancelled);
+        while (change.next()) {
+            if (!Arrays.equals(change.before(), change.after())
+                    && !(haveSameValues(target, ordinal -> true, change.before(), change.after())
+                            && rewritten.get(change.key()) != null)) {
+                if (--remaining < 0) {
+                    return fresh;
+                }
+                rows.copy(target, fresh, change.key());
+            }
+        }
+        return round.apply(target, previous, WriteSet.EMPTY.with(target.id(), rows.build()), false);
     }
 
     /** Runs the statement on private tables, and returns its changes. */

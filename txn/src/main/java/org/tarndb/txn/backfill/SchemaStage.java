@@ -226,11 +226,7 @@ final class SchemaStage extends Stage {
                 for (DdlRecorder.Rewrite rewrite : rewrites) {
                     row = rewrite.converter().apply(row);
                 }
-                for (int ordinal : required) {
-                    if (after.layout().isNull(row, ordinal)) {
-                        throw RowConversion.nullValueError(after, ordinal);
-                    }
-                }
+                RowConversion.requireValues(after, required, row);
                 return row;
             } catch (TarnException e) {
                 throw RowConversion.isRowError(e) ? RowConversion.inRow(e, before, key) : e;
