@@ -226,7 +226,8 @@ rename
     ;
 
 comment
-    : COMMENT ON (objectType | COLUMN | CONSTRAINT identifier ON DOMAIN? | TRIGGER identifier ON) qualifiedName IS (STRING | NULL_)
+    : COMMENT ON (objectType | COLUMN | CONSTRAINT identifier ON DOMAIN? | (TRIGGER | POLICY) identifier ON) qualifiedName
+        IS (STRING | NULL_)
     ;
 
 objectType
@@ -271,6 +272,7 @@ alterTableAction
     | ALTER CONSTRAINT identifier deferrability? ENFORCED?        # alterConstraint
     | ((ENABLE | DISABLE) TRIGGER (identifier | ALL | USER)
         | ENABLE (REPLICA | ALWAYS) TRIGGER identifier)           # setTriggerMode
+    | (ENABLE | DISABLE | NO? FORCE) ROW LEVEL SECURITY           # setRowSecurity
     | SET optionList                                              # setOptions
     | SET (UNLOGGED | LOGGED)                                     # setLogged
     | REPLICA IDENTITY (DEFAULT | FULL | NOTHING)                 # setReplicaIdentity

@@ -91,12 +91,12 @@ futureObjects
     ;
 
 privileges
-    : ALL PRIVILEGES?
+    : ALL PRIVILEGES? identifierList?
     | privilege (COMMA privilege)*
     ;
 
 privilege
-    : SELECT | REFERENCES | CREATE | identifier
+    : (SELECT | REFERENCES | CREATE | identifier) identifierList?
     ;
 
 grantTarget
@@ -104,6 +104,18 @@ grantTarget
     | (SCHEMA | DATABASE | ALL (TABLES | SEQUENCES | FUNCTIONS | PROCEDURES | ROUTINES) IN SCHEMA)
         identifier (COMMA identifier)*
     | routineKind routineName (COMMA routineName)*
+    ;
+
+// PERMISSIVE and RESTRICTIVE are not keywords.
+changePolicy
+    : CREATE POLICY name=identifier ON qualifiedName (AS kind=identifier)?
+        (FOR command=(ALL | SELECT | INSERT | UPDATE | DELETE))? policyClauses
+    | ALTER POLICY name=identifier ON qualifiedName (RENAME TO newName=identifier | policyClauses)
+    | DROP POLICY ifExists? name=identifier ON qualifiedName dropBehavior?
+    ;
+
+policyClauses
+    : (TO userNames)? (USING LPAREN using=expression RPAREN)? (WITH CHECK LPAREN check=expression RPAREN)?
     ;
 
 setRole

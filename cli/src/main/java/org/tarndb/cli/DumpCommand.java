@@ -101,6 +101,7 @@ final class DumpCommand extends BaseCommand {
     private void dump(Connection connection, Writer out) throws SQLException, IOException {
         try (Statement statement = connection.createStatement()) {
             statement.execute("SET TIME ZONE 'UTC'");
+            statement.execute("SET row_security = off"); // A dump must fail rather than omit rows.
             statement.execute("BEGIN ISOLATION LEVEL REPEATABLE READ, READ ONLY");
             try (ResultSet script = statement.executeQuery(
                     "SHOW CREATE DATABASE" + (tables.isEmpty() ? "" : " FOR TABLE " + String.join(", ", tables)))) {

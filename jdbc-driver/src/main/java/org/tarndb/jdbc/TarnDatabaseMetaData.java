@@ -188,7 +188,7 @@ final class TarnDatabaseMetaData implements DatabaseMetaData, JdbcWrapper {
     public ResultSet getColumnPrivileges(
             @Nullable String catalog, @Nullable String schema, @Nullable String table, @Nullable String columnPattern)
             throws SQLException {
-        return emptyResult(MetadataColumns.COLUMN_PRIVILEGES);
+        return result(session -> MetadataRows.columnPrivileges(session, catalog, schema, table, columnPattern));
     }
 
     @Override

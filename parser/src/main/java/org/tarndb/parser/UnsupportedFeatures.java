@@ -18,7 +18,7 @@ final class UnsupportedFeatures {
 
     private static final String OBJECTS = "(ACCESS METHOD|CAST|COLLATION|CONVERSION|EVENT TRIGGER"
             + "|FOREIGN DATA WRAPPER|FOREIGN TABLE|GROUP|LANGUAGE|LARGE OBJECT"
-            + "|OPERATOR|POLICY|RULE|SERVER|STATISTICS"
+            + "|OPERATOR|RULE|SERVER|STATISTICS"
             + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|USER MAPPING)";
 
     /** Patterns for the start of a statement. */
@@ -35,7 +35,6 @@ final class UnsupportedFeatures {
             new Feature("(SET TRANSACTION SNAPSHOT|SET (?:LOCAL |SESSION )?XML OPTION|REINDEX SYSTEM)", "$1"),
             new Feature("ALTER DATABASE \\S+ (SET TABLESPACE|REFRESH)", "ALTER DATABASE ... $1"),
             new Feature("CREATE SCHEMA (\\S+ ){1,3}(CREATE|GRANT)", "a statement within CREATE SCHEMA"),
-            new Feature("(GRANT|REVOKE) (\\S+ , )*\\S+ \\(", "a column privilege"),
             new Feature("(GRANT|REVOKE) .* ON (TYPE|DOMAIN|LANGUAGE|TABLESPACE)", "$1 ON $2"),
             new Feature("ALTER (USER|ROLE) \\S+ (SET|RESET|IN DATABASE)", "ALTER $1 ... $2"),
             new Feature("CREATE (OR REPLACE )?AGGREGATE", "this form of CREATE AGGREGATE"),
@@ -57,7 +56,6 @@ final class UnsupportedFeatures {
             new Feature("(NOT ENFORCED|USING HEAP|USING INDEX|AUTHORIZATION)", "$1"),
             new Feature("(SET (?:LOGGED|UNLOGGED)|RECURSIVE VIEW)", "$1"),
             new Feature("(GEOMETRY|GEOGRAPHY) \\( \\w+", "the PostGIS type $1"),
-            new Feature("(ENABLE|DISABLE|FORCE|NO FORCE) ROW LEVEL SECURITY", "row-level security"),
             new Feature(
                     "((?:ENABLE|DISABLE)(?: REPLICA| ALWAYS)? RULE|OWNER TO|REPLICA IDENTITY USING INDEX|CLUSTER ON|TABLESPACE)",
                     "$1"),

@@ -199,7 +199,8 @@ public final class MetadataRows {
             Session session, @Nullable String catalog, @Nullable String schemaPattern, @Nullable String pattern) {
         List<@Nullable Object[]> rows = new ArrayList<>();
         for (TableInfo table : findByPattern(session, session::tables, catalog, schemaPattern, pattern, false)) {
-            for (TableInfo.Grant grant : table.grants()) {
+            for (TableInfo.Grant grant :
+                    table.grants().stream().filter(own -> own.column() == null).toList()) {
                 rows.add(row(
                         TableInfo.CATALOG,
                         table.schema(),
@@ -211,6 +212,32 @@ public final class MetadataRows {
             }
         }
         return toRows(MetadataColumns.TABLE_PRIVILEGES, rows, "TABLE_SCHEM", "TABLE_NAME", "PRIVILEGE");
+    }
+
+    public static Rows columnPrivileges(
+            Session session,
+            @Nullable String catalog,
+            @Nullable String schema,
+            @Nullable String name,
+            @Nullable String pattern) {
+        List<@Nullable Object[]> rows = new ArrayList<>();
+        Predicate<String> matches = like(pattern);
+        for (TableInfo table : findByName(session, catalog, schema, name)) {
+            table.columns().stream()
+                    .map(TableInfo.Column::name)
+                    .filter(matches)
+                    .flatMap(column -> TableInfo.Grant.onColumn(table.grants(), column))
+                    .forEach(grant -> rows.add(row(
+                            TableInfo.CATALOG,
+                            table.schema(),
+                            table.name(),
+                            grant.column(),
+                            grant.grantor(),
+                            grant.grantee(),
+                            grant.privilege(),
+                            grant.grantable() ? "YES" : "NO")));
+        }
+        return toRows(MetadataColumns.COLUMN_PRIVILEGES, rows, "COLUMN_NAME", "PRIVILEGE");
     }
 
     /** Lists indexes. The cardinality is the table's row count, an upper bound on the number of distinct keys. */

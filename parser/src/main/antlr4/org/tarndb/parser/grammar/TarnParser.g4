@@ -48,6 +48,7 @@ statement
     | createTrigger
     | dropTrigger
     | renameTrigger
+    | changePolicy
     | createIndex
     | alterJob
     | reindex

@@ -176,6 +176,12 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
     }
 
     @Override
+    public AlterTableAction visitSetRowSecurity(TarnParser.SetRowSecurityContext context) {
+        return new AlterTableAction.SetRowSecurity(
+                context.FORCE() != null, context.DISABLE() == null && context.NO() == null, source.position(context));
+    }
+
+    @Override
     public AlterTableAction visitSetOptions(TarnParser.SetOptionsContext context) {
         return new AlterTableAction.SetOptions(
                 builders.statements.options(context.optionList()), source.position(context));

@@ -18,6 +18,7 @@ import org.tarndb.parser.ast.statement.AlterDefaultPrivileges;
 import org.tarndb.parser.ast.statement.AlterOwner;
 import org.tarndb.parser.ast.statement.AlterUser;
 import org.tarndb.parser.ast.statement.ChangeMembership;
+import org.tarndb.parser.ast.statement.ChangePolicy;
 import org.tarndb.parser.ast.statement.ChangePrivileges;
 import org.tarndb.parser.ast.statement.CreateUser;
 import org.tarndb.parser.ast.statement.DatabaseStatement;
@@ -34,9 +35,10 @@ import org.tarndb.parser.grammar.TarnParserBaseVisitor;
 /** Builder for the statements on users, databases and privileges. CURRENT_USER and its synonyms become identifiers. */
 final class UserBuilder extends TarnParserBaseVisitor<Statement> {
     /** PostgreSQL's attributes that a user can only lack. */
-    private static final Set<String> UNSUPPORTED = Set.of("replication", "bypassrls");
+    private static final Set<String> UNSUPPORTED = Set.of("replication");
 
-    private static final Set<String> SUPPORTED = Set.of("superuser", "login", "inherit", "createdb", "createrole");
+    private static final Set<String> SUPPORTED =
+            Set.of("superuser", "login", "inherit", "createdb", "createrole", "bypassrls");
 
     private final AstBuilder builders;
     private final NameBuilder names;
@@ -96,6 +98,7 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
                 attributes.get("createdb"),
                 attributes.get("createrole"),
                 attributes.get("inherit"),
+                attributes.get("bypassrls"),
                 position);
     }
 
@@ -228,7 +231,8 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
         TarnParser.GrantTargetContext target = context.grantTarget();
         return new ChangePrivileges(
                 context.REVOKE() != null,
-                words(context.privileges().privilege()),
+                onObjects(context.privileges()),
+                onColumns(context.privileges()),
                 type(target),
                 target.ALL() != null,
                 names(target),
@@ -255,7 +259,8 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
                         : words(context.creators().userNames().userName()),
                 new ChangePrivileges(
                         context.REVOKE() != null,
-                        words(context.privileges().privilege()),
+                        onObjects(context.privileges()),
+                        onColumns(context.privileges()),
                         type,
                         true,
                         context.inSchemas() == null
@@ -267,6 +272,46 @@ final class UserBuilder extends TarnParserBaseVisitor<Statement> {
                         context.OPTION() != null,
                         StatementBuilder.behavior(context.dropBehavior()),
                         source.position(context)),
+                source.position(context));
+    }
+
+    private List<Identifier> onObjects(TarnParser.PrivilegesContext context) {
+        return words(context.privilege().stream()
+                .filter(privilege -> privilege.identifierList() == null)
+                .toList());
+    }
+
+    private List<ChangePrivileges.OnColumns> onColumns(TarnParser.PrivilegesContext context) {
+        Position position = source.position(context);
+        return context.identifierList() != null
+                ? List.of(new ChangePrivileges.OnColumns(null, names.list(context.identifierList()), position))
+                : context.privilege().stream()
+                        .filter(privilege -> privilege.identifierList() != null)
+                        .map(privilege -> new ChangePrivileges.OnColumns(
+                                word(privilege), names.list(privilege.identifierList()), position))
+                        .toList();
+    }
+
+    @Override
+    public Statement visitChangePolicy(TarnParser.ChangePolicyContext context) {
+        String mode = context.kind == null ? "permissive" : word(context.kind).text();
+        if (!mode.matches("permissive|restrictive")) {
+            throw source.error(context.kind, "unrecognized row security option \"" + mode + "\"", null);
+        }
+        TarnParser.PolicyClausesContext clauses = context.policyClauses();
+        return new ChangePolicy(
+                ChangePolicy.Action.valueOf(context.getStart().getText().toUpperCase(Locale.ROOT)),
+                word(context.name),
+                names.qualified(context.qualifiedName()),
+                context.ifExists() != null,
+                mode.equals("restrictive"),
+                context.command == null ? "ALL" : context.command.getText().toUpperCase(Locale.ROOT),
+                clauses == null || clauses.TO() == null
+                        ? List.of()
+                        : words(clauses.userNames().userName()),
+                clauses == null || clauses.using == null ? null : builders.expressions.expression(clauses.using),
+                clauses == null || clauses.check == null ? null : builders.expressions.expression(clauses.check),
+                names.optional(context.newName),
                 source.position(context));
     }
 

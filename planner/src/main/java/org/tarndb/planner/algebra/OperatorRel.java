@@ -88,6 +88,7 @@ public final class OperatorRel extends AbstractRelNode {
     public static OperatorRel barrier(RelNode input) {
         OperatorRel rel = streaming(input, plan -> plan);
         rel.barrier = true;
+        rel.readColumns = ImmutableBitSet.of();
         return rel;
     }
 

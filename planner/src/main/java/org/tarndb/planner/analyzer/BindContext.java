@@ -42,13 +42,16 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.PolicyDef;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -189,6 +192,7 @@ public final class BindContext {
     public BindContext withCompleteTree() {
         tree = new ResolvedTree(names.catalog());
         isDefinition = true;
+        privileges.setSession(null);
         return this;
     }
 
@@ -242,6 +246,25 @@ public final class BindContext {
 
     public PrivilegeCollector privileges() {
         return privileges;
+    }
+
+    /** Returns the policies that a reference to a table must apply, or null if there are none. */
+    public @Nullable RowPolicies policiesOf(TableDef table, QueryPlanner planner) {
+        List<PolicyDef> policies = privileges.policiesOf(table);
+        if (policies == null) {
+            return null;
+        }
+        Objects.requireNonNull(guards).hideRows();
+        return new RowPolicies(table, policies, planner);
+    }
+
+    /** Records the use of a {@code security_barrier} view, which hides rows from everyone but its owner. */
+    public void useBarrier(ViewDef view) {
+        if (guards != null
+                && statement != null
+                && !statement.session().services().authorizer().owns(ObjectAddress.of(view))) {
+            guards.hideRows();
+        }
     }
 
     /** Returns the relation of each FROM item through which a statement finds the rows to modify. Modifiable. */
@@ -426,6 +449,7 @@ public final class BindContext {
     /** Sets the execution that causes the statement to be planned. */
     public void setStatement(EvaluationContext statement) {
         this.statement = statement;
+        privileges.setSession(statement.session().services());
     }
 
     /** Checks the privileges that the SQL needs so far, if a statement is being planned. */

@@ -133,10 +133,10 @@ public final class LockClauses {
         }
     }
 
-    /** Applies the clauses to the scope of a table or materialized view. */
-    public void lockTable(RowScope row, BindContext context) {
+    /** Applies the clauses to the scope of a table or materialized view, and returns whether its rows are locked. */
+    public boolean lockTable(RowScope row, BindContext context, @Nullable RowPolicies policies) {
         if (isEmpty()) {
-            return;
+            return false;
         }
         Relation item = row.relations().get(0);
         TableDef table = Objects.requireNonNull(item.table());
@@ -149,10 +149,11 @@ public final class LockClauses {
         List<Request> taken = take(name);
         if (!taken.isEmpty()) {
             hasLockedItem = true;
-            context.privileges().add(table, Privilege.UPDATE);
+            context.privileges().add(table, Privilege.UPDATE, List.of(), policies);
             row.joinTree()
                     .addLock(new Lock(name, table, item.width(), clausesOf(taken), requests.indexOf(taken.get(0))));
         }
+        return !taken.isEmpty();
     }
 
     private static List<LockClause> clausesOf(List<Request> requests) {

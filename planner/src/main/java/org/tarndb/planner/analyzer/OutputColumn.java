@@ -11,6 +11,7 @@ import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.type.SqlType;
 
@@ -31,11 +32,11 @@ public record OutputColumn(
     }
 
     /** Creates a column of a view from the value that its query computes. */
-    public static OutputColumn ofView(ViewDef view, int ordinal, Expr value) {
+    public static OutputColumn ofView(ViewDef view, ObjectName origin, int ordinal, Expr value) {
         ColumnDef column = view.columns().get(ordinal);
         return new OutputColumn(
                 value,
-                new ResultColumn(column.name(), column.name(), value.type(), value.nullable(), view.name())
+                new ResultColumn(column.name(), column.name(), value.type(), value.nullable(), origin)
                         .withDomain(column.domain()));
     }
 

@@ -1,15 +1,20 @@
 package org.tarndb.planner.analyzer;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.PolicyDef;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.TableDef;
 
 /**
  * The privileges that a plan needs. Plans are shared between users, so each execution checks them. Immutable.
@@ -25,11 +30,26 @@ public record RequiredPrivileges(
      * One privilege on one object.
      *
      * @param view the view whose owner must have the privilege, or null if the current user must have it
+     * @param isNamed whether the statement itself names the object, and so needs USAGE on its schema
+     * @param columns the columns that the SQL reads or assigns, on which the privilege may be held instead. Those of other
+     *     relations do not count.
+     * @param policies the policies that the plan applies, or null
      */
     public record Requirement(
             SchemaObject object,
             Privilege privilege,
-            @Nullable SchemaObject view) {}
+            @Nullable SchemaObject view,
+            boolean isNamed,
+            List<ResultColumn> columns,
+            @Nullable List<PolicyDef> policies) {
+        private List<String> columnNames() {
+            return columns.stream()
+                    .filter(column -> object.name().equals(column.table()))
+                    .map(ResultColumn::name)
+                    .distinct()
+                    .toList();
+        }
+    }
 
     /** Throws INSUFFICIENT_PRIVILEGE unless a user may run the plan. */
     public void check(Authorizer user) {
@@ -41,12 +61,39 @@ public record RequiredPrivileges(
         for (Requirement required : requirements) {
             if (required.privilege == Privilege.EXECUTE) {
                 user.require(ObjectAddress.of(required.object), Privilege.EXECUTE); // Binding has checked the schema.
-            } else if (required.view == null) {
-                user.require(required.object, required.privilege);
-            } else if (!user.asOwnerOf(required.view).has(required.object, required.privilege)) {
-                throw Authorizer.denied(required.object);
+            } else {
+                Authorizer holder = required.view == null ? user : user.asOwnerOf(required.view);
+                if (required.isNamed) {
+                    user.requireUsage(required.object);
+                }
+                if (!holder.has(required.object, required.privilege)
+                        && !holder.has(required.object, required.privilege, required.columnNames())) {
+                    throw Authorizer.denied(required.object);
+                }
             }
         }
+    }
+
+    /** Returns whether the plan applies exactly the policies to which a session is now subject. */
+    public boolean hasPoliciesOf(SessionServices session) {
+        Authorizer user = null;
+        for (int i = 0; i < requirements.size(); i++) {
+            Requirement required = requirements.get(i);
+            if (required.object instanceof TableDef table
+                    && (required.policies != null || required.view != null || !session.isBuiltInUser())) {
+                user = user == null ? session.authorizer() : user;
+                List<PolicyDef> current =
+                        (required.view == null ? user : user.asOwnerOf(required.view)).policiesOf(table);
+                if (!Objects.equals(current, required.policies) || (current != null && !allowsPolicies(session))) {
+                    return false;
+                }
+            }
+        }
+        return true;
+    }
+
+    static boolean allowsPolicies(SessionServices session) {
+        return !"off".equals(session.setting("row_security"));
     }
 
     /** Returns the tables and views of a catalog that the plan names. AS OF can name others. */

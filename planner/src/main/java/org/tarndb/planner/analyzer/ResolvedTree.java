@@ -2,7 +2,6 @@ package org.tarndb.planner.analyzer;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -46,14 +45,14 @@ import org.tarndb.storage.type.SqlType;
  * that it depends on. Storing and printing SQL read only this. Not thread-safe. See docs/internals/catalog.md.
  *
  * <p>Only SQL that is stored or printed has a <em>complete</em> tree. Any other tree keeps just what binding itself
- * reads again: domains, routines, expansions and the relations that are read.
+ * reads again: domains, routines, expansions and the columns that are read.
  */
 public final class ResolvedTree {
     private final @Nullable Catalog catalog;
     private final Map<Object, ResolvedNode> nodes = new IdentityHashMap<>(0);
     private final ResolvedNode discarded = new ResolvedNode();
     private final Set<ObjectAddress> uses = new LinkedHashSet<>();
-    private final Set<ObjectName> read = new HashSet<>(2);
+    private final List<ResultColumn> reads = new ArrayList<>();
     private final List<OutputColumn> wholeRowColumns = new ArrayList<>(0);
     /** The names of the fields that are selected from records. */
     private final List<String> recordFields = new ArrayList<>(0);
@@ -189,11 +188,9 @@ public final class ResolvedTree {
         use(address);
     }
 
-    /** Returns whether the statement reads any column of a table or view, even as part of a whole row. */
-    public boolean readsColumnsOf(ObjectName relation) {
-        return read.contains(relation)
-                || wholeRowColumns.stream()
-                        .anyMatch(column -> relation.equals(column.column().table()));
+    /** Returns the columns of tables and views that the SQL has read so far, even as part of a whole row. Modifiable. */
+    public List<ResultColumn> reads() {
+        return reads;
     }
 
     public boolean usesWholeRow() {
@@ -211,7 +208,7 @@ public final class ResolvedTree {
 
     /** Records a column that a node names. A column that is only {@linkplain ResolvedNode#isListed listed} can be dropped. */
     public void addColumn(OutputColumn column, Node node) {
-        if (isComplete() && of(node).isListed) {
+        if (nodes.getOrDefault(node, discarded).isListed) {
             of(node).address = addressOf(column);
         } else {
             addColumn(column);
@@ -220,7 +217,7 @@ public final class ResolvedTree {
 
     private void addColumn(OutputColumn column) {
         if (column.column().table() != null) {
-            read.add(column.column().table());
+            reads.add(column.column());
         }
         dependOn(column);
     }
@@ -248,6 +245,7 @@ public final class ResolvedTree {
 
     void addWholeRow(List<OutputColumn> columns) {
         wholeRowColumns.addAll(columns);
+        reads.addAll(OutputColumn.columns(columns));
     }
 
     /** Records the use of a field, and returns its name. */

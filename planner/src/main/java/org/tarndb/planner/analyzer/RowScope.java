@@ -219,6 +219,10 @@ public final class RowScope implements Scope {
     }
 
     public static List<ResultColumn> columnsOf(TableDef table) {
+        return columnsOf(table, table.name());
+    }
+
+    static List<ResultColumn> columnsOf(TableDef table, ObjectName origin) {
         return Lists.map(
                 table.columns(),
                 column -> new ResultColumn(
@@ -226,7 +230,7 @@ public final class RowScope implements Scope {
                         column.name(),
                         column.type(),
                         column.nullable(),
-                        table.name(),
+                        origin,
                         column.isAutoIncrement(),
                         column.domain()));
     }

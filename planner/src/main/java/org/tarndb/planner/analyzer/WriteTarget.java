@@ -14,12 +14,15 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -38,16 +41,44 @@ import org.tarndb.storage.type.SystemType;
  *
  * @param base the relation that a view selects from, or null for the table
  * @param condition the WHERE clause of a view, without those of its base
+ * @param reads the columns that the query of a view reads
+ * @param policies the policies of the table, or null if none apply
  */
 public record WriteTarget(
-        SchemaObject relation, TableDef table, @Nullable WriteTarget base, List<OutputColumn> columns, Expr condition) {
+        SchemaObject relation,
+        TableDef table,
+        @Nullable WriteTarget base,
+        List<OutputColumn> columns,
+        Expr condition,
+        List<ResultColumn> reads,
+        @Nullable RowPolicies policies) {
 
     /** The errors for calls that make a select list depend on more than one row, or return more than one. */
     private static final Set<ErrorCode> NOT_SCALAR =
             Set.of(ErrorCode.GROUPING_ERROR, ErrorCode.WINDOWING_ERROR, ErrorCode.FEATURE_NOT_SUPPORTED);
 
     public static WriteTarget of(TableDef table) {
-        return new WriteTarget(table, table, null, RowScope.references(table), Literal.TRUE);
+        return new WriteTarget(table, table, null, RowScope.references(table), Literal.TRUE, List.of(), null);
+    }
+
+    private static WriteTarget of(TableDef table, QueryPlanner planner) {
+        RowPolicies policies = planner.context().policiesOf(table, planner);
+        return policies == null
+                ? of(table)
+                : new WriteTarget(
+                        table,
+                        table,
+                        null,
+                        OutputColumn.references(
+                                RowScope.columnsOf(
+                                        table,
+                                        new ObjectName(
+                                                table.name().schema(),
+                                                table.name().name())),
+                                0),
+                        Literal.TRUE,
+                        List.of(),
+                        policies);
     }
 
     /**
@@ -59,13 +90,13 @@ public record WriteTarget(
         NameResolver names = planner.context().names();
         return names.find(name) instanceof ViewDef view
                 ? of(view, events, planner, name)
-                : of(names.requireTable(name));
+                : of(names.requireTable(name), planner);
     }
 
     private static WriteTarget of(ViewDef view, Set<Event> events, QueryPlanner planner, Node node) {
         if (events.stream().allMatch(view::hasInsteadOf)) {
             TableDef standIn = view.asTable();
-            return new WriteTarget(view, standIn, null, of(standIn).columns, Literal.TRUE);
+            return new WriteTarget(view, standIn, null, of(standIn).columns, Literal.TRUE, List.of(), null);
         }
         BindContext context = planner.context();
         if (view.source() == null) {
@@ -82,7 +113,7 @@ public record WriteTarget(
         context.enter();
         WriteTarget base = source instanceof ViewDef inner
                 ? of(inner, events, planner, node)
-                : of((TableDef) Objects.requireNonNull(source));
+                : context.privileges().inView(view, () -> of((TableDef) Objects.requireNonNull(source), planner));
         context.exit();
         Select select = Objects.requireNonNull(simpleSelect(
                 (Query) new SqlParser().parse(context.names().catalog().queryOf(view))));
@@ -98,14 +129,16 @@ public record WriteTarget(
     private WriteTarget bind(ViewDef view, Select select, QueryPlanner planner) {
         RowScope row = scope((NamedTable) select.from().get(0), relation, columns);
         List<OutputColumn> outputs = new ArrayList<>();
+        ObjectName origin = new ObjectName(view.name().schema(), view.name().name());
         for (OutputColumn value : planner.binder(row, "SELECT").bindSelectList(select.items())) {
             BindContext.checkLimit(Exprs.size(value.expr()), BindContext.MAX_EXPANSION, "operations in a view column");
-            outputs.add(OutputColumn.ofView(view, outputs.size(), value.expr()));
+            outputs.add(OutputColumn.ofView(view, origin, outputs.size(), value.expr()));
         }
         Expr where = select.where() == null
                 ? Literal.TRUE
                 : planner.binder(row, "WHERE").bindCondition(select.where());
-        return new WriteTarget(view, table, this, outputs, where);
+        return new WriteTarget(
+                view, table, this, outputs, where, planner.context().tree().reads(), policies);
     }
 
     private static RowScope scope(NamedTable item, SchemaObject relation, List<OutputColumn> columns) {
@@ -218,12 +251,32 @@ public record WriteTarget(
         return RowScope.of(item, item.alias(), relation, table, columns, hidden);
     }
 
-    /** Records that the statement needs a privilege, which the owner of each view needs on its base. */
-    public void require(Privilege privilege, PrivilegeCollector privileges) {
-        privileges.add(relation, privilege);
+    /**
+     * Returns whether SQL reads a column of this relation. If there are policies, the columns have their own instance of
+     * its name, so that other references to the same relation do not count.
+     */
+    @SuppressWarnings("ReferenceEquality")
+    public boolean isReadIn(ResolvedTree tree) {
+        ObjectName origin = columns.isEmpty()
+                ? relation.name()
+                : Objects.requireNonNull(columns.get(0).column().table());
+        return Lists.anyMatch(
+                tree.reads(), column -> policies == null ? origin.equals(column.table()) : origin == column.table());
+    }
+
+    /** Records that the statement needs a privilege on some columns, which the owner of each view needs on its base. */
+    public void require(Privilege privilege, List<ResultColumn> used, PrivilegeCollector privileges) {
+        privileges.add(relation, privilege, used, base == null ? policies : null);
         if (base != null) {
+            List<ResultColumn> below = privilege == Privilege.SELECT
+                    ? reads
+                    : Lists.map(
+                            used,
+                            column -> base.columns
+                                    .get(baseOrdinal(relation.ordinalOf(column.name())))
+                                    .column());
             privileges.inView(relation, () -> {
-                base.require(privilege, privileges);
+                base.require(privilege, below, privileges);
                 return true;
             });
         }

@@ -3,8 +3,10 @@ package org.tarndb.planner.api;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -32,8 +34,23 @@ public record TableInfo(
     public static final String SYSTEM_SCHEMA = Catalog.INFORMATION_SCHEMA;
 
     /** A privilege of a user, or of {@link #PUBLIC}. */
-    public record Grant(String grantor, String grantee, String privilege, boolean grantable) {
+    public record Grant(
+            String grantor,
+            String grantee,
+            String privilege,
+            boolean grantable,
+            @Nullable String column) {
         public static final String PUBLIC = "PUBLIC";
+
+        /** Returns the privileges on a column, given those on its table and on all of the table's columns. */
+        public static Stream<Grant> onColumn(List<Grant> grants, String name) {
+            return grants.stream()
+                    .filter(grant -> grant.column == null
+                            ? Privilege.ON_COLUMNS.contains(Privilege.valueOf(grant.privilege))
+                            : grant.column.equals(name))
+                    .map(grant -> new Grant(grant.grantor, grant.grantee, grant.privilege, grant.grantable, name))
+                    .distinct();
+        }
     }
 
     /** A column and the SQL text of its default, if any. */

@@ -40,6 +40,11 @@ public interface Definitions {
      */
     String expression(String sql, @Nullable SchemaObject owner, @Nullable ColumnDef target, boolean pretty);
 
+    /** Returns whether the text of an expression is the query in which a policy stores its condition. */
+    static boolean isPolicy(String sql) {
+        return sql.startsWith("SELECT ");
+    }
+
     /** Prints the query of a view or materialized view. */
     String query(SchemaObject view, boolean pretty, int wrap);
 

@@ -77,6 +77,7 @@ public final class PgObjects {
     private static final long PG_NAMESPACE_OID = 2615;
     public static final long PG_REWRITE_OID = 2618;
     public static final long PG_TRIGGER_OID = 2620;
+    private static final long PG_POLICY_OID = 3256;
     public static final Location PLPGSQL = new Location(2612, 12000, 0);
 
     /** The OIDs of the routine languages, by name. */
@@ -479,6 +480,7 @@ public final class PgObjects {
             }
             case DEFAULT_PRIVILEGES -> new Location(PG_DEFAULT_ACL_OID, hashedOid(address.part(), address.name()), 0);
             case TRIGGER -> new Location(PG_TRIGGER_OID, TypeOids.ofObject(address.part()), 0);
+            case POLICY -> new Location(PG_POLICY_OID, TypeOids.ofObject(address.part()), 0);
             case COLUMN -> new Location(PG_CLASS_OID, oid, address.part());
             default -> address.kind().isRelation() ? new Location(PG_CLASS_OID, oid, 0) : null;
         };

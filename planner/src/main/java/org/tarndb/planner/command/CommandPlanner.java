@@ -20,6 +20,7 @@ import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.function.SessionServices;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.Namespace;
@@ -52,6 +53,9 @@ public final class CommandPlanner {
             DatabaseVersion version = session.database().confirmedVersion();
             TableDef table =
                     new NameResolver(version.usableCatalog(), session.searchPath()).requireStored(node.table());
+            if (session.authorizer().policiesOf(table) != null) {
+                throw Authorizer.denied(table).withDetail("CHECK TABLE reads the rows that row-level security hides.");
+            }
             List<@Nullable Object[]> rows = new ArrayList<>();
             for (CheckResult result : TableCheck.check(version, table, session.cancellation())) {
                 rows.add(new @Nullable Object[] {result.status(), result.object(), result.entries(), result.detail()});

@@ -35,8 +35,10 @@ import org.tarndb.txn.schema.OnlineDdl;
  * statement because their types affect the plan, but only EXPLAIN ANALYZE requires values for them.
  *
  * @param name the text to show for a statement that has no operators
+ * @param hidesRows whether the operators read rows that the user cannot see, so that their counts must not be shown
  */
-public record ExplainPlan(Explain options, StatementPlan explained, String name) implements CommandPlan {
+public record ExplainPlan(Explain options, StatementPlan explained, String name, boolean hidesRows)
+        implements CommandPlan {
     private static final List<ResultColumn> COLUMNS = List.of(ListRows.text("QUERY PLAN"));
 
     @Override
@@ -97,10 +99,10 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name)
         long start = clock.getAsLong();
         StatementPlan executed = runExplained(session);
         long nanos = clock.getAsLong() - start;
-        List<String> lines =
-                new ArrayList<>(describe(executed, new Explainer(options.costs(), options.timing(), profile)));
+        List<String> lines = new ArrayList<>(
+                describe(executed, new Explainer(options.costs(), options.timing(), hidesRows ? null : profile)));
         QueryMemory memory = session.context().memory();
-        if (memory.peakBytes() > 0 || memory.spilledBytes() > 0) {
+        if (!hidesRows && (memory.peakBytes() > 0 || memory.spilledBytes() > 0)) {
             lines.add("Memory: peak=" + MemoryAccount.formatSize(memory.peakBytes()) + " spilled="
                     + MemoryAccount.formatSize(memory.spilledBytes()));
         }

@@ -11,7 +11,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.parser.script.ScriptSplitter;
 import org.tarndb.parser.script.ScriptStatement;
 import org.tarndb.planner.analyzer.BindContext;
@@ -29,7 +31,10 @@ import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.PolicyDef;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StoredSql;
@@ -81,6 +86,22 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
     public String expression(String sql, @Nullable SchemaObject owner, @Nullable ColumnDef target, boolean pretty) {
         if (SMALL_NUMBER.matcher(sql).matches()) {
             return sql;
+        }
+        if (Definitions.isPolicy(sql) && owner != null) {
+            Select select = (Select) new SqlParser().parse(sql);
+            List<ObjectAddress> uses = RowSecurity.of(owner).policies().stream()
+                    .flatMap(PolicyDef::uses)
+                    .toList();
+            String printed = print(
+                    owner,
+                    new StoredSql("", uses, List.of()),
+                    select,
+                    null,
+                    new Layout(pretty, true, 0),
+                    out -> out.policy(select));
+            return printed != null
+                    ? printed
+                    : StoredSql.withoutIds(SqlPrinter.print(Objects.requireNonNull(select.where())));
         }
         Expression node = new SqlParser().parseExpression(sql);
         BindContext context = context(owner);

@@ -275,6 +275,14 @@ final class QueryDeparser extends Output {
         }
     }
 
+    /** Prints the condition of the query in which a policy stores it. */
+    void policy(Select select) {
+        nested(() -> {
+            declare(select.from());
+            condition(Objects.requireNonNull(select.where()));
+        });
+    }
+
     private void modify(QueryExpression.@Nullable With with, DmlStatement statement, boolean namesMatter) {
         TableReference target = Objects.requireNonNull(tree.of(statement).source);
         nested(() -> {

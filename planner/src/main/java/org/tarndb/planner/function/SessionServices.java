@@ -196,6 +196,11 @@ public interface SessionServices {
         return new Authorizer(Catalog.empty(), UserDef.BUILT_IN.id());
     }
 
+    /** Returns whether the current user is the built-in administrator. Unlike {@link #authorizer}, it allocates nothing. */
+    default boolean isBuiltInUser() {
+        return true;
+    }
+
     /** Returns the user that is current when SET ROLE is not in effect. */
     default UserDef sessionUser() {
         return UserDef.BUILT_IN;

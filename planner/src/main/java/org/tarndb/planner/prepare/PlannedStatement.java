@@ -179,12 +179,12 @@ public record PlannedStatement(
     }
 
     /**
-     * Also checks the historical versions and table snapshots that this execution reads, opening the snapshots.
+     * Also checks the policies, historical versions and table snapshots that this execution reads, opening the snapshots.
      *
      * @throws org.tarndb.storage.error.TarnException if a version is unavailable or a snapshot cannot be opened
      */
     public boolean isValidFor(ReadView view, StatementContext context) {
-        if (!isValidFor(view)) {
+        if (!isValidFor(view) || !privileges.hasPoliciesOf(context.session().services())) {
             return false;
         }
         if (asOfNodes.isEmpty() && snapshotSources.isEmpty() && snapshotScans.isEmpty()) {

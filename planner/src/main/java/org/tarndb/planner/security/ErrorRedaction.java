@@ -78,11 +78,11 @@ public final class ErrorRedaction {
         SchemaObject table = subject == null || subject.schema() == null || subject.table() == null
                 ? null
                 : user.catalog().object(new ObjectName(subject.schema(), subject.table()));
-        return table == null || user.owns(ObjectAddress.of(table)) || user.has(table, Privilege.SELECT);
+        return table == null || user.owns(ObjectAddress.of(table)) || user.canReadAll(table);
     }
 
     private static boolean isHiddenTarget(Requirement required, Authorizer user) {
-        return required.privilege() != Privilege.SELECT && !user.has(required.object(), Privilege.SELECT);
+        return required.privilege() != Privilege.SELECT && !user.canReadAll(required.object());
     }
 
     /** Returns whether checks, generated columns or index expressions may run on rows that the user cannot read. */
@@ -93,7 +93,7 @@ public final class ErrorRedaction {
                 addWithReferencing(required.object(), user.catalog(), ErrorRedaction::changesRows, tables);
             }
         }
-        return tables.stream().anyMatch(table -> !user.has(table, Privilege.SELECT));
+        return tables.stream().anyMatch(table -> !user.canReadAll(table));
     }
 
     private static boolean changesRows(ForeignKeyDef key) {
@@ -112,7 +112,7 @@ public final class ErrorRedaction {
             }
         }
         tables.addAll(referencing);
-        return !tables.isEmpty() && tables.stream().allMatch(table -> user.has(table, Privilege.SELECT));
+        return !tables.isEmpty() && tables.stream().allMatch(table -> user.canReadAll(table));
     }
 
     /** Adds a table and all tables that reference it, directly or indirectly. */

@@ -23,6 +23,7 @@ import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.parser.ast.statement.Truncate;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Routines;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -108,7 +109,9 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
 
     private void requireReferences(TableConstraint constraint) {
         if (constraint instanceof TableConstraint.ForeignKey key) {
-            find(key.table()).forEach(table -> user.require(table, Privilege.REFERENCES));
+            find(key.table())
+                    .forEach(table ->
+                            user.requireReferences(table, Lists.map(key.referencedColumns(), Identifier::text)));
         }
     }
 

@@ -151,6 +151,11 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
+    public boolean isBuiltInUser() {
+        return session.identity().current().isBuiltIn();
+    }
+
+    @Override
     public UserDef sessionUser() {
         return session.identity().sessionUser();
     }

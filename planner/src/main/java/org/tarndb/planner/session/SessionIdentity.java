@@ -167,7 +167,7 @@ final class SessionIdentity {
         }
     }
 
-    private UserDef current() {
+    UserDef current() {
         if (definer != null) {
             return definer;
         }

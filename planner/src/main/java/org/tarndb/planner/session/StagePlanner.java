@@ -112,14 +112,17 @@ final class StagePlanner {
         try {
             ReadView view = transaction.forPlanning(read);
             PrivilegeCollector privileges = new PrivilegeCollector();
-            QueryPlanner queries = new StatementPlanner(
-                            session, prepared.parsed(), view, context, privileges, new PlanGuards(view, context))
-                    .queries();
+            PlanGuards guards = new PlanGuards(view, context);
+            QueryPlanner queries =
+                    new StatementPlanner(session, prepared.parsed(), view, context, privileges, guards).queries();
             QueryCompilation compilation = QueryPlanners.withoutFastPath(queries);
             TableModify plan = statement.plan(compilation);
             PlannedStatement planned = PlannedStatement.of(
                     plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants());
             session.identity().authorize(planned.privileges());
+            if (guards.hidesRows()) { // A repair would evaluate its conditions for all changed rows.
+                throw new BlockingRequiredException("Row-level security or a security barrier hides rows from it.");
+            }
             requireNoOtherEffects(plan, planned);
             if (locksDefinitions) {
                 transaction.openDefinitions(planned, true, caller.cancellation());

@@ -130,7 +130,10 @@ record StatementPlanner(
         }
         StatementPlan plan = plan(statement);
         return new ExplainPlan(
-                node, plan instanceof PointQuery point ? point.fallback() : plan, StatementTable.name(statement));
+                node,
+                plan instanceof PointQuery point ? point.fallback() : plan,
+                StatementTable.name(statement),
+                guards.hidesRows());
     }
 
     StatementPlan createTableAs(CreateTableAs node) {

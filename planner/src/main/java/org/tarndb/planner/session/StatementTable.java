@@ -23,6 +23,7 @@ import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.Backup;
 import org.tarndb.parser.ast.statement.CallProcedure;
 import org.tarndb.parser.ast.statement.ChangeMembership;
+import org.tarndb.parser.ast.statement.ChangePolicy;
 import org.tarndb.parser.ast.statement.ChangePrivileges;
 import org.tarndb.parser.ast.statement.CheckTable;
 import org.tarndb.parser.ast.statement.Checkpoint;
@@ -112,6 +113,7 @@ import org.tarndb.planner.command.ddl.MembershipExecutor;
 import org.tarndb.planner.command.ddl.ObjectCommands;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.command.ddl.OwnerCommands;
+import org.tarndb.planner.command.ddl.PolicyCommands;
 import org.tarndb.planner.command.ddl.ReindexPlan;
 import org.tarndb.planner.command.ddl.RoutineHandler;
 import org.tarndb.planner.command.ddl.SequenceCommands;
@@ -375,7 +377,7 @@ final class StatementTable {
             case "ReindexAll" ->
                 define(ReindexAll.class, "REINDEX", StatementRules::reindexAll, plan(ReindexPlan::ofAll));
 
-            // Triggers
+            // Triggers and policies
             case "CreateTrigger" ->
                 define(
                         CreateTrigger.class,
@@ -394,6 +396,16 @@ final class StatementTable {
                         "DROP TRIGGER",
                         owner(ObjectType.TABLE, DropTrigger::table),
                         ddl(TriggerCommands::drop));
+
+            case "ChangePolicy" ->
+                define(
+                        ChangePolicy.class,
+                        node -> node.action() + " POLICY",
+                        owner(ObjectType.TABLE, ChangePolicy::table),
+                        (planner, node) -> {
+                            CreateViewPlan queries = new CreateViewPlan(planner.queriesAtExecution());
+                            return DdlCommand.of(ddl -> PolicyCommands.run(ddl, node, queries));
+                        });
 
             // Users
             case "CreateUser" ->

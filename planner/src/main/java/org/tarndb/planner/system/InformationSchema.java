@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
@@ -23,9 +24,11 @@ import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.catalog.TypeFacet;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
+import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.CompositeTypeDef;
@@ -94,7 +97,20 @@ public final class InformationSchema {
     public InformationSchema(@Nullable Database database) {
         Stream.of(
                         List.of(schemata(), tables(), columns(), views(), sequences()),
-                        List.of(privileges()),
+                        List.of(
+                                privileges(
+                                                "table_privileges",
+                                                (table, grants) ->
+                                                        grants.stream().filter(grant -> grant.column() == null))
+                                        .yesNo(
+                                                "with_hierarchy",
+                                                p -> p.grant.privilege().equals("SELECT")),
+                                privileges(
+                                                "column_privileges",
+                                                (table, grants) -> table.columns().stream()
+                                                        .flatMap(column ->
+                                                                TableInfo.Grant.onColumn(grants, column.name())))
+                                        .column("column_name", p -> p.grant.column())),
                         UsageViews.all(),
                         DomainViews.all(),
                         RoutineViews.inInformationSchema(),
@@ -257,9 +273,9 @@ public final class InformationSchema {
                 .key(Key.NAME, "table_name");
     }
 
-    private static ViewBuilder<?> privileges() {
-        return view("table_privileges", InformationSchema::listPrivileges)
-                .yesNo("with_hierarchy", p -> p.grant.privilege().equals("SELECT"))
+    private static ViewBuilder<Privileged> privileges(
+            String name, BiFunction<SchemaObject, List<TableInfo.Grant>, Stream<TableInfo.Grant>> selection) {
+        return view(name, scan -> listPrivileges(scan, selection))
                 .text("grantor", p -> p.grant.grantor())
                 .text("grantee", p -> p.grant.grantee())
                 .name("table", p -> p.table.name())
@@ -268,29 +284,38 @@ public final class InformationSchema {
                 .key(Key.NAME, "table_name");
     }
 
-    private static Stream<Privileged> listPrivileges(ViewBuilder.Scan scan) {
+    private static Stream<Privileged> listPrivileges(
+            ViewBuilder.Scan scan, BiFunction<SchemaObject, List<TableInfo.Grant>, Stream<TableInfo.Grant>> selection) {
         String user = scan.context().session().user();
         List<String> users = List.of(user, TableInfo.Grant.PUBLIC);
         boolean all = scan.services().authorizer().isAdministrator();
         return scan.visible(SchemaObject.class)
                 .filter(InformationSchema::isListed)
-                .flatMap(table -> grants(scan.catalog(), table).stream()
+                .flatMap(table -> selection
+                        .apply(table, grants(scan.catalog(), table))
                         .filter(grant -> all || users.contains(grant.grantor()) || users.contains(grant.grantee()))
                         .map(grant -> new Privileged(table, grant)));
     }
 
-    /** Returns the privileges on a table or view, without MAINTAIN, which PostgreSQL's views also omit. */
+    /** Returns the privileges on a table or view and its columns, without MAINTAIN, which PostgreSQL's views also omit. */
     public static List<TableInfo.Grant> grants(Catalog catalog, SchemaObject object) {
         AccessControl access = catalog.access();
-        Acl acl = access.acl(ObjectAddress.of(object));
-        return acl.entries().stream()
-                .filter(entry -> object.kind().hasRows() && entry.privilege() != Privilege.MAINTAIN)
-                .map(entry -> new TableInfo.Grant(
-                        access.nameOf(entry.grantor()),
-                        entry.grantee() == UserDef.PUBLIC_ID ? TableInfo.Grant.PUBLIC : access.nameOf(entry.grantee()),
-                        entry.privilege().name(),
-                        entry.grantable() || entry.grantee() == acl.owner()))
-                .toList();
+        List<TableInfo.Grant> grants = new ArrayList<>();
+        for (ObjectAddress address :
+                Lists.concat(List.of(ObjectAddress.of(object)), access.columnsWithAcl(object.id()))) {
+            Acl acl = access.acl(address);
+            acl.entries().stream()
+                    .filter(entry -> object.kind().hasRows() && entry.privilege() != Privilege.MAINTAIN)
+                    .forEach(entry -> grants.add(new TableInfo.Grant(
+                            access.nameOf(entry.grantor()),
+                            entry.grantee() == UserDef.PUBLIC_ID
+                                    ? TableInfo.Grant.PUBLIC
+                                    : access.nameOf(entry.grantee()),
+                            entry.privilege().name(),
+                            entry.grantable() || entry.grantee() == acl.owner(),
+                            address.kind().isPart() ? catalog.nameOf(address) : null)));
+        }
+        return grants;
     }
 
     private static ViewBuilder<?> sequences() {
@@ -369,9 +394,15 @@ public final class InformationSchema {
     }
 
     private static Stream<TableColumn> listColumns(ViewBuilder.Scan scan) {
+        Authorizer user = scan.services().authorizer();
         return listColumns(
-                Stream.concat(scan.visible(SchemaObject.class).filter(InformationSchema::isListed), systemViews(scan)),
-                scan);
+                        Stream.concat(
+                                scan.visible(SchemaObject.class).filter(InformationSchema::isListed),
+                                systemViews(scan)),
+                        scan)
+                .filter(c -> c.table.id() == 0
+                        || user.canSee(ObjectAddress.of(c.table))
+                        || user.canSeeColumn(ObjectAddress.column(c.table, c.ordinal)));
     }
 
     /** Returns the composite types, which every user may use. */

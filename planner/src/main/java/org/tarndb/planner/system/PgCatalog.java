@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
+import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.catalog.SystemRelation;
@@ -30,7 +31,11 @@ import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.PolicyDef;
 import org.tarndb.storage.catalog.PredefinedRole;
+import org.tarndb.storage.catalog.RowSecurity;
+import org.tarndb.storage.catalog.StoredSql;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.IndexMethod;
@@ -38,6 +43,7 @@ import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.TimeZones;
+import org.tarndb.storage.type.TypeOids;
 
 /** The views of {@code pg_catalog}. This class defines those that describe the database as a whole. */
 final class PgCatalog {
@@ -62,7 +68,8 @@ final class PgCatalog {
                                 settings(),
                                 descriptions(),
                                 sharedDescriptions(),
-                                TriggerViews.pgTrigger()),
+                                TriggerViews.pgTrigger(),
+                                policies()),
                         OperatorViews.all(),
                         SessionViews.all(),
                         StatisticsViews.all(),
@@ -116,6 +123,37 @@ final class PgCatalog {
                                 ? scope.kind().relkind()
                                 : scope.kind().isRoutine() ? 'f' : 'n')
                 .column("defaclacl", (scope, scan) -> scan.objects().aclItems(scope.address()));
+    }
+
+    private static ViewBuilder<?> policies() {
+        record Row(TableDef table, PolicyDef policy) {
+            @Nullable
+            String tree(@Nullable StoredSql sql, ViewBuilder.Scan scan) {
+                return sql == null
+                        ? null
+                        : PgExpressions.tree(
+                                table, List.of(sql.resolve(scan.catalog()).text()));
+            }
+        }
+        return view(
+                        "pg_policy",
+                        scan -> scan.selected(TableDef.class)
+                                .flatMap(table -> RowSecurity.of(table).policies().stream()
+                                        .map(policy -> new Row(table, policy))))
+                .column("oid", row -> TypeOids.ofObject(row.policy.id()))
+                .column("polname", row -> row.policy.name())
+                .column("polrelid", row -> TypeOids.ofObject(row.table.id()))
+                .column("polcmd", row -> "*rawd".charAt(row.policy.command().ordinal()))
+                .column("polpermissive", row -> row.policy.permissive())
+                .column(
+                        "polroles",
+                        row -> row.policy.roles().stream()
+                                .map(role -> role == UserDef.PUBLIC_ID ? 0 : PgObjects.userOid(role))
+                                .toList())
+                .column("polqual", (row, scan) -> row.tree(row.policy.using(), scan))
+                .column("polwithcheck", (row, scan) -> row.tree(row.policy.check(), scan))
+                .key(Key.OID, "oid")
+                .key(Key.REFERENCED_OID, "polrelid");
     }
 
     private static ViewBuilder<?> database() {
@@ -195,6 +233,7 @@ final class PgCatalog {
                 .column("rolcreaterole", UserDef::createsRoles)
                 .column("rolcreatedb", UserDef::createsDatabases)
                 .column("rolcanlogin", UserDef::canLogIn)
+                .column("rolbypassrls", user -> user.bypassesRowSecurity() || user.isBuiltIn())
                 .column("rolconfig", user -> PgRoutines.config(user.settingsIn(0)))
                 .column("oid", user -> PgObjects.userOid(user.id()));
     }
@@ -208,11 +247,12 @@ final class PgCatalog {
                 .column("dbid", RoleUse::database)
                 .column("classid", use -> use.location.classOid())
                 .column("objid", use -> use.location.oid())
+                .column("objsubid", use -> use.location.column())
                 .column("refobjid", use -> PgObjects.userOid(use.user))
-                .column("deptype", use -> use.owns ? 'o' : 'a');
+                .column("deptype", RoleUse::type);
     }
 
-    private record RoleUse(long database, PgObjects.Location location, long user, boolean owns) {}
+    private record RoleUse(long database, PgObjects.Location location, long user, char type) {}
 
     /** Returns the uses of roles in one database. The current database also supplies those of the shared objects. */
     private static Stream<RoleUse> roleUses(DatabaseDef database, ViewBuilder.Scan scan) {
@@ -233,12 +273,13 @@ final class PgCatalog {
                                 Objects.requireNonNull(access.database(object)).oid(),
                                 0)
                         : objects.locate(object);
-                if (location != null) {
+                boolean owns = access.acl(object).owner() == user.id();
+                if (location != null && !(owns && object.kind().isPart())) {
                     uses.add(new RoleUse(
                             shared ? 0 : database.oid(),
                             location,
                             user.id(),
-                            access.acl(object).owner() == user.id()));
+                            owns ? 'o' : object.kind() == ObjectKind.POLICY ? 'r' : 'a'));
                 }
             }
         }

@@ -325,10 +325,13 @@ final class PgConstraintViews {
                     && !routine.body().uses().contains(target)) {
                 to = new Location(PgObjects.PG_TYPE_OID, TypeOids.ofRowType(target.id()), 0);
             }
-            boolean impliedByColumn = (isRule || source.kind().isRoutine())
+            boolean impliedByColumn = (isRule
+                            || source.kind().isRoutine()
+                            || (source.kind() == ObjectKind.POLICY && dependency.type() == Dependency.Type.NORMAL))
                     && target.kind().hasRows()
                     && dependencies.stream()
-                            .anyMatch(other -> other.referenced().kind() == ObjectKind.COLUMN
+                            .anyMatch(other -> other.dependent().equals(source)
+                                    && other.referenced().kind() == ObjectKind.COLUMN
                                     && other.referenced().id() == target.id());
             if (from != null
                     && to != null

@@ -27,8 +27,10 @@ import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.SequenceOptions;
@@ -170,6 +172,12 @@ final class PgRelationViews {
                                         .count()
                                 : 0)
                 .column("relhastriggers", PgRelationViews::hasTriggers)
+                .column(
+                        "relrowsecurity",
+                        r -> r.isStored() && RowSecurity.of(r.object()).enabled())
+                .column(
+                        "relforcerowsecurity",
+                        r -> r.isStored() && RowSecurity.of(r.object()).forced())
                 .column("relispopulated", r -> !r.isStored() || r.table().isPopulated())
                 .column("relreplident", r -> {
                     String identity = r.isStored() ? r.table().option(TableOption.REPLICA_IDENTITY) : "NOTHING";
@@ -222,7 +230,7 @@ final class PgRelationViews {
         return view(
                         "pg_stats",
                         scan -> scan.selected(TableDef.class)
-                                .filter(table -> scan.services().authorizer().has(table, Privilege.SELECT))
+                                .filter(table -> scan.services().authorizer().policiesOf(table) == null)
                                 .flatMap(table -> sample(table, scan)))
                 .column("schemaname", s -> s.table.name().schema())
                 .column("tablename", s -> s.table.name().name())
@@ -239,6 +247,12 @@ final class PgRelationViews {
         long count = rows.scan(KeyRange.all(), false).next() ? Math.max(1, rows.estimate()) : 0;
         return IntStream.range(0, count == 0 ? 0 : table.columns().size())
                 .filter(i -> table.columns().get(i).generation() != ColumnDef.Generation.VIRTUAL)
+                .filter(i -> scan.services()
+                        .authorizer()
+                        .has(
+                                table,
+                                Privilege.SELECT,
+                                List.of(table.columns().get(i).name())))
                 .mapToObj(i -> new ColumnStatistics(
                         table,
                         table.columns().get(i).name(),
@@ -363,6 +377,15 @@ final class PgRelationViews {
                     default -> "";
                 })
                 .column("attisdropped", Attribute::dropped)
+                .column(
+                        "attacl",
+                        (a, scan) -> a.relation.object() == null || a.relation.index() != null
+                                ? null
+                                : scan.objects()
+                                        .aclItems(ObjectAddress.of(
+                                                ObjectKind.COLUMN,
+                                                a.relation.object().id(),
+                                                a.number)))
                 .column("attcollation", Attribute::collation)
                 .key(Key.OID, "attrelid");
     }
@@ -388,7 +411,8 @@ final class PgRelationViews {
     private static ViewBuilder<?> tables() {
         return listOf("table", 'r')
                 .column("hasindexes", PgRelationViews::hasIndex)
-                .column("hastriggers", PgRelationViews::hasTriggers);
+                .column("hastriggers", PgRelationViews::hasTriggers)
+                .column("rowsecurity", r -> RowSecurity.of(r.object()).enabled());
     }
 
     private static ViewBuilder<?> views() {

@@ -109,7 +109,9 @@ final class ViewBuilder<T> {
                     .filter(object -> context.session()
                             .searchPath()
                             .canAccess(object.name().schema()))
-                    .filter(object -> services().authorizer().canSee(ObjectAddress.of(object)));
+                    .filter(object -> services().authorizer().canSee(ObjectAddress.of(object))
+                            || catalog().access().columnsWithAcl(object.id()).stream()
+                                    .anyMatch(services().authorizer()::canSeeColumn));
         }
 
         /** Returns whether the user has the privileges of an object's owner. */

@@ -113,6 +113,14 @@ public final class AccessControl {
                 : Acl.initial(address.kind());
     }
 
+    /** Returns the columns of a relation on which privileges have been granted. */
+    public List<ObjectAddress> columnsWithAcl(long relationId) {
+        return acls.entriesOf(relationId).keySet().stream()
+                .filter(address -> address.kind() == ObjectKind.COLUMN)
+                .sorted(Comparator.comparingLong(ObjectAddress::part))
+                .toList();
+    }
+
     /** Returns the scopes whose default privileges have been changed. */
     public List<DefaultPrivileges> defaultPrivileges() {
         return acls.entriesOf(0).keySet().stream()
@@ -170,9 +178,17 @@ public final class AccessControl {
             Acl normal = DefaultPrivileges.of(address).normalize(acl);
             return new AccessControl(shared, databaseOid, acls.with(address, normal.explicit() ? normal : null));
         }
-        return address.kind() == ObjectKind.DATABASE
-                ? withShared(shared.withDatabase(database().oid(), database().withAcl(acl)))
-                : new AccessControl(shared, databaseOid, acls.with(address, acl));
+        if (address.kind() == ObjectKind.DATABASE) {
+            return withShared(shared.withDatabase(database().oid(), database().withAcl(acl)));
+        }
+        AddressMap<Acl> changed =
+                acls.with(address, address.kind().isPart() && acl.entries().isEmpty() ? null : acl);
+        if (address.kind().hasRows()) {
+            for (ObjectAddress column : columnsWithAcl(address.id())) {
+                changed = changed.with(column, acl(column).withOwner(acl.owner()));
+            }
+        }
+        return new AccessControl(shared, databaseOid, changed);
     }
 
     AccessControl retaining(long id, Predicate<ObjectAddress> exists) {

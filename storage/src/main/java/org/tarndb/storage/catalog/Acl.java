@@ -93,10 +93,10 @@ public record Acl(
                         .anyMatch(entry -> entry.grantable && entry.grantee == user && entry.privilege == privilege);
     }
 
-    /** Returns the users that the list refers to. Each grantor is also the owner or a grantee. */
+    /** Returns the users that the list refers to. */
     public Set<Long> users() {
         Set<Long> users = new TreeSet<>(Set.of(owner));
-        entries.forEach(entry -> users.add(entry.grantee));
+        entries.forEach(entry -> Collections.addAll(users, entry.grantee, entry.grantor));
         users.remove(UserDef.PUBLIC_ID);
         return users;
     }
@@ -122,20 +122,26 @@ public record Acl(
     public Acl withoutGrantee(long user) {
         return new Acl(
                         owner,
-                        entries.stream().filter(entry -> entry.grantee != user).toList(),
+                        entries.stream()
+                                .filter(entry -> entry.grantee != user && entry.grantor != user)
+                                .toList(),
                         true)
-                .withoutAbandoned();
+                .withoutAbandoned(this);
     }
 
-    /** Removes the privileges to which no chain of grant options leads from the owner. */
-    public Acl withoutAbandoned() {
+    /**
+     * Removes the privileges whose chain of grant options has broken since an earlier version of the list. The chain of a
+     * column's privilege may start in the list of its table, which has no effect here, as in PostgreSQL.
+     */
+    public Acl withoutAbandoned(Acl before) {
         Acl supported = new Acl(owner, List.of(), explicit);
         while (true) {
             Acl known = supported;
             supported = new Acl(
                     owner,
                     entries.stream()
-                            .filter(entry -> known.canGrant(entry.grantor, entry.privilege))
+                            .filter(entry -> known.canGrant(entry.grantor, entry.privilege)
+                                    || !before.canGrant(entry.grantor, entry.privilege))
                             .toList(),
                     explicit);
             if (supported.equals(known)) {

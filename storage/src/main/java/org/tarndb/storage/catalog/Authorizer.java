@@ -1,9 +1,11 @@
 package org.tarndb.storage.catalog;
 
 import java.util.Collection;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -67,6 +69,42 @@ public record Authorizer(Catalog catalog, long userId) {
         return has(ObjectAddress.of(object), privilege);
     }
 
+    /** Tests a privilege on a relation, or else on all of some columns. Without any, one on any column suffices. */
+    public boolean has(SchemaObject relation, Privilege privilege, List<String> columns) {
+        return has(relation, privilege)
+                || (columns.isEmpty()
+                        ? catalog.access().columnsWithAcl(relation.id()).stream()
+                                .anyMatch(column -> has(column, privilege))
+                        : columns.stream()
+                                .allMatch(name -> relation.ordinalOf(name) >= 0
+                                        && has(ObjectAddress.column(relation, name), privilege)));
+    }
+
+    /**
+     * Returns this catalog's policies for the user on any version of a table, or null if the user is not subject to
+     * row-level security there. Nothing else decides this. A table that has been dropped has lost its policies.
+     */
+    public @Nullable List<PolicyDef> policiesOf(TableDef table) {
+        TableDef newest = catalog.table(table.id());
+        RowSecurity security = (newest == null ? table : newest).rowSecurity();
+        if (security == null
+                || !security.enabled()
+                || hasAttribute(UserDef::bypassesRowSecurity)
+                || (!security.forced() && owns(ObjectAddress.of(table)))) {
+            return null;
+        }
+        Set<Long> roles = inheritedRoles();
+        return security.policies().stream()
+                .filter(policy -> newest != null
+                        && policy.roles().stream().anyMatch(role -> role == UserDef.PUBLIC_ID || roles.contains(role)))
+                .toList();
+    }
+
+    /** Returns whether the user may read all rows and columns of a relation. */
+    public boolean canReadAll(SchemaObject relation) {
+        return has(relation, Privilege.SELECT) && !(relation instanceof TableDef table && policiesOf(table) != null);
+    }
+
     /**
      * Tests a privilege on any schema. Name resolution already keeps a session out of the temporary schemas of others.
      */
@@ -80,6 +118,11 @@ public record Authorizer(Catalog catalog, long userId) {
     /** Returns whether the user owns an object or has any privilege on it. */
     public boolean canSee(ObjectAddress address) {
         return owns(address) || address.kind().privileges().stream().anyMatch(privilege -> has(address, privilege));
+    }
+
+    /** Returns whether the user has any privilege that has been granted on a column itself. */
+    public boolean canSeeColumn(ObjectAddress column) {
+        return Privilege.ON_COLUMNS.stream().anyMatch(privilege -> has(column, privilege));
     }
 
     /** Returns the privileges of an object's owner. */
@@ -110,6 +153,21 @@ public record Authorizer(Catalog catalog, long userId) {
         }
     }
 
+    /** Requires REFERENCES on some columns of a table or, without any, on those of its primary key. */
+    public void requireReferences(SchemaObject relation, List<String> columns) {
+        requireUsage(relation);
+        if (!has(
+                relation,
+                Privilege.REFERENCES,
+                columns.isEmpty() && relation instanceof TableDef table
+                        ? table.primaryKey().stream()
+                                .map(ordinal -> table.columns().get(ordinal).name())
+                                .toList()
+                        : columns)) {
+            throw denied(relation);
+        }
+    }
+
     /** Requires one of several privileges on an object, and USAGE on its schema. */
     public void requireAny(SchemaObject object, Collection<Privilege> alternatives) {
         requireUsage(object);
@@ -118,7 +176,8 @@ public record Authorizer(Catalog catalog, long userId) {
         }
     }
 
-    private void requireUsage(SchemaObject object) {
+    /** Requires USAGE on the schema that now contains an object. */
+    public void requireUsage(SchemaObject object) {
         requireOnSchema(
                 Objects.requireNonNullElse(catalog.object(object.id()), object)
                         .name()

@@ -132,7 +132,8 @@ public final class DropSet {
                         + (catalog.table(address.id()) == null
                                 ? ""
                                 : " on " + describe(ObjectAddress.table(address.id())));
-            case TRIGGER -> "trigger " + name + " on " + describe(ObjectAddress.of(catalog.containerOf(address)));
+            case TRIGGER, POLICY ->
+                address.kind().label() + " " + name + " on " + describe(ObjectAddress.of(catalog.containerOf(address)));
             case DEFAULT -> "default value for " + describe(address.as(ObjectKind.COLUMN));
             case PUBLISHED_TABLE ->
                 "publication of " + describe(ObjectAddress.table(address.part())) + " in publication " + address.name();

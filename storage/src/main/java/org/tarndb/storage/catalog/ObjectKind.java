@@ -26,6 +26,8 @@ public enum ObjectKind {
     COLUMN(Level.PART, List.of()),
     CONSTRAINT(Level.PART, List.of()),
     TRIGGER(Level.PART, List.of()),
+    /** Its access control list names its roles, which therefore cannot be dropped. */
+    POLICY(Level.PART, List.of()),
     DATABASE(Level.DATABASE, List.of(CREATE, TEMPORARY, CONNECT)),
     /** The default or the generation expression of a column. */
     DEFAULT(Level.PART, List.of()),

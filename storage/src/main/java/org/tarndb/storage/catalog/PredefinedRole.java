@@ -58,7 +58,17 @@ public enum PredefinedRole {
 
     public UserDef user() {
         return new UserDef(
-                id(), "pg_" + name().toLowerCase(Locale.ROOT), false, false, null, false, false, false, List.of(), "");
+                id(),
+                "pg_" + name().toLowerCase(Locale.ROOT),
+                false,
+                false,
+                null,
+                false,
+                false,
+                false,
+                false,
+                List.of(),
+                "");
     }
 
     /** Returns whether one of some roles has a privilege on all objects of a kind. */

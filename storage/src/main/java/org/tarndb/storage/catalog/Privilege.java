@@ -24,6 +24,9 @@ public enum Privilege {
     static final List<Privilege> ON_ROWS =
             List.of(INSERT, SELECT, UPDATE, DELETE, TRUNCATE, REFERENCES, TRIGGER, MAINTAIN);
 
+    /** The privileges that can also be granted on a column. */
+    public static final List<Privilege> ON_COLUMNS = List.of(INSERT, SELECT, UPDATE, REFERENCES);
+
     private final char letter;
 
     Privilege(char letter) {

@@ -55,6 +55,7 @@ public final class TableDef implements SchemaObject {
     private final List<ForeignKeyDef> foreignKeys;
     private final List<TriggerDef> triggers;
     private final List<Long> disabledKeyIds;
+    private final @Nullable RowSecurity rowSecurity;
     private final List<IndexEntries> deferrableKeys;
     private final List<IndexEntries> filledIndexes;
     private final boolean hasComputedUniqueIndex;
@@ -116,6 +117,7 @@ public final class TableDef implements SchemaObject {
         this.foreignKeys = List.copyOf(builder.foreignKeys);
         this.triggers = List.copyOf(builder.triggers);
         this.disabledKeyIds = List.copyOf(builder.disabledKeyIds);
+        this.rowSecurity = builder.rowSecurity;
         this.droppedColumnNumbers = List.copyOf(builder.droppedColumnNumbers);
         this.declaredColumns = rowChecks.isEmpty() ? columns : List.copyOf(requireValues(rowChecks));
         this.schemas = builder.schemas != null
@@ -161,6 +163,7 @@ public final class TableDef implements SchemaObject {
                 .checks(checks)
                 .foreignKeys(foreignKeys)
                 .triggers(triggers, disabledKeyIds)
+                .rowSecurity(rowSecurity)
                 .droppedColumnNumbers(droppedColumnNumbers)
                 .lastIndexBeforeKey(lastIndexBeforeKey)
                 .keyIncluded(keyIncluded)
@@ -197,6 +200,11 @@ public final class TableDef implements SchemaObject {
     @Override
     public @Nullable StoredSql query() {
         return materialization == null ? null : materialization.query;
+    }
+
+    /** Returns the row-level security settings, or null if they have never been changed. See {@link RowSecurity#of}. */
+    public @Nullable RowSecurity rowSecurity() {
+        return rowSecurity;
     }
 
     /** Returns false for a materialized view that cannot be read until it is refreshed. */
@@ -700,6 +708,9 @@ public final class TableDef implements SchemaObject {
 
     @Override
     public void outline(Outline outline, ObjectGraph others) {
+        if (rowSecurity != null) {
+            rowSecurity.outline(outline, ObjectAddress.of(this));
+        }
         if (materialization != null) {
             outline.depend(ObjectAddress.of(this), Dependency.Type.NORMAL, materialization.query.uses());
         }
@@ -749,6 +760,9 @@ public final class TableDef implements SchemaObject {
         }
         for (TriggerDef trigger : triggers) {
             highest = Math.max(highest, trigger.id());
+        }
+        if (rowSecurity != null) {
+            highest = rowSecurity.policies().stream().map(PolicyDef::id).reduce(highest, Math::max);
         }
         for (ForeignKeyDef key : foreignKeys) {
             highest = Math.max(highest, key.id());
@@ -850,14 +864,17 @@ public final class TableDef implements SchemaObject {
     }
 
     /**
-     * Returns whether another version of this table has the same name, row format, columns, primary key, checks and
-     * triggers. These are the properties that cannot change while another transaction writes to the table (I9).
+     * Returns whether another version of this table has the same name, row format, columns, primary key, checks,
+     * triggers and policies. These properties cannot change while another transaction writes to the table (I9).
      */
     public boolean hasSameDefinition(TableDef other) {
-        return this == other || (hasSameRowRules(other) && triggers.equals(other.triggers));
+        return this == other
+                || (hasSameRowRules(other)
+                        && triggers.equals(other.triggers)
+                        && Objects.equals(rowSecurity, other.rowSecurity));
     }
 
-    /** Behaves like {@link #hasSameDefinition}, but ignores the triggers. */
+    /** Behaves like {@link #hasSameDefinition}, but ignores the triggers and policies. */
     public boolean hasSameRowRules(TableDef other) {
         return this == other
                 || (layout().schemaId() == other.layout().schemaId()
@@ -992,6 +1009,7 @@ public final class TableDef implements SchemaObject {
             @Stored(value = 21, nullable = true) @Nullable Materialization materialization,
             @Stored(22) List<TriggerDef> triggers,
             @Stored(23) List<Long> disabledKeyIds,
+            @Stored(value = 30, nullable = true) @Nullable RowSecurity rowSecurity,
             @Stored(24) List<Integer> keyIncluded,
             @Stored(value = 25, nullable = true) @Nullable StatementJobDef statementJob,
             @Stored(26) long completedStatementId)
@@ -1019,6 +1037,7 @@ public final class TableDef implements SchemaObject {
                     table.materialization,
                     table.triggers,
                     table.disabledKeyIds,
+                    table.rowSecurity,
                     table.keyIncluded,
                     table.statementJob,
                     table.completedStatementId);
@@ -1051,6 +1070,7 @@ public final class TableDef implements SchemaObject {
                     .checks(checks)
                     .foreignKeys(foreignKeys)
                     .triggers(triggers, disabledKeyIds)
+                    .rowSecurity(rowSecurity)
                     .droppedColumnNumbers(droppedColumnNumbers)
                     .lastIndexBeforeKey(lastIndexBeforeKey)
                     .keyIncluded(keyIncluded)
@@ -1077,6 +1097,7 @@ public final class TableDef implements SchemaObject {
         private List<ForeignKeyDef> foreignKeys = List.of();
         private List<TriggerDef> triggers = List.of();
         private List<Long> disabledKeyIds = List.of();
+        private @Nullable RowSecurity rowSecurity;
         private List<Integer> droppedColumnNumbers = List.of();
         private List<JobDef> jobs = List.of();
         private long completedJobId;
@@ -1151,6 +1172,11 @@ public final class TableDef implements SchemaObject {
         public Builder triggers(List<TriggerDef> changed, List<Long> disabledKeys) {
             triggers = changed;
             disabledKeyIds = disabledKeys;
+            return this;
+        }
+
+        public Builder rowSecurity(@Nullable RowSecurity changed) {
+            rowSecurity = changed;
             return this;
         }
 

@@ -26,10 +26,12 @@ public record UserDef(
         @Stored(6) boolean createsDatabases,
         @Stored(7) boolean createsRoles,
         @Stored(8) boolean noInherit,
+        @Stored(30) boolean bypassesRowSecurity,
         @Stored(9) List<Setting> settings,
         @Stored(10) String comment) {
     /** The administrator of a new database. It cannot be dropped, renamed or demoted. */
-    public static final UserDef BUILT_IN = new UserDef(0, "tarn", true, true, null, true, true, false, List.of(), "");
+    public static final UserDef BUILT_IN =
+            new UserDef(0, "tarn", true, true, null, true, true, false, false, List.of(), "");
     /** The ID of the grantee PUBLIC, which stands for all users. */
     public static final long PUBLIC_ID = -1;
 
@@ -57,7 +59,17 @@ public record UserDef(
         all.removeIf(setting -> setting.database == database);
         changed.forEach((key, value) -> all.add(new Setting(database, key, value)));
         return new UserDef(
-                id, name, administrator, canLogIn, verifier, createsDatabases, createsRoles, noInherit, all, comment);
+                id,
+                name,
+                administrator,
+                canLogIn,
+                verifier,
+                createsDatabases,
+                createsRoles,
+                noInherit,
+                bypassesRowSecurity,
+                all,
+                comment);
     }
 
     public UserDef withComment(String changed) {
@@ -70,6 +82,7 @@ public record UserDef(
                 createsDatabases,
                 createsRoles,
                 noInherit,
+                bypassesRowSecurity,
                 settings,
                 changed);
     }

@@ -16,6 +16,7 @@ import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.StatementJobDef;
@@ -517,6 +518,18 @@ public sealed interface CatalogChange extends Catalog.Change {
         @Override
         public long objectId() {
             return relationId;
+        }
+    }
+
+    /** Replaces the row-level security settings and all policies of a table. */
+    @Stored(100)
+    record SetRowSecurity(
+            @Stored(1) long tableId, @Stored(2) RowSecurity security) implements CatalogChange {
+        @Override
+        public Catalog applyTo(Catalog catalog) {
+            return catalog.withTable(requireTable(catalog, tableId).toBuilder()
+                    .rowSecurity(security)
+                    .build());
         }
     }
 

@@ -13,6 +13,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -140,6 +141,7 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
             case CONSTRAINT ->
                 schema.constraints()
                         .remove(table, part, requireNonNull(statement.catalog().nameOf(address)));
+            case POLICY -> schema.setRowSecurity(table, RowSecurity.of(table).withPolicy(part, null));
             case DEFAULT -> new TableEditor(statement, schema).removeDefault(table, part);
             case COLUMN -> new TableEditor(statement, schema).removeColumn(table, part);
             default -> throw new IllegalArgumentException("cannot drop " + address);

@@ -25,6 +25,7 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
+import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -468,6 +469,11 @@ public final class SchemaEditor {
                         .sorted(Comparator.comparing(TriggerDef::name, SqlType.TEXT::compare))
                         .toList(),
                 disabledKeyIds));
+    }
+
+    /** Replaces the row-level security settings of a table whose writers are excluded. */
+    public void setRowSecurity(TableDef table, RowSecurity security) {
+        statement.changeCatalog(new CatalogChange.SetRowSecurity(table.id(), security));
     }
 
     /**

@@ -78,6 +78,9 @@ public sealed interface AlterTableAction extends Node {
     /** {@code REPLICA IDENTITY {DEFAULT | FULL | NOTHING}}. The keyword is in upper case, or null for DEFAULT. */
     record SetReplicaIdentity(@Nullable String keyword, Position position) implements AlterTableAction {}
 
+    /** {@code {ENABLE | DISABLE} ROW LEVEL SECURITY} or, with {@code force}, {@code [NO] FORCE ROW LEVEL SECURITY}. */
+    record SetRowSecurity(boolean force, boolean on, Position position) implements AlterTableAction {}
+
     /** {@code RENAME [COLUMN] column TO newName}. */
     record RenameColumn(Identifier column, Identifier newName, Position position) implements AlterTableAction {}
 

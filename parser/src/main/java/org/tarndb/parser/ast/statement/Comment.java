@@ -6,7 +6,7 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
 /**
- * {@code COMMENT ON}. For a column, constraint or trigger, {@code name} is the table and {@code member} is that
+ * {@code COMMENT ON}. For a column, constraint, trigger or policy, {@code name} is the table and {@code member} is that
  * part.
  */
 public record Comment(

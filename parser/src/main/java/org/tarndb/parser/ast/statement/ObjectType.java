@@ -18,6 +18,7 @@ public enum ObjectType {
     INDEX,
     COLUMN,
     TRIGGER,
+    POLICY,
     CONSTRAINT;
 
     /** Returns the keywords. */

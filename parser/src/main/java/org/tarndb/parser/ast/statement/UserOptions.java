@@ -18,10 +18,12 @@ public record UserOptions(
         @Nullable Boolean createDb,
         @Nullable Boolean createRole,
         @Nullable Boolean inherit,
+        @Nullable Boolean bypassRls,
         Position position)
         implements Node {
     public boolean changesAttributes() {
-        return Stream.of(superuser, login, createDb, createRole, inherit).anyMatch(Objects::nonNull);
+        return Stream.of(superuser, login, createDb, createRole, inherit, bypassRls)
+                .anyMatch(Objects::nonNull);
     }
 
     /** Omits the password. */

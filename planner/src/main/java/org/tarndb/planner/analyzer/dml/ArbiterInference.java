@@ -107,6 +107,12 @@ final class ArbiterInference {
         }
         long key = arbiters.primaryKey() ? table.primaryKeyIndex().id() : Collections.min(arbiters.indexIds());
         context.tree().use(name, ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), key));
+        // A conflict reveals the values of the key.
+        for (int ordinal : arbiters.primaryKey()
+                ? table.primaryKey()
+                : Objects.requireNonNull(table.index(key)).shape().ordinals()) {
+            context.tree().reads().add(RowScope.references(table).get(ordinal).column());
+        }
         return arbiters;
     }
 

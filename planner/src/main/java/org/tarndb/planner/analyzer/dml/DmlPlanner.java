@@ -39,11 +39,13 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.RowPolicies;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.ColumnValue;
+import org.tarndb.planner.exec.modify.ModifyCheck;
 import org.tarndb.planner.exec.modify.ModifyLayout;
 import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.modify.RowExpr;
@@ -80,6 +82,7 @@ public final class DmlPlanner {
     private @Nullable OnConflict onConflict;
     private @Nullable Recheck recheck;
     private List<OutputColumn> returning = List.of();
+    private boolean namesArbiter;
 
     private DmlPlanner(QueryPlanner planner, DmlStatement node) {
         this(planner, node, resolve(node, planner));
@@ -262,9 +265,7 @@ public final class DmlPlanner {
                             : new RowExpr(scope.beforeChange(binder.bindCondition(clause.where()))),
                     values);
         }
-        if (!clause.keys().isEmpty() || clause.constraint() != null) {
-            require(Privilege.SELECT);
-        }
+        namesArbiter = !clause.keys().isEmpty() || clause.constraint() != null;
         requirePrivilege(action);
         ArbiterInference inference = new ArbiterInference(table, planner.context());
         return new OnConflict(
@@ -327,6 +328,10 @@ public final class DmlPlanner {
                             .orElseThrow());
             bindReturning(scope, operation); // PostgreSQL infers the types of parameters in this order.
             actions = bindActions.apply(scope, binder);
+            RowPolicies policies = relation.policies();
+            if (policies != null) {
+                policies.restrictScan(new PolicyChecks(policies, table, operation, selects()).filter());
+            }
             if (relation.triggeredView() != null) {
                 return scope.sourceColumnsAndRow(table);
             }
@@ -362,12 +367,15 @@ public final class DmlPlanner {
     }
 
     private void require(Privilege privilege) {
-        relation.require(privilege, planner.context().privileges());
+        relation.require(
+                privilege,
+                privilege == Privilege.SELECT ? planner.context().tree().reads() : target.assigned(privilege),
+                planner.context().privileges());
     }
 
     /** Returns the conditions that the check options of the views impose, starting with the innermost view. */
-    private List<TableModify.ViewCheck> viewChecks() {
-        List<TableModify.ViewCheck> checks = new ArrayList<>();
+    private List<ModifyCheck> viewChecks() {
+        List<ModifyCheck> checks = new ArrayList<>();
         ModifyLayout layout = new ModifyLayout(table.columns().size());
         boolean cascaded = false;
         for (WriteTarget level = relation; level.base() != null; level = level.base()) {
@@ -375,24 +383,37 @@ public final class DmlPlanner {
             if (cascaded || option != CheckOption.NONE) {
                 Expr condition =
                         Exprs.remapColumns(level.condition(), ordinal -> layout.column(ModifyLayout.NEW, ordinal));
-                checks.add(0, new TableModify.ViewCheck(level.view(), new RowExpr(condition)));
+                checks.add(
+                        0,
+                        new ModifyCheck(
+                                ModifyCheck.Point.WRITTEN,
+                                new RowExpr(condition),
+                                "new row violates check option for "
+                                        + level.view().describe()));
             }
             cascaded |= option == CheckOption.CASCADED;
         }
         return checks;
     }
 
-    /** Records the privileges on the target. As in PostgreSQL, SELECT is required only to use its columns. */
-    private void requirePrivileges() {
-        actions.forEach(this::requirePrivilege);
-        if (planner.context().tree().readsColumnsOf(relation.relation().name())
-                || Lists.allMatch(actions, action -> action.kind() == Action.Kind.NOTHING)) {
-            require(Privilege.SELECT);
-        }
+    /** Returns whether the statement needs SELECT on its target. As in PostgreSQL, it does only to use its columns. */
+    private boolean selects() {
+        return namesArbiter
+                || relation.isReadIn(planner.context().tree())
+                || Lists.allMatch(actions, action -> action.kind() == Action.Kind.NOTHING);
     }
 
     private TableModify finish(Operation operation, @Nullable Plan source) {
-        requirePrivileges();
+        actions.forEach(this::requirePrivilege);
+        if (selects()) {
+            require(Privilege.SELECT);
+        }
+        List<ModifyCheck> checks = viewChecks();
+        RowPolicies policies = relation.policies();
+        if (policies != null) {
+            checks.addAll(new PolicyChecks(policies, table, operation, selects())
+                    .of(actions, onConflict, !returning.isEmpty()));
+        }
         List<SubPlan> subPlans = planner.subPlans();
         Plan operators = subPlans.isEmpty()
                 ? source
@@ -404,7 +425,7 @@ public final class DmlPlanner {
                 List.copyOf(actions),
                 onConflict,
                 recheck,
-                viewChecks(),
+                checks,
                 Lists.map(OutputColumn.exprs(returning), RowExpr::new),
                 OutputColumn.columns(returning),
                 planner.context().parameters().toList());

@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer.dml;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -41,6 +42,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.WriteTarget;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.modify.ColumnValue;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.RowExpr;
@@ -52,6 +54,7 @@ import org.tarndb.planner.expr.PartAssignment;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -64,6 +67,10 @@ public final class TargetTable {
     private final BindContext context;
     private final Map<Integer, ColumnValue> defaults = new HashMap<>();
     private final Map<Integer, DomainConversion> conversions = new HashMap<>();
+    /** The ordinals of the columns that the statement inserts and updates in the relation that it names. */
+    private final BitSet inserted = new BitSet();
+
+    private final BitSet updated = new BitSet();
 
     /** The last column list that was resolved, which all rows of an INSERT share. */
     private @Nullable List<ColumnTarget> resolvedNames;
@@ -126,6 +133,16 @@ public final class TargetTable {
                         ordinal,
                         new RowExpr(DefaultBinder.bind(column(ordinal), context)),
                         conversionTo(ordinal).from(SqlType.UNKNOWN, null, () -> context)));
+    }
+
+    /** Returns the columns to which the statement assigns with a privilege. */
+    List<ResultColumn> assigned(Privilege privilege) {
+        BitSet ordinals = privilege == Privilege.INSERT ? inserted : updated;
+        List<ResultColumn> columns = new ArrayList<>(ordinals.cardinality());
+        for (int i = ordinals.nextSetBit(0); i >= 0 && privilege != Privilege.DELETE; i = ordinals.nextSetBit(i + 1)) {
+            columns.add(target.columns().get(i).column());
+        }
+        return columns;
     }
 
     /** Resolves the column list of COPY. An empty list stands for all columns. */
@@ -252,6 +269,9 @@ public final class TargetTable {
                             ? "INSERT has more target columns than expressions"
                             : "INSERT has more expressions than target columns");
         }
+        for (int i = 0; i < width; i++) {
+            inserted.set(ordinals.get(i));
+        }
         Map<Integer, @Nullable OutputColumn> assigned = new LinkedHashMap<>();
         for (int i = 0; i < width; i++) {
             int ordinal = ordinals.get(i);
@@ -354,6 +374,7 @@ public final class TargetTable {
                 Identifier name = assignment.columns().get(i).column();
                 List<Expression> steps = assignment.columns().get(i).steps();
                 int named = requireColumn(name);
+                updated.set(named);
                 ColumnDef column = target.relation().columns().get(named);
                 ColumnPart part = partOf(named, steps, binder);
                 OutputColumn value = values.bind(i, part.target());

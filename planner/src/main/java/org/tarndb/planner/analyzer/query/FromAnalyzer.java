@@ -16,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
@@ -44,6 +45,7 @@ import org.tarndb.planner.analyzer.LockClauses;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
+import org.tarndb.planner.analyzer.RowPolicies;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.SnapshotArguments;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -54,6 +56,7 @@ import org.tarndb.planner.exec.scan.CursorLookup;
 import org.tarndb.planner.exec.scan.ParameterScan;
 import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.scan.UnpopulatedScan;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Coalesce;
 import org.tarndb.planner.expr.CorrelationRef;
 import org.tarndb.planner.expr.Expr;
@@ -63,6 +66,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.RowField;
 import org.tarndb.planner.expr.Unsupported;
+import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.system.InformationSchema;
@@ -70,6 +74,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PolicyDef;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
@@ -180,9 +185,16 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         }
         SchemaObject object = names.catalog().object(name);
         SchemaObject relation = object != null && object.kind().hasRows() ? object : names.requireRelation(node.name());
+        if (relation instanceof TableDef table && table.isPopulated()) {
+            return scan(table, version, RowScope.of(node, table));
+        }
         PrivilegeCollector privileges = environment.context().privileges();
-        privileges.add(Objects.requireNonNull(object), Privilege.SELECT);
-        if (relation instanceof TableDef table && !table.isPopulated()) {
+        privileges.add(
+                Objects.requireNonNull(object),
+                Privilege.SELECT,
+                environment.context().tree().reads(),
+                null);
+        if (relation instanceof TableDef table) {
             locks.reject(label, ErrorCode.WRONG_OBJECT_TYPE, table.describe());
             RelNode scan = OperatorRel.leaf(compilation.cluster(), new UnpopulatedScan(table), List.of());
             return FromItem.of(
@@ -194,11 +206,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                     null,
                     environment);
         }
-        if (relation instanceof TableDef table) {
-            RowScope row = RowScope.of(node, table);
-            locks.lockTable(row, environment.context());
-            return new FromItem(compilation.scan(new CatalogTable(table, version)), row, false);
-        }
+
         if (version != null) {
             throw StatementErrors.unsupported("AS OF on a view", node);
         }
@@ -238,9 +246,28 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                 row.addAbsent(column.label(), "column \"" + column.column().name() + "\" of " + current.describe());
             }
         }
-        environment.context().privileges().add(table, Privilege.SELECT);
-        locks.lockTable(row, environment.context());
-        return new FromItem(environment.compilation().scan(new CatalogTable(table, version)), row, false);
+        return scan(table, version, row);
+    }
+
+    private FromItem scan(TableDef table, @Nullable AsOfVersion version, RowScope row) {
+        BindContext context = environment.context();
+        RowPolicies policies = context.policiesOf(table, environment.compilation());
+        context.privileges().add(table, Privilege.SELECT, context.tree().reads(), policies);
+        boolean locked = locks.lockTable(row, context, policies);
+        RelNode rows = environment.compilation().scan(new CatalogTable(table, version));
+        if (policies == null) {
+            return new FromItem(rows, row, false);
+        }
+        Expr visible = policies.filter(
+                locked
+                        ? List.of(PolicyDef.Command.UPDATE, PolicyDef.Command.SELECT)
+                        : List.of(PolicyDef.Command.SELECT));
+        if (locked) {
+            row.where(Call.of(Intrinsic.IS_TRUE, SqlType.BOOLEAN, visible)); // A newer version must pass it first.
+        }
+        // Unlike a join, a plain filter precedes the conditions that move below the barrier.
+        return new FromItem(
+                Literal.TRUE.equals(visible) ? rows : OperatorRel.barrier(Rels.filter(rows, visible)), row, false);
     }
 
     private static FromItem withLocks(FromItem item, AnalyzedQuery query, LockClauses inner) {
@@ -271,17 +298,32 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                     .toList();
             RelNode row = OperatorRel.leaf(
                     environment.compilation().cluster(), CursorLookup.of(table, cursor, columns), List.of(cursor));
-            return new FromItem(row, target.scanScope(node), false);
+            return new FromItem(restrict(row, target.policies()), target.scanScope(node), false);
         }
         ViewDef triggered = target.triggeredView();
         RelNode rows = triggered == null
-                ? environment.compilation().scan(new CatalogTable(target.table(), null))
+                ? restrict(environment.compilation().scan(new CatalogTable(target.table(), null)), target.policies())
                 : asScan(triggered);
         for (WriteTarget level : target.views()) {
             rows = environment.subqueries().filter(rows, level.condition());
-            rows = level.view().isSecurityBarrier() ? OperatorRel.barrier(rows) : rows;
+            rows = level.view().isSecurityBarrier() ? barrier(rows, level.view()) : rows;
         }
         return new FromItem(rows, target.scanScope(node), false);
+    }
+
+    /** Applies the policies of a statement's target. There are no rows until {@link RowPolicies#restrictScan} is called. */
+    private static RelNode restrict(RelNode rows, @Nullable RowPolicies policies) {
+        if (policies == null) {
+            return rows;
+        }
+        OperatorRel barrier = OperatorRel.barrier(Rels.filter(rows, Literal.FALSE));
+        policies.setScan(condition -> barrier.replaceInput(0, Rels.filter(rows, condition)));
+        return barrier;
+    }
+
+    private RelNode barrier(RelNode rows, ViewDef view) {
+        environment.context().useBarrier(view);
+        return OperatorRel.barrier(rows);
     }
 
     /** Returns the rows of a view, with placeholders for the encoded key and row that the scan of a table has. */
@@ -337,11 +379,12 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                                 .analyzeTyped(definition));
         if (view.isSecurityBarrier()) {
             query = AnalyzedQuery.of(
-                    OperatorRel.barrier(query.toRel(environment.subqueries())), OutputColumn.columns(query.columns()));
+                    barrier(query.toRel(environment.subqueries()), view), OutputColumn.columns(query.columns()));
         }
         List<OutputColumn> columns = new ArrayList<>();
         for (int i = 0; i < view.columns().size(); i++) {
-            columns.add(OutputColumn.ofView(view, i, query.columns().get(i).expr()));
+            columns.add(OutputColumn.ofView(
+                    view, view.name(), i, query.columns().get(i).expr()));
         }
         return query.withColumns(columns);
     }
@@ -353,7 +396,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                 environment
                         .context()
                         .tree()
-                        .record(item instanceof SelectItem.SelectExpression column ? column.expression() : item)
+                        .of(item instanceof SelectItem.SelectExpression column ? column.expression() : item)
                         .isListed = true;
             }
         }

@@ -89,7 +89,8 @@ public final class SimpleSelectPlanner {
     public static @Nullable Plan planSource(Select select, QueryPlanner.SourceColumns columns, BindContext context) {
         if (select.from().size() != 1
                 || !(select.from().get(0) instanceof NamedTable from)
-                || !(context.names().find(from.name()) instanceof TableDef table)) {
+                || !(context.names().find(from.name()) instanceof TableDef table)
+                || context.privileges().policiesOf(table) != null) {
             return null;
         }
         RowScope row = RowScope.of(from, table);
@@ -120,13 +121,14 @@ public final class SimpleSelectPlanner {
                 || from.asOf() != null
                 || context.transitionTable(from.name()) != null
                 || !(context.names().find(from.name()) instanceof TableDef table)
-                || !table.isPopulated()) {
+                || !table.isPopulated()
+                || context.privileges().policiesOf(table) != null) {
             return null;
         }
         context.tree().addRelation(from.name(), table.name());
-        context.privileges().add(table, Privilege.SELECT);
+        context.privileges().add(table, Privilege.SELECT, context.tree().reads(), null);
         RowScope row = RowScope.of(from, table);
-        locks.lockTable(row, context);
+        locks.lockTable(row, context, null);
         PlannedQuery count = locks.isEmpty() && targets.isEmpty() ? planCount(table) : null;
         if (count != null) {
             return count;

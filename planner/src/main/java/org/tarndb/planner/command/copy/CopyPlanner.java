@@ -25,6 +25,7 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
@@ -65,7 +66,16 @@ public final class CopyPlanner {
                 .map(ordinal -> table.columns().get(ordinal).name())
                 .toList();
         if (node.from()) {
-            context.privileges().add(view != null ? view : table, Privilege.INSERT);
+            context.privileges()
+                    .add(
+                            view != null ? view : table,
+                            Privilege.INSERT,
+                            Lists.map(
+                                    ordinals,
+                                    ordinal -> RowScope.references(table)
+                                            .get(ordinal)
+                                            .column()),
+                            null);
             RowExpr filter = filter(node.where(), table, context);
             return new CopyFromPlan(
                     target.assembler(),

@@ -7,6 +7,7 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -82,7 +83,7 @@ final class AccessScript {
         statements.add((user.isBuiltIn() ? "ALTER" : "CREATE") + " USER " + quote(user.name())
                 + (user.administrator() ? " SUPERUSER" : "") + (user.canLogIn() ? "" : " NOLOGIN")
                 + (user.createsDatabases() ? " CREATEDB" : "") + (user.createsRoles() ? " CREATEROLE" : "")
-                + (user.noInherit() ? " NOINHERIT" : "")
+                + (user.noInherit() ? " NOINHERIT" : "") + (user.bypassesRowSecurity() ? " BYPASSRLS" : "")
                 + (user.verifier() == null ? "" : " PASSWORD '" + user.verifier() + "'"));
     }
 
@@ -114,6 +115,13 @@ final class AccessScript {
         Acl initial = AccessControl.INITIAL.acl(address).withOwner(acl.owner());
         addDifference(initial, acl, "REVOKE ", " ON " + object + " FROM ");
         addDifference(acl, initial, "GRANT ", " ON " + object + " TO ");
+        for (ObjectAddress column : catalog.access().columnsWithAcl(address.id())) {
+            for (Acl.Entry entry : catalog.access().acl(column).entries()) {
+                statements.add("GRANT " + entry.privilege() + " ("
+                        + quote(Objects.requireNonNull(catalog.nameOf(column))) + ") ON " + object + " TO "
+                        + name(entry.grantee()) + (entry.grantable() ? " WITH GRANT OPTION" : ""));
+            }
+        }
     }
 
     private void addDefaults(DefaultPrivileges scope) {
@@ -139,6 +147,10 @@ final class AccessScript {
     }
 
     private String name(long user) {
+        return name(catalog, user);
+    }
+
+    static String name(Catalog catalog, long user) {
         return user == UserDef.PUBLIC_ID ? "PUBLIC" : quote(catalog.access().nameOf(user));
     }
 }

@@ -55,6 +55,7 @@ import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.RowConversion;
+import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StoredSql;
@@ -299,6 +300,15 @@ final class AlterTableExecutor {
             alterConstraint(alter);
         } else if (action instanceof AlterTableAction.SetTriggerMode set) {
             TriggerCommands.setMode(ddl, table, set);
+        } else if (action instanceof AlterTableAction.SetRowSecurity set) {
+            RowSecurity old = RowSecurity.of(table);
+            ddl.schema()
+                    .setRowSecurity(
+                            table,
+                            new RowSecurity(
+                                    set.force() ? old.enabled() : set.on(),
+                                    set.force() ? set.on() : old.forced(),
+                                    old.policies()));
         } else if (action instanceof AlterTableAction.SetOptions set) {
             TableCommands.setOptions(ddl, table, set.options());
         } else if (action instanceof AlterTableAction.SetReplicaIdentity set) {
@@ -607,7 +617,7 @@ final class AlterTableExecutor {
                                 && edge.dependent().kind() != ObjectKind.INDEX),
                 set,
                 ErrorCode.FEATURE_NOT_SUPPORTED,
-                "is used by a view, a trigger or a generated column, so its type cannot change");
+                "is used by a view, a trigger, a policy or a generated column, so its type cannot change");
         require(
                 using == null || !column.isGenerated(),
                 set,

@@ -15,6 +15,7 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
+import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateView;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
@@ -33,7 +34,7 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * The plan for CREATE VIEW, and the definition of materialized views.
+ * The plan for CREATE VIEW, and the definition of materialized views and policies.
  *
  * @param planners creates a query planner for the catalog that is current at execution time
  */
@@ -57,8 +58,8 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
         if (!planner.context().parameters().toList().isEmpty()) {
             throw errorAt(
                     node,
-                    node instanceof CreateView ? ErrorCode.UNDEFINED_PARAMETER : ErrorCode.FEATURE_NOT_SUPPORTED,
-                    "a view cannot have parameters");
+                    node instanceof CreateTableAs ? ErrorCode.FEATURE_NOT_SUPPORTED : ErrorCode.UNDEFINED_PARAMETER,
+                    "a view or policy cannot have parameters");
         }
         ResolvedTree tree = planner.context().tree();
         tree.find(QualifiedName.class).stream()

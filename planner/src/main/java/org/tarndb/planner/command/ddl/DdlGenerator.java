@@ -283,7 +283,7 @@ public final class DdlGenerator {
                 quote(name)
                         + (catalog.table(address.id()) == null ? " ON DOMAIN " : " ON ")
                         + name(catalog.containerOf(address));
-            case TRIGGER -> quote(name) + " ON " + name(catalog.containerOf(address));
+            case TRIGGER, POLICY -> quote(name) + " ON " + name(catalog.containerOf(address));
             default -> sibling(catalog.containerOf(address), name);
         };
     }

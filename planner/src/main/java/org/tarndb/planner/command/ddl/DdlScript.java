@@ -40,7 +40,8 @@ public final class DdlScript {
         DEFERRED,
         OPTIONS,
         ROWS,
-        POSITIONS
+        POSITIONS,
+        SECURITY
     }
 
     private static final String REFRESH = "REFRESH MATERIALIZED VIEW ";
@@ -80,6 +81,7 @@ public final class DdlScript {
     private final SortedMap<Long, String> activeKeys = new TreeMap<>();
     private final SortedMap<Long, String> buildingKeys = new TreeMap<>();
     private final List<String> triggers = new ArrayList<>();
+    private final List<String> policies = new ArrayList<>();
     private final List<String> indexOptions = new ArrayList<>();
 
     /** The REFRESH statements, each after those of the materialized views that it reads. */
@@ -115,6 +117,8 @@ public final class DdlScript {
         script.addContent(Section.OWNED_BY, Section.DEFERRED);
         script.addComments(false);
         script.addSection(Section.OPTIONS);
+        script.addSection(Section.SECURITY);
+        script.statements.addAll(script.policies);
         return script.statements;
     }
 
@@ -130,6 +134,7 @@ public final class DdlScript {
         script.addContent(Section.values());
         script.addComments(false);
         script.statements.addAll(AccessScript.ofObjects(ddl.catalog, script.objects));
+        script.statements.addAll(script.policies);
         script.addRefreshes();
         return script.statements;
     }
@@ -163,6 +168,7 @@ public final class DdlScript {
         script.addContent(Section.values());
         script.addComments(true);
         script.statements.addAll(AccessScript.of(catalog));
+        script.statements.addAll(script.policies);
         script.addRefreshes(); // They need the privileges of the owners.
         catalog.publications().values().forEach(script::addPublication);
         // Properties come last, so that loading does not retain history.
@@ -259,6 +265,12 @@ public final class DdlScript {
         triggers.add(statement);
     }
 
+    /** Adds a statement about a policy, which follows the creation of its roles. */
+    void addPolicy(ObjectAddress policy, String statement) {
+        separate.add(policy);
+        policies.add(statement);
+    }
+
     /** Completes an object after all have been created. Its CREATE statement needs only {@code uses}. */
     void replaceLater(SchemaObject object, List<ObjectAddress> uses, String statement) {
         initialUses.put(object.id(), uses);
@@ -342,7 +354,9 @@ public final class DdlScript {
         }
         catalog.comments().forEach((address, text) -> {
             boolean initial = address.equals(defaultSchema) && text.equals(Catalog.DEFAULT_SCHEMA_COMMENT);
-            if (address.id() == 0 ? onSchemas && !initial : objects.contains(catalog.object(address.id()))) {
+            if (address.id() == 0
+                    ? onSchemas && !initial
+                    : address.kind() != ObjectKind.POLICY && objects.contains(catalog.object(address.id()))) {
                 comments.add("COMMENT ON " + address.kind() + " " + ddl.address(address) + " IS " + quoteLiteral(text));
             }
         });

@@ -25,7 +25,6 @@ import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
@@ -177,7 +176,7 @@ public final class DomainHandler extends ObjectHandler<DomainDef> {
                         try {
                             validate(ddl, table, i, check, condition);
                         } catch (TarnException e) {
-                            throw redact(e, ddl.session().authorizer().has(table, Privilege.SELECT));
+                            throw redact(e, ddl.session().authorizer().canReadAll(table));
                         }
                     }
                 }

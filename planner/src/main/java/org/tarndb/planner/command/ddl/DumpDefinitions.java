@@ -38,7 +38,8 @@ record DumpDefinitions(Catalog catalog, SessionCatalog session, List<String> hid
 
     @Override
     public String expression(String sql, @Nullable SchemaObject owner, @Nullable ColumnDef target, boolean pretty) {
-        return print(sql, () -> deparser().expression(sql, owner, target, false));
+        Supplier<String> deparsed = () -> deparser().expression(sql, owner, target, false);
+        return Definitions.isPolicy(sql) ? deparsed.get() : print(sql, deparsed);
     }
 
     @Override

@@ -4,17 +4,25 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.stream.Stream;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.ChangePrivileges;
 import org.tarndb.parser.ast.statement.DropBehavior;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DefaultPrivileges;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -33,15 +41,62 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
         List<Long> grantees = node.grantees().stream().map(this::grantee).toList();
         for (ObjectAddress object : objects) {
             ddl.session().cancellation().throwIfCancelled();
-            ddl.session().authorizer().requireVisible(object);
-            ddl.schema().access().update(object, acl -> apply(acl, object, grantees));
+            List<Privilege> privileges = requested(object.kind());
+            if (!privileges.isEmpty()) {
+                ddl.session().authorizer().requireVisible(object);
+            }
+            // The lock on the relation's list also keeps the owner of its columns from changing.
+            ddl.schema().access().update(object, acl -> {
+                requestedOnColumns(object, privileges)
+                        .forEach((column, own) -> ddl.schema()
+                                .access()
+                                .update(
+                                        column,
+                                        old -> apply(
+                                                old.withOwner(acl.owner()), acl, column, List.copyOf(own), grantees)));
+                return privileges.isEmpty() ? acl : apply(acl, acl, object, privileges, grantees);
+            });
         }
+    }
+
+    /** Returns the privileges by column. Revoking one on a relation also revokes it on the columns. */
+    private Map<ObjectAddress, Set<Privilege>> requestedOnColumns(ObjectAddress object, List<Privilege> onObject) {
+        Map<ObjectAddress, Set<Privilege>> columns = new LinkedHashMap<>();
+        for (ObjectAddress column : ddl.catalog().access().columnsWithAcl(object.id())) {
+            if (node.revoke() && !Collections.disjoint(onObject, Privilege.ON_COLUMNS)) {
+                columns.put(column, new TreeSet<>(Lists.filter(onObject, Privilege.ON_COLUMNS::contains)));
+            }
+        }
+        for (ChangePrivileges.OnColumns listed : node.onColumns()) {
+            if (!object.kind().hasRows()) {
+                throw errorAt(
+                        listed, ErrorCode.INVALID_GRANT_OPERATION, "column privileges are only valid for relations");
+            }
+            List<Privilege> privileges = listed.privilege() == null
+                    ? Privilege.ON_COLUMNS
+                    : List.of(privilege(listed.privilege(), ObjectKind.COLUMN));
+            SchemaObject relation = ddl.names().catalog().containerOf(object);
+            for (Identifier name : listed.columns()) {
+                if (relation.ordinalOf(name.text()) < 0 && ColumnDef.SYSTEM_NAMES.contains(name.text())) {
+                    throw StatementErrors.unsupported("a privilege on a system column", name);
+                }
+                ObjectAddress column = ObjectAddress.column(relation, NameResolver.requireColumn(relation, name));
+                if (!ddl.session().authorizer().canSeeColumn(column)) {
+                    ddl.session().authorizer().requireVisible(object);
+                }
+                columns.computeIfAbsent(column, unused -> new TreeSet<>()).addAll(privileges);
+            }
+        }
+        return columns;
     }
 
     /** Applies the statement to the future objects of some roles or, if there are none, of the current user. */
     public void runForFutureObjects(List<Identifier> roles) {
         List<Long> grantees = node.grantees().stream().map(this::grantee).toList();
         ObjectKind kind = ObjectKind.valueOf(node.type().name());
+        if (!node.onColumns().isEmpty()) {
+            throw errorAt(node, ErrorCode.INVALID_GRANT_OPERATION, "default privileges cannot be set for columns");
+        }
         if (kind == ObjectKind.SCHEMA && !node.names().isEmpty()) {
             throw errorAt(
                     node,
@@ -117,7 +172,7 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
         if (privilege == null) {
             throw errorAt(name, ErrorCode.SYNTAX_ERROR, "unrecognized privilege type \"" + name + "\"");
         }
-        if (!kind.privileges().contains(privilege)) {
+        if (!(kind == ObjectKind.COLUMN ? Privilege.ON_COLUMNS : kind.privileges()).contains(privilege)) {
             throw errorAt(
                     name,
                     ErrorCode.INVALID_GRANT_OPERATION,
@@ -126,18 +181,31 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
         return privilege;
     }
 
-    /** Applies the statement to one object. The user acts as the owner, or as its role with the most grant options. */
-    private Acl apply(Acl acl, ObjectAddress object, List<Long> grantees) {
+    /**
+     * Applies the statement to one object or column. The user acts as the owner, or as its role with the most grant options.
+     *
+     * @param whole the list of a column's relation, whose grant options also count, or else {@code acl}
+     */
+    private Acl apply(Acl acl, Acl whole, ObjectAddress object, List<Privilege> privileges, List<Long> grantees) {
         Authorizer user = ddl.session().authorizer();
+        LongFunction<List<Privilege>> grantable = role ->
+                Lists.filter(privileges, privilege -> acl.canGrant(role, privilege) || whole.canGrant(role, privilege));
         long grantor = user.inherits(acl.owner())
                 ? acl.owner()
                 : Collections.max(
                         user.inheritedRoles(),
-                        Comparator.comparingLong(role -> requested(object.kind()).stream()
-                                .filter(privilege -> acl.canGrant(role, privilege))
-                                .count()));
-        Acl changed = change(acl, grantable(acl, object, grantor), grantor, grantees);
-        Acl supported = changed.withoutAbandoned();
+                        Comparator.comparingInt(role -> grantable.apply(role).size()));
+        List<Privilege> allowed = grantable.apply(grantor);
+        if (allowed.isEmpty()
+                || (allowed.size() < privileges.size() && !node.privileges().isEmpty())) {
+            ddl.session()
+                    .context()
+                    .warn((allowed.isEmpty() ? "no" : "not all") + " privileges "
+                            + (node.revoke() ? "could be revoked" : "were granted") + " for "
+                            + object.describe(ddl.catalog()));
+        }
+        Acl changed = change(acl, allowed, grantor, grantees);
+        Acl supported = changed.withoutAbandoned(acl);
         if (!supported.equals(changed) && node.behavior() != DropBehavior.CASCADE) {
             throw new TarnException(ErrorCode.DEPENDENT_OBJECTS, "dependent privileges exist")
                     .withHint("Use CASCADE to revoke them too.");
@@ -156,23 +224,8 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
         return changed;
     }
 
-    /** Returns the requested privileges for which the grantor has the grant option, and warns about the others. */
-    private List<Privilege> grantable(Acl acl, ObjectAddress object, long grantor) {
-        List<Privilege> allowed = requested(object.kind()).stream()
-                .filter(privilege -> acl.canGrant(grantor, privilege))
-                .toList();
-        if (allowed.isEmpty() || allowed.size() < node.privileges().size()) {
-            ddl.session()
-                    .context()
-                    .warn((allowed.isEmpty() ? "no" : "not all") + " privileges "
-                            + (node.revoke() ? "could be revoked" : "were granted") + " for "
-                            + object.describe(ddl.catalog()));
-        }
-        return allowed;
-    }
-
     private List<Privilege> requested(ObjectKind kind) {
-        return node.privileges().isEmpty()
+        return node.privileges().isEmpty() && node.onColumns().isEmpty()
                 ? kind.privileges()
                 : node.privileges().stream().map(name -> privilege(name, kind)).toList();
     }

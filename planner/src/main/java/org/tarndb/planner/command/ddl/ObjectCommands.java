@@ -360,6 +360,12 @@ public final class ObjectCommands {
         if (node.type() == ObjectType.COLUMN) {
             return ObjectAddress.column(relation, NameResolver.requireColumn(relation, member));
         }
+        if (node.type() == ObjectType.POLICY) {
+            return ObjectAddress.of(
+                    ObjectKind.POLICY,
+                    relation.id(),
+                    PolicyCommands.require(relation, member).id());
+        }
         return node.type() == ObjectType.TRIGGER
                 ? TriggerCommands.address(relation, TriggerCommands.require(relation, member))
                 : requireConstraint(ddl, relation, member);

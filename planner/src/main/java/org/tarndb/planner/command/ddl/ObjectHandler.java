@@ -48,7 +48,7 @@ abstract class ObjectHandler<T extends SchemaObject> {
             case EXTENSION -> new ExtensionHandler();
             case DOMAIN -> new DomainHandler();
             case FUNCTION, PROCEDURE, AGGREGATE, ROUTINE -> new RoutineHandler(type);
-            case DATABASE, SCHEMA, INDEX, COLUMN, TRIGGER, CONSTRAINT -> null;
+            case DATABASE, SCHEMA, INDEX, COLUMN, TRIGGER, POLICY, CONSTRAINT -> null;
         };
         return (ObjectHandler<?>) handler;
     }

@@ -84,7 +84,11 @@ public final class OwnerCommands {
                 node.behavior() == DropBehavior.CASCADE);
         for (long user : users) {
             for (ObjectAddress address : ddl.catalog().access().dependentsOf(user)) {
-                ddl.schema().access().update(address, acl -> without(user, address, acl));
+                if (address.kind() == ObjectKind.POLICY) {
+                    PolicyCommands.removeRole(ddl, address, user);
+                } else {
+                    ddl.schema().access().update(address, acl -> without(user, address, acl));
+                }
             }
         }
     }
@@ -126,7 +130,8 @@ public final class OwnerCommands {
         AccessControl access = ddl.catalog().access();
         return users.stream()
                 .flatMap(user -> access.dependentsOf(user).stream()
-                        .filter(address -> address.kind() != ObjectKind.DEFAULT_PRIVILEGES)
+                        .filter(address -> address.kind() != ObjectKind.DEFAULT_PRIVILEGES
+                                && !address.kind().isPart())
                         .filter(address -> access.acl(address).owner() == user))
                 .toList();
     }

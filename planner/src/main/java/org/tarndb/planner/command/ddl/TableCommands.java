@@ -38,7 +38,6 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableOption;
@@ -150,10 +149,11 @@ public final class TableCommands {
         templates.forEach(template -> template.complete(table));
         for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {
             NameResolver names = ddl.latestNames();
-            ddl.session().authorizer().require(names.requireTable(foreignKey.table()), Privilege.REFERENCES);
+            List<String> referenced = ConstraintSpecs.texts(foreignKey.referencedColumns());
+            ddl.session().authorizer().requireReferences(names.requireTable(foreignKey.table()), referenced);
             ddl.schema().constraints().addForeignKey(table, specs.foreignKey(foreignKey, names));
             // The name may denote another table after a lock wait.
-            ddl.latestAuthorizer().require(ddl.latestNames().requireTable(foreignKey.table()), Privilege.REFERENCES);
+            ddl.latestAuthorizer().requireReferences(ddl.latestNames().requireTable(foreignKey.table()), referenced);
         }
         setOnCommit(ddl, table, node.onCommit());
     }

@@ -60,6 +60,9 @@ final class TableHandler extends ObjectHandler<TableDef> {
                         ? script.ddl.createTable(table, columns, checks)
                         : "CREATE MATERIALIZED VIEW " + name + DdlGenerator.optionalColumnNames(columns) + " AS\n    "
                                 + script.ddl.definitions.query(table, false, 0) + "\n    WITH NO DATA");
+        if (table.rowSecurity() != null) {
+            PolicyCommands.dump(table, script);
+        }
         List<IndexDef> beforeKey = table.indexesBeforeKey();
         if (!beforeKey.isEmpty()) {
             beforeKey.forEach(index -> script.create(table, script.ddl.createIndex(table, index)));

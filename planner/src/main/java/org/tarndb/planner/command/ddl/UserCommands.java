@@ -3,6 +3,7 @@ package org.tarndb.planner.command.ddl;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -84,8 +85,10 @@ public final class UserCommands {
     }
 
     /** Requires the attributes that a statement grants or removes. */
-    private static void requireAttributes(Authorizer user, boolean superuser, boolean createDb) {
-        if (superuser || (createDb && !user.hasAttribute(UserDef::createsDatabases))) {
+    private static void requireAttributes(Authorizer user, UserOptions options, Predicate<@Nullable Boolean> isSet) {
+        if (isSet.test(options.superuser())
+                || (isSet.test(options.createDb()) && !user.hasAttribute(UserDef::createsDatabases))
+                || (isSet.test(options.bypassRls()) && !user.hasAttribute(UserDef::bypassesRowSecurity))) {
             user.requireAdministrator("change an attribute that the current role lacks");
         }
     }
@@ -93,11 +96,11 @@ public final class UserCommands {
     public static void create(DdlContext ddl, CreateUser node) {
         Authorizer user = ddl.session().authorizer();
         UserOptions options = node.options();
-        requireAttributes(user, Boolean.TRUE.equals(options.superuser()), Boolean.TRUE.equals(options.createDb()));
+        requireAttributes(user, options, Boolean.TRUE::equals);
         AccessEditor access = ddl.schema().access();
         long role = access.createUser(id -> apply(
                 ddl,
-                new UserDef(id, "", false, false, null, false, false, false, List.of(), ""),
+                new UserDef(id, "", false, false, null, false, false, false, false, List.of(), ""),
                 node.name(),
                 options));
         if (!user.isAdministrator()) {
@@ -126,7 +129,7 @@ public final class UserCommands {
         ddl.schema().access().alterUser(id, user -> {
             if (id != ddl.session().authorizer().userId() || node.newName() != null || options.changesAttributes()) {
                 requireManaged(ddl, id);
-                requireAttributes(ddl.session().authorizer(), options.superuser() != null, options.createDb() != null);
+                requireAttributes(ddl.session().authorizer(), options, Objects::nonNull);
             }
             if (node.newName() != null && isCurrent(ddl, id)) {
                 throw StatementErrors.unsupported("renaming the current user", node);
@@ -162,6 +165,7 @@ public final class UserCommands {
                 Objects.requireNonNullElse(options.createDb(), user.createsDatabases()),
                 Objects.requireNonNullElse(options.createRole(), user.createsRoles()),
                 options.inherit() == null ? user.noInherit() : !options.inherit(),
+                Objects.requireNonNullElse(options.bypassRls(), user.bypassesRowSecurity()),
                 user.settings(),
                 user.comment());
     }

@@ -153,22 +153,19 @@ public final class RowAssembler {
 
     /** Fills in the generated columns of a row of converted values, and encodes it. Throws NOT_NULL_VIOLATION. */
     public byte[] encode(@Nullable Object[] values, EvaluationContext context) {
-        return encode(values, null, ordinal -> values[ordinal], 0, context);
+        generate(values, ordinal -> values[ordinal], context);
+        return encode(values, null, ordinal -> values[ordinal], 0);
     }
 
-    /**
-     * Encodes a new row, or the {@link RowLayout#valuesToUpdate} of an old one. Generated columns read the row through
-     * {@code input}.
-     */
-    byte[] encode(
-            @Nullable Object[] values,
-            byte @Nullable [] oldRow,
-            NewRow input,
-            int stampBytes,
-            EvaluationContext context) {
+    /** Computes the generated columns, which read the row through {@code input}. */
+    void generate(@Nullable Object[] values, NewRow input, EvaluationContext context) {
         for (int i = 0; i < generated.size(); i++) {
             assign(generated.get(i), input::newValue, values, context);
         }
+    }
+
+    /** Encodes a complete new row, or the {@link RowLayout#valuesToUpdate} of an old one. */
+    byte[] encode(@Nullable Object[] values, byte @Nullable [] oldRow, NewRow input, int stampBytes) {
         long bytes = 0;
         for (int i = 0; i < values.length; i++) {
             if (values[i] == null && !columns[i].nullable()) {

@@ -16,7 +16,6 @@ import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.subquery.WithSubPlans;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
@@ -43,7 +42,7 @@ public record TableModify(
         List<Action> actions,
         @Nullable OnConflict onConflict,
         @Nullable Recheck recheck,
-        List<ViewCheck> checks,
+        List<ModifyCheck> checks,
         List<RowExpr> returning,
         List<ResultColumn> columns,
         List<SqlType> parameterTypes)
@@ -94,9 +93,6 @@ public record TableModify(
             Upsert.@Nullable Arbiters arbiters,
             Action action,
             @Nullable LockMode updateMode) {}
-
-    /** The condition of a view, which a check option requires each new row to satisfy. */
-    public record ViewCheck(ViewDef view, RowExpr condition) {}
 
     /** Creates a plan without a source, whose rows the caller passes to {@link TableWriter#insert}. */
     public static TableModify insertInto(RowAssembler target) {

@@ -62,6 +62,8 @@ public final class TableWriter {
     /** Whether inserting a row can have an effect that a rollback does not undo. */
     private final boolean insertsWithEffects;
 
+    private final boolean hasChecks;
+
     private @Nullable Consumer<@Nullable Object[]> returning;
     private long count;
 
@@ -72,6 +74,7 @@ public final class TableWriter {
                 ? found
                 : null;
         this.rows = scope.rows();
+        this.hasChecks = !plan.checks().isEmpty();
         this.context = context;
         this.valueMemory = context.memory().newReservation();
         OnConflict onConflict = plan.onConflict();
@@ -296,8 +299,17 @@ public final class TableWriter {
         Action action = Objects.requireNonNull(plan.onConflict()).action();
         current.oldRow = conflict.row();
         current.oldKey = conflict.key();
-        if (action.kind() == Action.Kind.NOTHING || !action.condition().test(current, context)) {
+        if (action.kind() == Action.Kind.NOTHING) {
             return false;
+        }
+        if (hasChecks) {
+            check(ModifyCheck.Point.FOUND); // PostgreSQL tests WHERE first, which can reveal a hidden row.
+        }
+        if (!action.condition().test(current, context)) {
+            return false;
+        }
+        if (hasChecks) {
+            check(ModifyCheck.Point.TO_UPDATE);
         }
         @Nullable Object[] values = updatedValues(action, conflict.row());
         StatementTriggers.Operation before = beforeRowTriggers(Action.Kind.UPDATE);
@@ -317,6 +329,9 @@ public final class TableWriter {
     /** Updates or deletes a row. If a join produces the row several times, the first occurrence wins. */
     private void change(Action action, byte[] key, byte[] row) {
         current.oldKey = key;
+        if (hasChecks) {
+            check(action.kind() == Action.Kind.DELETE ? ModifyCheck.Point.TO_DELETE : ModifyCheck.Point.TO_UPDATE);
+        }
         StatementTriggers.Operation before = beforeRowTriggers(action.kind());
         @Nullable Object[] values = null;
         byte[] updated = null;
@@ -357,7 +372,8 @@ public final class TableWriter {
         @Nullable Object[] newer = original.clone();
         newer[KEY] = locked.key();
         newer[ROW] = locked.row();
-        if (locked.row() != null) {
+        current.oldRow = locked.row();
+        if (locked.row() != null && !(hasChecks && failedCheck(ModifyCheck.Point.FOUND) != null)) {
             @Nullable
             Object[] matched =
                     hasSource ? Objects.requireNonNull(plan.recheck()).apply(original, newer, rows, context) : null;
@@ -385,7 +401,11 @@ public final class TableWriter {
     }
 
     private byte[] encode(@Nullable Object[] values) {
-        byte[] row = plan.target().encode(values, current.oldRow, current, rows.stampBytes(), context);
+        plan.target().generate(values, current, context);
+        if (hasChecks) {
+            check(current.oldRow == null ? ModifyCheck.Point.INSERTING : ModifyCheck.Point.UPDATING);
+        }
+        byte[] row = plan.target().encode(values, current.oldRow, current, rows.stampBytes());
         valueMemory.release(); // The write set accounts for the row.
         return row;
     }
@@ -397,15 +417,27 @@ public final class TableWriter {
         return values;
     }
 
-    private void recordChange() {
-        for (int i = 0; i < plan.checks().size() && current.newValues != null; i++) {
-            TableModify.ViewCheck check = plan.checks().get(i);
-            if (!check.condition().test(current, context)) {
-                rows.checkUniqueKeys(); // PostgreSQL reports a duplicate key first.
-                throw new TarnException(
-                        ErrorCode.CHECK_OPTION_VIOLATION,
-                        "new row violates check option for " + check.view().describe());
+    private @Nullable ModifyCheck failedCheck(ModifyCheck.Point point) {
+        for (int i = 0; i < plan.checks().size(); i++) {
+            ModifyCheck check = plan.checks().get(i);
+            if (check.point() == point && !check.condition().test(current, context)) {
+                return check;
             }
+        }
+        return null;
+    }
+
+    private void check(ModifyCheck.Point point) {
+        ModifyCheck failed = failedCheck(point);
+        if (failed != null) {
+            rows.checkUniqueKeys(); // PostgreSQL reports a duplicate key among the written rows first.
+            throw failed.violation();
+        }
+    }
+
+    private void recordChange() {
+        if (hasChecks && current.newValues != null) {
+            check(ModifyCheck.Point.WRITTEN);
         }
         count++;
         if (returning != null) {

@@ -536,10 +536,7 @@ final class ObjectFunctions implements FunctionLibrary {
                         + "; pg_partition_root(regclass) -> regclass; pg_column_compression(any) -> text; pg_current_logfile([text]) -> text; pg_collation_actual_version pg_database_collation_actual_version(oid) -> text",
                 "Always null.",
                 a -> Optional.empty());
-        d.scalar(
-                "pg_jit_available pg_numa_available() -> boolean; row_security_active(regclass) -> boolean",
-                "Always false.",
-                a -> false);
+        d.scalar("pg_jit_available pg_numa_available() -> boolean", "Always false.", a -> false);
         d.scalar(
                         "pg_stat_clear_snapshot pg_stat_force_next_flush() -> void",
                         "Does nothing: the activity counters are always current.",

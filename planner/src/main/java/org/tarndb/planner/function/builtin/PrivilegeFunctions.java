@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -59,9 +60,26 @@ final class PrivilegeFunctions implements FunctionLibrary {
     public void declare(Declarations d) {
         lookup(
                 d,
-                signatures("has_table_privilege has_any_column_privilege", "regclass"),
+                signatures("has_table_privilege", "regclass"),
                 "Whether a user has one of the listed privileges on a table or view.",
                 a -> onRelation(a, ObjectKind.TABLE));
+        lookup(
+                d,
+                signatures("has_any_column_privilege", "regclass"),
+                "The same for a table or view, or for any of its columns.",
+                a -> ObjectFunctions.relation(a, a.count() - 2)
+                        .map(relation -> has(a, user(a), Privilege.ON_COLUMNS, relation, column -> true)));
+        d.scalar(
+                        "row_security_active(regclass) -> boolean",
+                        "Whether the policies of a table apply to the current user.",
+                        a -> ObjectFunctions.relation(a, 0)
+                                .filter(relation -> relation.isStored()
+                                        && SystemFunctions.services(a)
+                                                        .authorizer()
+                                                        .policiesOf(relation.table())
+                                                != null)
+                                .isPresent())
+                .stable();
         lookup(
                 d,
                 signatures("has_sequence_privilege", "regclass"),
@@ -86,7 +104,7 @@ final class PrivilegeFunctions implements FunctionLibrary {
         lookup(
                 d,
                 signatures("has_column_privilege", "text, smallint").replace("T, ", "relation regclass, T, "),
-                "The same for a column, which has the privileges of its table.",
+                "The same for a column, which also has the privileges of its table.",
                 PrivilegeFunctions::onColumn);
         d.scalar(
                         "acldefault(kind \"char\", owner oid) -> aclitem[]",
@@ -216,8 +234,10 @@ final class PrivilegeFunctions implements FunctionLibrary {
                 .map(relation -> has(
                         a,
                         a.count() == 3 ? SystemFunctions.services(a).authorizer() : user(a),
-                        ObjectKind.TABLE,
-                        relation));
+                        Privilege.ON_COLUMNS,
+                        relation,
+                        own -> column.equals(own.part())
+                                || column.equals(objects(a).catalog().nameOf(own))));
     }
 
     private static String signatures(String names, String objectTypes) {
@@ -307,17 +327,27 @@ final class PrivilegeFunctions implements FunctionLibrary {
                 throw new TarnException(
                         ErrorCode.WRONG_OBJECT_TYPE, "\"" + relation.name().name() + "\" is not a sequence");
             }
-            return has(a, user(a), kind, relation);
+            return has(a, user(a), kind.privileges(), relation, column -> false);
         });
     }
 
-    private static boolean has(Arguments a, Authorizer user, ObjectKind kind, PgRelation relation) {
+    /** Tests the privileges on a relation, and on those of its columns that pass a test. */
+    private static boolean has(
+            Arguments a,
+            Authorizer user,
+            List<Privilege> valid,
+            PgRelation relation,
+            Predicate<ObjectAddress> columns) {
         SchemaObject object = relation.object();
         return hasAny(
                 a,
-                kind,
+                valid,
                 (privilege, grantOption) -> object != null
-                        ? has(user, ObjectAddress.of(object), privilege, grantOption)
+                        ? Stream.concat(
+                                        Stream.of(ObjectAddress.of(object)),
+                                        user.catalog().access().columnsWithAcl(object.id()).stream()
+                                                .filter(columns))
+                                .anyMatch(address -> has(user, address, privilege, grantOption))
                         : user.isAdministrator()
                                 || (privilege == Privilege.SELECT
                                         && !grantOption
@@ -327,15 +357,15 @@ final class PrivilegeFunctions implements FunctionLibrary {
 
     private static boolean has(Arguments a, ObjectKind kind, ObjectAddress object) {
         Authorizer user = user(a);
-        return hasAny(a, kind, (privilege, grantOption) -> has(user, object, privilege, grantOption));
+        return hasAny(a, kind.privileges(), (privilege, grantOption) -> has(user, object, privilege, grantOption));
     }
 
     /** Tests each listed privilege, and whether it is requested with the grant option. */
-    private static boolean hasAny(Arguments a, ObjectKind kind, BiPredicate<Privilege, Boolean> test) {
+    private static boolean hasAny(Arguments a, List<Privilege> valid, BiPredicate<Privilege, Boolean> test) {
         boolean result = false;
         for (String item : Collation.lower(a.text(a.count() - 1)).split(",", -1)) {
             Privilege privilege = Privilege.find(item.replace(GRANT_OPTION, "").strip());
-            if (privilege == null || !kind.privileges().contains(privilege)) {
+            if (privilege == null || !valid.contains(privilege)) {
                 throw unrecognized(item);
             }
             result |= test.test(privilege, item.contains(GRANT_OPTION));

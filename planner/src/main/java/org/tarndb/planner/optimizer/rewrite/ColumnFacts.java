@@ -119,6 +119,9 @@ public final class ColumnFacts {
                     Lists.map(Rels.conjuncts(filter.getCondition()), ColumnFacts::fixedColumn), column -> column >= 0));
             return isUnique(filter.getInput(), columns.union(fixed), notNull.union(fixed));
         }
+        if (rel instanceof OperatorRel operator && operator.isBarrier()) {
+            return isUnique(operator.getInput(0), columns, notNull);
+        }
         if (rel instanceof Project project) {
             return isUnique(project.getInput(), sources(project, columns), sources(project, notNull));
         }
@@ -234,7 +237,8 @@ public final class ColumnFacts {
             collectFromJoin(join, column, found);
         } else if (rel instanceof Sort
                 || (rel instanceof Correlate && column < Rels.width(rel.getInput(0)))
-                || (rel instanceof OperatorRel operator && operator.partition().get(column))) {
+                || (rel instanceof OperatorRel operator
+                        && (operator.isBarrier() || operator.partition().get(column)))) {
             collect(rel.getInput(0), column, found);
         }
     }

@@ -21,8 +21,10 @@ import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.AnyElement;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Case;
+import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
@@ -32,6 +34,7 @@ import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.Logical;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.expr.Subquery;
+import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
@@ -199,6 +202,12 @@ public final class LogicalRules {
         boolean safe = expr instanceof ColumnRef
                 || expr instanceof Logical
                 || expr instanceof InSet
+                || (expr instanceof AnyElement any && any.isEquality())
+                || (expr instanceof CastExpr cast && cast.preservesValues())
+                || (expr instanceof Call call
+                        && call.function() instanceof FunctionDefinition function
+                        && function.routine() != null
+                        && function.routine().definition().attributes().leakproof())
                 || (expr instanceof Call call && call.function() instanceof Intrinsic operator && operator.isTest());
         return safe ? Lists.allMatch(Exprs.children(expr), LogicalRules::isLeakproof) : !Exprs.usesColumns(expr);
     }

@@ -98,6 +98,7 @@ public final class PlanGuards {
     private final List<Guard> guards = new ArrayList<>();
     private final Map<Object, Double> outcomes = new HashMap<>();
     private int estimates;
+    private boolean hidesRows;
 
     /** Observes an execution. While a statement is only being prepared, its parameters are unknown. */
     public PlanGuards(ReadView view, EvaluationContext execution) {
@@ -108,6 +109,15 @@ public final class PlanGuards {
     /** Returns an instance for a plan that must be correct for every execution. */
     public static PlanGuards withoutValues(ReadView view) {
         return new PlanGuards(view, ConstantContext.INSTANCE);
+    }
+
+    /** Stops counting the rows for particular values, because the plan would reveal those that the user cannot see. */
+    public void hideRows() {
+        hidesRows = true;
+    }
+
+    public boolean hidesRows() {
+        return hidesRows;
     }
 
     /** Returns the guards that a finished plan needs. */
@@ -272,6 +282,9 @@ public final class PlanGuards {
 
     /** Returns a count, or the fallback if it is unknown. Counts with equal keys are recorded once. */
     double estimate(Object key, Kind kind, boolean varies, Probe probe, DoubleSupplier fallback) {
+        if (hidesRows && kind == Kind.ROWS) {
+            return fallback.getAsDouble();
+        }
         Double outcome = outcomes.get(key);
         if (outcome == null) {
             double measured = measure(probe, view, execution);
