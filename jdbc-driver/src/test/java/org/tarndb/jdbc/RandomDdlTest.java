@@ -44,7 +44,7 @@ class RandomDdlTest {
      * table, relation, view, materialized view, sequence, enum, domain, type, composite type, row type, function or index. {@code $c} and
      * {@code $k} are a column and a constraint of the
      * latest table or relation. {@code $R} and {@code $C} repeat the latest relation and column.
-     * {@code $G} is a trigger function.
+     * {@code $G} is a trigger function, and {@code $p} a policy with its table.
      */
     private static final List<String> TEMPLATES = """
             CREATE SCHEMA $n
@@ -114,6 +114,12 @@ class RandomDdlTest {
             CREATE TRIGGER $n BEFORE UPDATE ON $t FOR EACH ROW WHEN (old.$c IS NULL AND 'x'::$e IS NULL) EXECUTE FUNCTION $G()
             CREATE CONSTRAINT TRIGGER $n AFTER UPDATE ON $t FROM $t FOR EACH ROW EXECUTE FUNCTION $G()
             ALTER TABLE $t DISABLE TRIGGER USER; CREATE TRIGGER $n AFTER UPDATE OF $c ON $R EXECUTE FUNCTION $G()
+            CREATE POLICY $n ON $t USING ($c IS NULL) WITH CHECK ($f(1) > 0); ALTER TABLE $R ENABLE ROW LEVEL SECURITY
+            CREATE POLICY $n ON $t AS RESTRICTIVE FOR SELECT USING (EXISTS (SELECT FROM $r a WHERE a.$c IS NULL))
+            CREATE POLICY $n ON $t FOR INSERT WITH CHECK ('x'::$e IS NULL AND nextval('$q') > 0)
+            ALTER POLICY $p RENAME TO $n
+            COMMENT ON POLICY $p IS '$n'
+            DROP POLICY $p
             ALTER FUNCTION $G RENAME TO $n
             DROP FUNCTION $G
             ALTER TABLE $t ALTER $c DROP DEFAULT
@@ -196,6 +202,8 @@ class RandomDdlTest {
                 JOIN pg_attribute ON attrelid = adrelid AND attnum = adnum
             UNION ALL SELECT '1255 ' || oid || ' 0|function ' || oid::regprocedure FROM pg_proc WHERE oid >= 16384
             UNION ALL SELECT '2620 ' || oid || ' 0|trigger ' || tgname || tgenabled::text FROM pg_trigger WHERE NOT tgisinternal
+            UNION ALL SELECT '3256 ' || oid || ' 0|policy ' || polname || ' ' || concat(pg_get_expr(polqual, polrelid),
+                pg_get_expr(polwithcheck, polrelid)) FROM pg_policy
             UNION ALL SELECT '2618 ' || oid || ' 0|rule ' || ev_class::regclass::text FROM pg_rewrite WHERE oid >= 16384
             """;
 
@@ -371,6 +379,7 @@ class RandomDdlTest {
                 case "i" -> query(tarn, RELATIONS + "('i')");
                 case "f" -> query(tarn, "SELECT oid::regproc FROM pg_proc WHERE oid >= 16384 AND prorettype <> 2279");
                 case "G" -> query(tarn, "SELECT oid::regproc FROM pg_proc WHERE oid >= 16384 AND prorettype = 2279");
+                case "p" -> query(tarn, "SELECT polname || ' ON ' || polrelid::regclass FROM pg_policy");
                 case "e" -> query(tarn, TYPES + "('e')");
                 case "d" -> query(tarn, TYPES + "('d')");
                 case "y" -> query(tarn, TYPES + "('e', 'd')");

@@ -49,6 +49,7 @@ class CatalogComparisonTest {
             SELECT oid, relname::text FROM pg_class UNION ALL SELECT oid, 'type ' || typname FROM pg_type
             UNION ALL SELECT oid, proname FROM pg_proc WHERE oid > 16383 UNION ALL SELECT oid, nspname FROM pg_namespace
             UNION ALL SELECT oid, rolname FROM pg_roles UNION ALL SELECT oid, 'constraint ' || conname FROM pg_constraint
+            UNION ALL SELECT oid, polname FROM pg_policy
             UNION ALL SELECT oid, tgname FROM pg_trigger UNION ALL SELECT oid, enumlabel FROM pg_enum
             UNION ALL SELECT oid, opcname FROM pg_opclass UNION ALL SELECT oid, lanname FROM pg_language
             UNION ALL SELECT oid, extname FROM pg_extension UNION ALL SELECT oid, oid::regoperator::text FROM pg_operator

@@ -124,6 +124,8 @@ class PrivilegeRulesTest {
             CREATE TRIGGER n BEFORE UPDATE ON t EXECUTE FUNCTION suppress_redundant_updates_trigger()
             ALTER TRIGGER n ON t RENAME TO m
             DROP TRIGGER n ON v
+            CREATE POLICY n ON t USING (true)
+            ALTER TABLE t DISABLE ROW LEVEL SECURITY
             SET session_replication_role = replica
             ALTER TABLE t ADD n int
             ALTER TABLE t ADD UNIQUE (secret) ONLINE

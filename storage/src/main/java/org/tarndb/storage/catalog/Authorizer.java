@@ -62,7 +62,7 @@ public record Authorizer(Catalog catalog, long userId) {
         }
         Set<Long> roles = inheritedRoles();
         return catalog.access().acl(address).allows(roles, privilege)
-                || PredefinedRole.allows(roles, address.kind(), privilege);
+                || (PredefinedRole.allows(roles, address.kind(), privilege) && catalog.contains(address));
     }
 
     public boolean has(SchemaObject object, Privilege privilege) {

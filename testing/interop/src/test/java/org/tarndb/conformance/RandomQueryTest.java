@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
@@ -37,6 +38,15 @@ class RandomQueryTest {
     private static final int QUERIES_PER_WRITE = 40;
     /** Each filter is checked with four queries. */
     private static final int FILTERS = 10;
+
+    private static final List<String> POLICIES = List.of(
+            "id % 7 <> 3",
+            "i IS DISTINCT FROM 2",
+            "id > 1",
+            "b OR s IS NULL OR n > 1",
+            "s <> current_user",
+            "id IN (SELECT id FROM $E) OR b",
+            "NOT EXISTS (SELECT FROM $E e WHERE e.id = $T.id AND e.i = 1)");
 
     private static final Path OUTPUT = Path.of("target", "random-queries");
     private static final Pattern OPERATOR = Pattern.compile(
@@ -67,6 +77,9 @@ class RandomQueryTest {
                 // Makes the operators spill.
                 runOnTarn(databases, "SET work_mem = '" + (seed % 4 == 0 ? "300B" : "16kB") + "'");
             }
+            if (seed % 5 == 2) {
+                enablePolicies(databases, new Random(seed));
+            }
             compareWithPostgres(databases, generator);
             for (int i = 0; i < FILTERS; i++) {
                 checkConsistency(databases, generator.filter());
@@ -85,6 +98,28 @@ class RandomQueryTest {
         Files.write(
                 Files.createDirectories(OUTPUT).resolve("counts.txt"),
                 COUNTS.entrySet().stream().map(Object::toString).toList());
+    }
+
+    /** Hides some rows of each table. The views belong to an administrator, so only {@code v0} is affected. */
+    private void enablePolicies(DatabasePair databases, Random random) {
+        for (int i = 0; i < 3; i++) {
+            String table = "t" + i;
+            run(databases, "ALTER TABLE " + table + " ENABLE ROW LEVEL SECURITY");
+            for (String policy :
+                    List.of("a ON " + table, "b ON " + table + " FOR SELECT", "c ON " + table + " AS RESTRICTIVE")) {
+                // A subquery reads only an earlier table, which rules out recursion.
+                String condition = POLICIES.get(random.nextInt(POLICIES.size() - (i == 0 ? 2 : 0)));
+                run(
+                        databases,
+                        "CREATE POLICY " + policy + " USING ("
+                                + condition.replace("$T", table).replace("$E", "t" + (i - 1)) + ")");
+            }
+        }
+        run(databases, "ALTER VIEW IF EXISTS v0 SET (security_invoker)");
+        run(databases, "ALTER VIEW IF EXISTS v1 SET (security_barrier)");
+        run(databases, "GRANT USAGE ON SCHEMA public TO public");
+        run(databases, "GRANT ALL ON ALL TABLES IN SCHEMA public TO public");
+        run(databases, "SET ROLE pg_monitor");
     }
 
     private void run(DatabasePair databases, String statement) {
