@@ -50,8 +50,8 @@ class PlanningBudgetTest {
     @Test
     void joinsAlongKeys() throws SQLException {
         createTables(25);
-        assertBudget(279_000, 1, alias -> chain(9, "JOIN", 2, alias));
-        assertBudget(1_125_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
+        assertBudget(265_000, 1, alias -> chain(9, "JOIN", 2, alias));
+        assertBudget(1_070_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
     }
 
     @Test

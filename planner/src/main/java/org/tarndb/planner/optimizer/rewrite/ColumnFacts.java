@@ -140,12 +140,12 @@ public final class ColumnFacts {
             return isUnique(join.getLeft(), columns, notNull);
         }
         int width = Rels.width(join.getLeft());
-        ImmutableBitSet left = columns.get(0, width);
-        ImmutableBitSet right = columns.except(left).shift(-width);
+        ImmutableBitSet left = Rels.leftFields(columns, width);
+        ImmutableBitSet right = Rels.rightFields(columns, width);
         ImmutableBitSet rightKeys = matchedColumns(join, true);
         if (!join.getJoinType().generatesNullsOnLeft()
                 && isUnique(join.getRight(), right.union(rightKeys), rightKeys)
-                && isUnique(join.getLeft(), left, notNull.get(0, width))) {
+                && isUnique(join.getLeft(), left, Rels.leftFields(notNull, width))) {
             return true;
         }
         ImmutableBitSet leftKeys = matchedColumns(join, false);

@@ -2,6 +2,7 @@ package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelCollations;
@@ -46,11 +47,7 @@ public final class ColumnPruner {
     }
 
     /** A pruned relation and the original fields that it still has, in their original order. */
-    private record Pruned(RelNode rel, ImmutableBitSet kept) {
-        RexNode remap(RexNode node) {
-            return Rels.remapFields(node, kept::indexOf);
-        }
-    }
+    private record Pruned(RelNode rel, ImmutableBitSet kept) {}
 
     /** Prunes the inputs of a relation, leaving its own output columns unchanged. */
     public static RelNode prune(RelNode root) {
@@ -136,7 +133,9 @@ public final class ColumnPruner {
             return new Pruned(Rels.select(filter, needed.toList()), needed);
         }
         Pruned input = prune(filter.getInput(), needed);
-        return new Pruned(Rels.filter(input.rel, List.of(input.remap(filter.getCondition()))), input.kept);
+        return new Pruned(
+                Rels.filter(input.rel, List.of(Rels.remapFields(filter.getCondition(), Rels.positionsIn(input.kept)))),
+                input.kept);
     }
 
     private Pruned project(Project project, ImmutableBitSet used) {
@@ -150,21 +149,25 @@ public final class ColumnPruner {
             }
         }
         Pruned input = prune(project.getInput(), Rexes.inputFields(kept));
-        return new Pruned(Rels.projectNodes(input.rel, Lists.map(kept, input::remap)), fields.build());
+        IntUnaryOperator positions = Rels.positionsIn(input.kept);
+        kept.replaceAll(output -> Rels.remapFields(output, positions));
+        return new Pruned(Rels.projectNodes(input.rel, kept), fields.build());
     }
 
     private Pruned join(BiRel rel, ImmutableBitSet needed) {
         int leftWidth = Rels.width(rel.getLeft());
-        ImmutableBitSet leftFields = needed.get(0, leftWidth);
-        Pruned left = prune(rel.getLeft(), leftFields);
+        Pruned left = prune(rel.getLeft(), Rels.leftFields(needed, leftWidth));
         boolean testsExistence =
                 rel instanceof Join join && !join.getJoinType().projectsRight() && !Rels.isVolatile(join);
-        Pruned right = (testsExistence ? DISTINCT_ROWS : this)
-                .prune(rel.getRight(), needed.except(leftFields).shift(-leftWidth));
+        Pruned right =
+                (testsExistence ? DISTINCT_ROWS : this).prune(rel.getRight(), Rels.rightFields(needed, leftWidth));
         ImmutableBitSet both = left.kept.union(right.kept.shift(leftWidth));
         RelNode pruned = rel instanceof Join join
                 ? Rels.join(
-                        left.rel, right.rel, Rels.remapFields(join.getCondition(), both::indexOf), join.getJoinType())
+                        left.rel,
+                        right.rel,
+                        Rels.remapFields(join.getCondition(), Rels.positionsIn(both)),
+                        join.getJoinType())
                 : rel.copy(rel.getTraitSet(), List.of(left.rel, right.rel));
         return new Pruned(pruned, Rels.width(rel) > leftWidth ? both : left.kept);
     }

@@ -14,6 +14,7 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.expr.Exprs;
@@ -39,13 +40,36 @@ public final class JoinOrder {
 
     public RelNode apply(RelNode rel) {
         cancellation.throwIfCancelled();
-        if (rel instanceof Join && isReorderable(rel)) {
+        if (rel instanceof Join join && isReorderable(rel)) {
+            if (join.getLeft() instanceof Join && extendsOneRow(join)) {
+                return keepOrder(join);
+            }
             int inputs = countInputs(rel);
             if (inputs > 2 && inputs <= JoinGraph.MAX_INPUTS) {
                 return new JoinGraph(estimator, this::apply).reorder(rel);
             }
         }
         return Rels.mapInputs(rel, this::apply);
+    }
+
+    /**
+     * Returns whether each join adds one input to a single row that keys identify. No other order has fewer intermediate
+     * rows, so none is estimated. MySQL treats its {@code const} tables in the same way.
+     */
+    private static boolean extendsOneRow(Join join) {
+        if (join.getJoinType().generatesNullsOnLeft()
+                || isReorderable(join.getRight())
+                || ColumnFacts.equalities(join).isEmpty()) {
+            return false;
+        }
+        return join.getLeft() instanceof Join left
+                ? ColumnFacts.hasSingleMatches(left) && extendsOneRow(left)
+                : !isReorderable(join.getLeft()) && ColumnFacts.isUnique(join.getLeft(), ImmutableBitSet.of());
+    }
+
+    private RelNode keepOrder(Join join) {
+        return Rels.mapInputs(
+                join, input -> input == join.getLeft() && input instanceof Join left ? keepOrder(left) : apply(input));
     }
 
     /** Returns whether a node is a join that can move, or a filter or a choice of columns above such a join. */
@@ -145,9 +169,13 @@ public final class JoinOrder {
             ReorderedJoin best = build(inputs.size() <= MAX_EXHAUSTIVE_INPUTS ? exhaustive(greedy) : greedy);
             List<Edge> remaining =
                     Lists.filter(edges, edge -> Long.bitCount(edge.inputs) < 2 && dependency(edge.inputs) == null);
+            int[] positions = new int[inputOfField.size()];
+            for (int i = 0; i < best.fields.size(); i++) {
+                positions[best.fields.get(i)] = i;
+            }
             return Rels.select(
                     Rels.filter(best.rel, conditions(remaining, best.fields)),
-                    Lists.map(outputs, best.fields::indexOf));
+                    Lists.map(outputs, field -> positions[field]));
         }
 
         /** Adds the inputs and conditions of a relation, and returns a new list with the numbers of its fields. */

@@ -58,25 +58,32 @@ public final class OuterJoins {
 
     private static RelNode reduceJoin(Join join, ImmutableBitSet required) {
         int leftWidth = Rels.width(join.getLeft());
-        ImmutableBitSet leftColumns = ImmutableBitSet.range(leftWidth);
+
         JoinRelType type = join.getJoinType();
-        if (type.generatesNullsOnLeft() && required.intersects(leftColumns)) {
+        if (type.generatesNullsOnLeft() && !Rels.leftFields(required, leftWidth).isEmpty()) {
             type = type.cancelNullsOnLeft();
         }
         if (type.generatesNullsOnRight() && required.length() > leftWidth) {
             type = type.cancelNullsOnRight();
         }
-        ImmutableBitSet forMatch = required.union(rejectedNulls(join.getCondition()));
-        boolean keepsLeft = type.generatesNullsOnRight() || type == JoinRelType.ANTI;
-        RelNode left = reduce(join.getLeft(), (keepsLeft ? required : forMatch).intersect(leftColumns));
-        RelNode right = reduce(
-                join.getRight(),
-                (type.generatesNullsOnLeft() ? required : forMatch)
-                        .except(leftColumns)
-                        .shift(-leftWidth));
+        RelNode left = join.getLeft();
+        if (hasOuterJoin(left)) {
+            boolean keepsLeft = type.generatesNullsOnRight() || type == JoinRelType.ANTI;
+            left = reduce(left, Rels.leftFields(keepsLeft ? required : forMatch(join, required), leftWidth));
+        }
+        RelNode right = join.getRight();
+        if (hasOuterJoin(right)) {
+            right = reduce(
+                    right,
+                    Rels.rightFields(type.generatesNullsOnLeft() ? required : forMatch(join, required), leftWidth));
+        }
         return type == join.getJoinType() && left == join.getLeft() && right == join.getRight()
                 ? join
                 : Rels.join(left, right, join.getCondition(), type);
+    }
+
+    private static ImmutableBitSet forMatch(Join join, ImmutableBitSet required) {
+        return required.union(rejectedNulls(join.getCondition()));
     }
 
     private static ImmutableBitSet rejectedNulls(RexNode node) {

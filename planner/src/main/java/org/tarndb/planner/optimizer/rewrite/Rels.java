@@ -229,6 +229,34 @@ public final class Rels {
         return call;
     }
 
+    // The methods of ImmutableBitSet for the next three tasks visit every bit, which makes a wide join quadratic.
+
+    /** Returns the fields of a join that belong to its left input. */
+    static ImmutableBitSet leftFields(ImmutableBitSet fields, int leftWidth) {
+        return fields.length() <= leftWidth ? fields : fields.intersect(ImmutableBitSet.range(leftWidth));
+    }
+
+    /** Returns the fields of a join that belong to its right input, numbered within that input. */
+    static ImmutableBitSet rightFields(ImmutableBitSet fields, int leftWidth) {
+        ImmutableBitSet.Builder right = ImmutableBitSet.builder();
+        for (int field = fields.nextSetBit(leftWidth); field >= 0; field = fields.nextSetBit(field + 1)) {
+            right.set(field - leftWidth);
+        }
+        return right.build();
+    }
+
+    /** Returns the function from each of some fields to its position among them. */
+    static IntUnaryOperator positionsIn(ImmutableBitSet fields) {
+        long[] words = fields.toLongArray();
+        return field -> {
+            int position = Long.bitCount(words[field / Long.SIZE] & ((1L << field) - 1));
+            for (int i = 0; i < field / Long.SIZE; i++) {
+                position += Long.bitCount(words[i]);
+            }
+            return position;
+        };
+    }
+
     /** Returns the expressions of one node. */
     public static List<Expr> expressions(RelNode rel) {
         if (rel instanceof OperatorRel operator) {
