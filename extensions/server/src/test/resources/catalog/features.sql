@@ -118,7 +118,7 @@ GRANT SELECT ON plain TO PUBLIC;
 GRANT INSERT (name), REFERENCES (id, name) ON parent TO auditor;
 ALTER TABLE parent ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY;
 CREATE POLICY own ON parent USING (name = current_user);
-CREATE POLICY "Odd Policy" ON parent AS RESTRICTIVE FOR UPDATE TO auditor USING (id > plus(1, 2))
+CREATE POLICY "Odd Policy" ON parent AS RESTRICTIVE FOR UPDATE TO auditor USING (length(name) > plus(1, 2))
     WITH CHECK (EXISTS (SELECT 1 FROM every_type WHERE i = id) OR id IN (SELECT s FROM every_type));
 COMMENT ON POLICY own ON parent IS 'policy';
 GRANT USAGE ON SCHEMA "Odd Schema" TO auditor;

@@ -53,6 +53,14 @@ class DatabaseMetaDataTest {
     }
 
     @Test
+    void listsColumnPrivileges() throws Exception {
+        run(connection, "CREATE ROLE r; GRANT SELECT (c), UPDATE (c) ON s.parts TO r; REVOKE ALL ON s.parts FROM tarn");
+        assertEquals(List.of("SELECT", "UPDATE"), column(metadata.getColumnPrivileges(null, "s", "parts", "%"), 7));
+        assertEquals(List.of("r", "r"), column(metadata.getColumnPrivileges(null, "s", "parts", "c"), 6));
+        assertEquals(List.of(), column(metadata.getColumnPrivileges(null, "s", "parts", "a"), 6));
+    }
+
+    @Test
     void listsKeysAndIndexes() throws Exception {
         try (ResultSet rows = metadata.getPrimaryKeys(null, "s", "parts")) {
             assertTrue(rows.next());

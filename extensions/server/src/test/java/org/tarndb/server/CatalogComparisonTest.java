@@ -78,6 +78,7 @@ class CatalogComparisonTest {
                     + " pg_get_expr(indpred, indrelid, $1) FROM pg_index WHERE indexrelid > 16383 AND indrelid::regclass::text !~ 'toast'",
             "SELECT pg_get_viewdef(oid, $1) FROM pg_class WHERE oid > 16383 AND relkind IN ('v', 'm')",
             "SELECT pg_get_triggerdef(oid, $1) FROM pg_trigger WHERE NOT tgisinternal",
+            "SELECT pg_get_expr(polqual, polrelid, $1), pg_get_expr(polwithcheck, polrelid, $1) FROM pg_policy",
             "SELECT pg_get_functiondef(oid) FROM pg_proc WHERE oid > 16383 AND prokind <> 'a'"
                     + " AND oid NOT IN (SELECT objid FROM pg_depend WHERE deptype = 'e')");
 

@@ -65,8 +65,10 @@ class RowSecurityTest {
             CREATE POLICY blind ON t FOR UPDATE USING (id = 2) | UPDATE t SET n = -1, who = 'eve' | 23514
             CREATE POLICY blind ON t FOR UPDATE USING (id = 2); ALTER TABLE t ADD CHECK (n < 9 OR id = 1 OR secret::int > 0) | UPDATE t SET n = 9 | 22P02
             CREATE TABLE p (n int PRIMARY KEY); INSERT INTO p VALUES (1), (2); GRANT ALL ON p TO eve; ALTER TABLE t ADD FOREIGN KEY (n) REFERENCES p ON UPDATE CASCADE | UPDATE p SET n = -2 WHERE n = 2 | 23514
-            ALTER TABLE t ADD EXCLUDE (secret WITH =) | INSERT INTO t VALUES (3, 'eve', 'hunter2', 1) | 23P01
+            ALTER TABLE t DROP CONSTRAINT t_secret_key, ADD EXCLUDE (secret WITH =) | INSERT INTO t VALUES (3, 'eve', 'hunter2', 1) | 23P01
             SELECT 1 | COPY t FROM STDIN | 0A000
+            REVOKE ALL ON t FROM public; GRANT SELECT (id) ON t TO eve | COPY t (id, secret) TO STDOUT | 42501
+            REVOKE ALL ON t FROM public; GRANT INSERT (id) ON t TO eve; ALTER TABLE t DISABLE ROW LEVEL SECURITY | COPY t FROM STDIN | 42501
             ALTER TABLE t OWNER TO eve; ALTER TABLE t FORCE ROW LEVEL SECURITY | CHECK TABLE t | 42501
             """)
     void errorsDiscloseNoRows(String setup, String sql, String state) {
