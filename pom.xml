@@ -39,6 +39,7 @@
     <module>extensions/junit</module>
     <module>extensions/micrometer</module>
     <module>extensions/snapshots</module>
+    <module>extensions/icu</module>
     <module>extensions/snapshots-dynamodb</module>
     <module>extensions/replication</module>
     <module>testing/interop</module>
@@ -100,6 +101,7 @@
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <hikaricp.version>7.1.0</hikaricp.version>
     <iceberg.version>1.10.1</iceberg.version>
+    <icu4j.version>78.3</icu4j.version>
     <jackson.version>2.21.10</jackson.version>
     <jline.version>4.6.0</jline.version>
     <jspecify.version>1.0.0</jspecify.version>
@@ -212,6 +214,11 @@
       <dependency>
         <groupId>org.tarndb</groupId>
         <artifactId>tarn-micrometer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-icu</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

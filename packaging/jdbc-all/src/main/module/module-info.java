@@ -20,6 +20,7 @@ module org.tarndb.jdbc.all {
     uses org.tarndb.shaded.com.ongres.stringprep.Profile;
     uses org.tarndb.shaded.org.slf4j.spi.SLF4JServiceProvider;
     uses org.tarndb.storage.catalog.RowExpressionCompiler;
+    uses org.tarndb.storage.type.CollationProvider;
     uses org.tarndb.storage.type.ExtensionType.Finder;
     uses org.tarndb.txn.backup.BackupStore.Provider;
     uses org.tarndb.txn.replica.ReplicatedLog.Provider;

@@ -231,7 +231,7 @@ comment
     ;
 
 objectType
-    : SCHEMA | TABLE | MATERIALIZED? VIEW | SEQUENCE | TYPE | DOMAIN | INDEX | EXTENSION
+    : SCHEMA | TABLE | MATERIALIZED? VIEW | SEQUENCE | TYPE | DOMAIN | INDEX | EXTENSION | COLLATION
     ;
 
 dropBehavior
@@ -385,6 +385,18 @@ extensionVersion
 
 updateExtension
     : ALTER EXTENSION identifier UPDATE (TO extensionVersion)?
+    ;
+
+createCollation
+    : CREATE COLLATION ifNotExists? qualifiedName (FROM qualifiedName | LPAREN collationParameter (COMMA collationParameter)* RPAREN)
+    ;
+
+collationParameter
+    : label (EQUAL (label | STRING | EXACT_NUMBER))?
+    ;
+
+refreshCollation
+    : ALTER COLLATION qualifiedName REFRESH VERSION
     ;
 
 createSchema

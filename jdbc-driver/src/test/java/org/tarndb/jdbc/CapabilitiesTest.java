@@ -52,7 +52,7 @@ class CapabilitiesTest {
             PositionedDelete: INSERT INTO t VALUES (1); BEGIN; DECLARE c CURSOR FOR TABLE t; MOVE c; DELETE FROM t WHERE CURRENT OF c
             PositionedUpdate ExtendedSQLGrammar: INSERT INTO t VALUES (1); BEGIN; DECLARE c CURSOR FOR TABLE t; MOVE c; UPDATE t SET b = 1 WHERE CURRENT OF c
             ANSI92EntryLevelSQL CoreSQLGrammar: CREATE VIEW v AS SELECT * FROM t WITH CHECK OPTION
-            ANSI92IntermediateSQL ANSI92FullSQL: CREATE COLLATION c FROM "C"
+            ANSI92IntermediateSQL ANSI92FullSQL: BEGIN; DECLARE c SCROLL CURSOR FOR TABLE t
             RefCursors: SELECT NULL::refcursor
             SchemasInDataManipulation: DELETE FROM public.t
             SchemasInIndexDefinitions: CREATE INDEX ON public.t (b)

@@ -16,7 +16,7 @@ final class UnsupportedFeatures {
     /** The number of tokens to examine on each side of the error. */
     private static final int CONTEXT_TOKENS = 12;
 
-    private static final String OBJECTS = "(ACCESS METHOD|CAST|COLLATION|CONVERSION|EVENT TRIGGER"
+    private static final String OBJECTS = "(ACCESS METHOD|CAST|CONVERSION|EVENT TRIGGER"
             + "|FOREIGN DATA WRAPPER|FOREIGN TABLE|GROUP|LANGUAGE|LARGE OBJECT"
             + "|OPERATOR|RULE|SERVER|STATISTICS"
             + "|SUBSCRIPTION|SYSTEM|TABLESPACE|TEXT SEARCH|TRANSFORM|USER MAPPING)";

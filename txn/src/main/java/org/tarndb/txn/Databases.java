@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
@@ -195,7 +196,7 @@ public final class Databases implements AutoCloseable {
     }
 
     /** Creates the contents of a new database. The caller must keep the template from being dropped. */
-    public void copy(DatabaseDef template, long oid, Cancellation cancellation) {
+    public void copy(DatabaseDef template, long oid, UnaryOperator<Catalog> change, Cancellation cancellation) {
         if (root != null && files.exists(directory(oid))) {
             throw new TarnException(
                             ErrorCode.OBJECT_NOT_IN_STATE, "directory \"" + directory(oid) + "\" already exists")
@@ -207,6 +208,7 @@ public final class Databases implements AutoCloseable {
             DatabaseVersion version = source == null
                     ? DatabaseVersion.empty()
                     : root == null ? source.detachedCopy() : source.versionToCopy();
+            version = version.withCatalog(change.apply(version.catalog()));
             main.runtime.context.group.expect(oid, version.catalog().access());
             if (root == null) {
                 copies.put(oid, version);

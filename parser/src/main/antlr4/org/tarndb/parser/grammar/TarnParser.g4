@@ -66,6 +66,8 @@ statement
     | changeMembership
     | databaseStatement
     | setRole
+    | createCollation
+    | refreshCollation
     | createExtension
     | updateExtension
     | truncate

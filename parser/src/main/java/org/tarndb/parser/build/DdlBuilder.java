@@ -31,6 +31,7 @@ import org.tarndb.parser.ast.statement.Analyze;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.ColumnTuning;
 import org.tarndb.parser.ast.statement.Comment;
+import org.tarndb.parser.ast.statement.CreateCollation;
 import org.tarndb.parser.ast.statement.CreateCompositeType;
 import org.tarndb.parser.ast.statement.CreateDomain;
 import org.tarndb.parser.ast.statement.CreateEnum;
@@ -50,6 +51,7 @@ import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.Option;
 import org.tarndb.parser.ast.statement.Refresh;
+import org.tarndb.parser.ast.statement.RefreshCollation;
 import org.tarndb.parser.ast.statement.Rename;
 import org.tarndb.parser.ast.statement.RenameEnumValue;
 import org.tarndb.parser.ast.statement.RenameTrigger;
@@ -548,6 +550,36 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 version == null ? null : version(version.extensionVersion()),
                 options.containsKey(TarnParser.CASCADE),
                 source.position(context));
+    }
+
+    @Override
+    public Statement visitCreateCollation(TarnParser.CreateCollationContext context) {
+        Map<String, String> options = new LinkedHashMap<>();
+        for (TarnParser.CollationParameterContext option : context.collationParameter()) {
+            String value = option.EQUAL() == null
+                    ? "true"
+                    : option.STRING() != null
+                            ? LiteralBuilder.unquote(option.STRING())
+                            : option.label(1) != null
+                                    ? builders.names
+                                            .identifier(option.getStop())
+                                            .text()
+                                    : option.getStop().getText();
+            if (options.put(builders.names.identifier(option.getStart()).text(), value) != null) {
+                throw source.error(option, "conflicting or redundant options", null);
+            }
+        }
+        return new CreateCollation(
+                name(context.qualifiedName(0)),
+                context.ifNotExists() != null,
+                context.FROM() == null ? null : name(context.qualifiedName(1)),
+                options,
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitRefreshCollation(TarnParser.RefreshCollationContext context) {
+        return new RefreshCollation(name(context.qualifiedName()), source.position(context));
     }
 
     @Override

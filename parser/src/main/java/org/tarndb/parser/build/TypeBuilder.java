@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -49,9 +48,6 @@ final class TypeBuilder {
             "numeric",
             "decimal",
             "numeric");
-
-    /** The collations that sort by code point, as Tarn does. */
-    private static final Set<String> COLLATIONS = Set.of("default", "C", "POSIX", "ucs_basic", "pg_c_utf8");
 
     private final SourceText source;
     private final NameBuilder names;
@@ -173,19 +169,13 @@ final class TypeBuilder {
     /** Builds the type of a column. */
     TypeName type(TypeNameContext context, @Nullable CollationContext collation) {
         TypeName type = type(context);
-        String name = collation == null ? null : collation(collation);
+        QualifiedName name = collation == null ? null : collation(collation);
         int dimensions = Math.max(context.LBRACKET().size(), type.array() ? 1 : 0);
         return new TypeName(
                 type.name(), type.modifiers(), type.interval(), type.array(), name, dimensions, type.position());
     }
 
-    /** Returns the name of a collation. Rejects a collation that would change the sort order. */
-    String collation(CollationContext context) {
-        String name = NameBuilder.withoutCatalogSchema(names.qualified(context.qualifiedName()))
-                .toString();
-        if (!COLLATIONS.contains(name)) {
-            throw source.unsupported(context, "collation \"" + name + "\"");
-        }
-        return name;
+    QualifiedName collation(CollationContext context) {
+        return names.qualified(context.qualifiedName());
     }
 }

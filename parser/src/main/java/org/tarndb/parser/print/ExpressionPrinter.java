@@ -5,7 +5,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
-import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.expression.ArrayComparison;
 import org.tarndb.parser.ast.expression.ArrayConstructor;
 import org.tarndb.parser.ast.expression.ArraySubquery;
@@ -210,8 +209,7 @@ final class ExpressionPrinter implements ExpressionVisitor<SqlPrinter> {
 
     @Override
     public SqlPrinter visitCollate(Collate node) {
-        return out.expression(node.operand(), Precedence.COLLATE)
-                .add(" COLLATE " + Identifiers.quote(node.collation()));
+        return out.expression(node.operand(), Precedence.COLLATE).collation(node.collation());
     }
 
     @Override

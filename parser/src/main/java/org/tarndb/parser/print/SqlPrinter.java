@@ -251,7 +251,12 @@ public class SqlPrinter implements QueryVisitor<SqlPrinter>, TableReferenceVisit
                 .addIf(type.interval() != null, " " + type.interval())
                 .enclosed("(", type.modifiers(), modifier -> add(modifier.toString()))
                 .addIf(type.array(), "[]")
-                .add(type.collation() == null ? "" : " COLLATE " + Identifiers.quote(type.collation()));
+                .collation(type.collation());
+    }
+
+    /** Appends a COLLATE clause, unless the name is null. */
+    protected SqlPrinter collation(@Nullable QualifiedName name) {
+        return name == null ? this : add(" COLLATE ").name(name);
     }
 
     /** Appends the name of a type without its modifiers. A built-in type has its standard spelling. */

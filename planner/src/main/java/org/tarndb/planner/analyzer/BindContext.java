@@ -57,9 +57,11 @@ import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.RegconfigType;
+import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TimeZones;
@@ -83,6 +85,10 @@ public final class BindContext {
             "jsonb_object_agg",
             "pg_column_size",
             "pg_typeof");
+
+    /** The functions that order strings or convert their case, and so need the default collation of the database. */
+    private static final String USES_COLLATION =
+            "lower|upper|[lu]case|initcap|casefold|!?~~\\*|min|max|least|greatest|array_sort|width_bucket|!?~\\*?|regexp_.*";
 
     /** The maximum nesting of expressions, queries and joins. Every later phase recurses this deep. */
     public static final int MAX_DEPTH = 400;
@@ -172,8 +178,8 @@ public final class BindContext {
     }
 
     /** Creates the context for a stored expression that can name only the types of some columns, and extensions. */
-    public static BindContext ofTypes(List<ColumnDef> columns) {
-        BindContext context = new BindContext(NameResolver.ofTypes(columns), null, Cancellation.never());
+    public static BindContext ofTypes(List<ColumnDef> columns, TableDef table) {
+        BindContext context = new BindContext(NameResolver.ofTypes(columns, table), null, Cancellation.never());
         context.isPartial = true;
         return context;
     }
@@ -568,6 +574,14 @@ public final class BindContext {
         return TypeNames.declare(name, namesFor(name));
     }
 
+    Collation collation(QualifiedName name) {
+        Collation found = names.requireCollation(name);
+        if (found.isUserDefined()) {
+            privileges.addBuiltIn(catalog -> false);
+        }
+        return found;
+    }
+
     private NameResolver namesFor(TypeName type) {
         if (!BuiltinTypes.hasName(type.builtinName())) {
             SearchPath path = names.path();
@@ -675,7 +689,8 @@ public final class BindContext {
             sideEffects++;
             stateful |= call.function().hasSideEffects();
         }
-        return call;
+        Collation fallback = names.catalog().collation();
+        return fallback.isIcu() && name.matches(USES_COLLATION) ? call.withCollation(fallback) : call;
     }
 
     /** Calls a scalar function or operator, converting the arguments. */
@@ -689,6 +704,12 @@ public final class BindContext {
             List<Expr> operands = coercer.matchOids(arguments);
             Expr left = comparand(operands.get(0), types.get(0));
             Expr right = comparand(operands.get(1), types.get(1));
+            if (left.type().representation() == Representation.OBJECT) {
+                Collation collation = Collation.of(List.of(left.type(), right.type()));
+                boolean orders = operator != Intrinsic.EQUAL && operator != Intrinsic.NOT_EQUAL;
+                left = coercer.collate(left, collation, orders);
+                right = coercer.collate(right, collation, orders);
+            }
             if (left.type().equals(SystemType.TID)
                     && !(left instanceof Literal && right instanceof Literal)
                     && List.of("<", "<=", ">", ">=").contains(operator.sqlName())) {

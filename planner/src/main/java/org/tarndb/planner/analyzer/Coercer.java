@@ -39,6 +39,7 @@ import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.RegconfigType;
@@ -436,9 +437,52 @@ public final class Coercer {
                         node, () -> requireConstructor(output, target.type(), Coercions.Context.ASSIGNMENT));
             }
             resolved.add(
-                    column.withExpr(target == null ? resolve(column.expr()) : assign(column.expr(), target, node)));
+                    target == null
+                            ? withImplicitCollation(column.withExpr(resolve(column.expr())))
+                            : column.withExpr(assign(column.expr(), target, node)));
         }
         return resolved;
+    }
+
+    /** Ends the effect of a COLLATE clause at the output of a query, where it becomes the collation of a column. */
+    private OutputColumn withImplicitCollation(OutputColumn column) {
+        Expr value = column.expr();
+        return Collation.of(value.type()).explicit()
+                ? column.withExpr(coerce(value, Collation.implicit(value.type())))
+                        .withDomain(column.domain())
+                : column;
+    }
+
+    /**
+     * Gives an operand of a comparison the collation that was derived for it, unless that would change nothing. The
+     * optimizer can then take a column as the operand to mean that the comparison follows the column's order.
+     */
+    Expr collate(Expr value, Collation derived, boolean orders) {
+        if (derived.equals(Collation.DEFAULT)) {
+            return orders ? ordered(value) : value;
+        }
+        Collation own = Collation.of(value.type());
+        // Like ComparisonType, a search gives a value without a collation that of the other operand.
+        boolean unchanged = (orders ? own.hasOrderOf(derived) : own.hasEqualityOf(derived))
+                || (own.equals(Collation.DEFAULT) && !derived.explicit());
+        return unchanged ? value : coerce(value, derived.applyTo(value.type()));
+    }
+
+    /** Gives the strings in a value that is ordered the default collation of the database, unless they have another. */
+    public Expr ordered(Expr value) {
+        Collation fallback = context.names().catalog().collation();
+        SqlType type = fallback.isIcu() ? withCollation(value.type(), fallback) : value.type();
+        return type.equals(value.type()) ? value : NormalForm.foldCast(new CastExpr(value, type));
+    }
+
+    private static SqlType withCollation(SqlType type, Collation collation) {
+        if (!isRecord(type.baseType())) {
+            return collation.passTo(type);
+        }
+        SqlType row = SqlType.row(Lists.map(
+                type.baseType().fields(),
+                field -> new SqlType.Field(field.name(), withCollation(field.type(), collation), field.domain())));
+        return type.kind() == TypeKind.ARRAY ? SqlType.array(row) : row;
     }
 
     /** Converts the alternatives of a construct, such as CASE or UNION, to their common type. */
@@ -539,6 +583,14 @@ public final class Coercer {
                     node,
                     ErrorCode.UNDEFINED_FUNCTION,
                     "could not identify a comparison operator for type " + typed.type());
+        }
+        Collation collation = Collation.of(typed.type());
+        if (collation.isIndeterminate() && !(typed instanceof ColumnRef)) {
+            throw errorAt(node, ErrorCode.COLLATION_MISMATCH, "collation mismatch between implicit collations")
+                    .withHint(
+                            "You can choose the collation by applying the COLLATE clause to one or both expressions.");
+        } else if (!collation.sortsByCodePoint()) {
+            collation.collator(); // An index could supply the order without ever calling the collator.
         }
         return typed;
     }

@@ -19,6 +19,7 @@ import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.InList;
 import org.tarndb.parser.ast.expression.Literal.NullLiteral;
+import org.tarndb.parser.ast.expression.Literal.StringLiteral;
 import org.tarndb.parser.ast.expression.QuantifiedComparison.Quantifier;
 import org.tarndb.parser.ast.expression.RowConstructor;
 import org.tarndb.parser.ast.expression.ScalarSubquery;
@@ -43,6 +44,8 @@ import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -74,8 +77,8 @@ final class ComparisonBinder {
     }
 
     private OutputColumn comparand(Expression node) {
-        return OutputColumn.of("", binder.bindComparand(node))
-                .withDomain(context.tree().domainOf(Collate.strip(node)));
+        return OutputColumn.of("", binder.bindOperand(node))
+                .withDomain(context.tree().domainOf(node));
     }
 
     private static List<OutputColumn> withoutDomains(List<Expr> values) {
@@ -103,9 +106,28 @@ final class ComparisonBinder {
                     row -> compareRows(operator, withoutDomains(operands), withoutDomains(RowField.all(row))));
         }
         recordRowValues(operator, left, right);
-        return areRows(left, right)
-                ? compareRows(operator, fields(left), fields(right))
-                : apply(operator, comparand(left), comparand(right));
+        if (areRows(left, right)) {
+            return compareRows(operator, fields(left), fields(right));
+        }
+        OutputColumn first = comparand(left);
+        OutputColumn second = comparand(right);
+        return apply(operator, typeLiteral(left, first, second), typeLiteral(right, second, first));
+    }
+
+    /** Gives a literal with a COLLATE clause, which leaves it untyped, the type of the other operand. */
+    private OutputColumn typeLiteral(Expression node, OutputColumn bound, OutputColumn other) {
+        SqlType type = other.expr().type();
+        if (!(node instanceof Collate && Collate.strip(node) instanceof StringLiteral literal)
+                || Casts.isIdentity(type, SqlType.TEXT)
+                || Coercer.isUnknown(other.expr())) {
+            return bound;
+        }
+        Expr value = context.coercer()
+                .coerce(
+                        binder.bindOperand(literal),
+                        Collation.of(bound.expr().type()).passTo(type.unconstrained()));
+        context.tree().record(node).value = new Literal(SqlType.UNKNOWN, literal.value());
+        return bound.withExpr(value);
     }
 
     private static boolean areRows(Expression left, Expression right) {
@@ -283,6 +305,7 @@ final class ComparisonBinder {
         if (Lists.anyMatch(all, Coercer::isUnknown)) {
             resolveList(all);
         }
+        Collation collation = Collation.of(Exprs.types(all));
         convertToCommonType(all, node);
         Set<SqlType> types = new LinkedHashSet<>(Exprs.types(all));
         // A literal gets a type in each comparison, and a time becomes an interval only as the operand of an operator.
@@ -304,7 +327,8 @@ final class ComparisonBinder {
                         > 1) {
             context.tree().setUnprintable(Unprintable.VECTOR_LIST);
         }
-        List<Expr> values = context.coercer().matchOids(all);
+        List<Expr> values = Lists.map(
+                context.coercer().matchOids(all), value -> context.coercer().collate(value, collation, false));
         return reuse(values.get(0), operand -> new InSet(operand, values.subList(1, values.size())));
     }
 
@@ -341,7 +365,10 @@ final class ComparisonBinder {
                         i,
                         comparesAlike(value.type(), common)
                                 ? value
-                                : context.coercer().coerce(value, common.unconstrained()));
+                                : context.coercer()
+                                        .coerce(
+                                                value,
+                                                Collation.of(value.type()).passTo(common.unconstrained())));
             }
         }
     }

@@ -33,6 +33,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -263,6 +264,15 @@ public final class DomainBinder {
 
     /** Returns a binder in whose scope {@code value} is the only column. */
     public static ExpressionBinder binder(DomainDef domain, BindContext context) {
-        return new ExpressionBinder(context, RowScope.of(domain.asTable(), null), "check constraint");
+        // As in PostgreSQL, VALUE has the collation of the base type, and not that of the domain.
+        ColumnDef value = domain.value();
+        Collation base = value.domain() == null
+                ? Collation.DEFAULT
+                : Collation.of(value.domain().definition().value().type());
+        DomainDef uncollated = value.type().baseType().equals(SqlType.NAME)
+                        || Collation.of(value.type()).equals(base)
+                ? domain
+                : domain.withValue(value.withType(base.applyTo(value.type())));
+        return new ExpressionBinder(context, RowScope.of(uncollated.asTable(), null), "check constraint");
     }
 }

@@ -16,7 +16,6 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.CaseExpression;
-import org.tarndb.parser.ast.expression.Collate;
 import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.DefaultValue;
 import org.tarndb.parser.ast.expression.Expression;
@@ -136,11 +135,6 @@ public final class ExpressionBinder {
             return context.tree().share(row, RowScope.rowOf(fields));
         }
         return bindOperand(node);
-    }
-
-    /** Binds an operand of a comparison, which no collation affects. */
-    Expr bindComparand(Expression node) {
-        return bindOperand(Collate.strip(node));
     }
 
     public List<Expr> bindOperands(List<Expression> nodes) {

@@ -14,10 +14,14 @@ import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.CompositeTypeDef;
+import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.Namespace;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -29,6 +33,7 @@ import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -38,8 +43,8 @@ public record NameResolver(Catalog catalog, SearchPath path) {
     /**
      * Returns a resolver that knows only the types of some columns, for expressions that are bound without a catalog.
      */
-    public static NameResolver ofTypes(List<ColumnDef> columns) {
-        Catalog types = Catalog.empty();
+    public static NameResolver ofTypes(List<ColumnDef> columns, TableDef table) {
+        Catalog types = emptyCatalogOf(table);
         if (Lists.allMatch(
                 columns,
                 column -> column.type().baseType().kind() != TypeKind.ROW
@@ -63,6 +68,13 @@ public record NameResolver(Catalog catalog, SearchPath path) {
             }
         }
         return new NameResolver(types, new SearchPath(List.copyOf(types.schemas()), null));
+    }
+
+    /** Returns a catalog that has nothing but the default collation of a table's database. */
+    public static Catalog emptyCatalogOf(TableDef table) {
+        return table.icuLocale() == null
+                ? Catalog.empty()
+                : Catalog.empty().withProperty(DatabaseProperty.ICU_LOCALE.name(), table.icuLocale());
     }
 
     /** Returns the resolver for stored SQL, whose names need no USAGE on their schemas. */
@@ -147,6 +159,50 @@ public record NameResolver(Catalog catalog, SearchPath path) {
 
     public @Nullable SchemaObject find(QualifiedName name) {
         return catalog.object(resolve(name));
+    }
+
+    /** Looks up a collation. The result has the version on the class path, which a new column or index records. */
+    public @Nullable Collation findCollation(QualifiedName name) {
+        Collation builtIn = name.isSimple() || schemaOf(name).equals(Catalog.PG_CATALOG)
+                ? Collation.builtIn(name.last().text())
+                : null;
+        if (builtIn != null) {
+            return builtIn.isDefault() ? catalog.collation() : builtIn;
+        }
+        List<ObjectAddress> found = catalog.find(
+                Namespace.COLLATION,
+                resolve(
+                        name,
+                        candidate ->
+                                !catalog.find(Namespace.COLLATION, candidate).isEmpty()));
+        return found.isEmpty()
+                ? null
+                : ((CollationDef) catalog.containerOf(found.get(0)))
+                        .definition()
+                        .current();
+    }
+
+    public Collation requireCollation(QualifiedName name) {
+        Collation found = findCollation(name);
+        if (found == null && name.last().text().matches("[a-z]{2,3}_[A-Z]{2}(\\.utf8)?|C\\.utf8|pg_unicode_fast")) {
+            throw StatementErrors.unsupported("collation \"" + name + "\"", name)
+                    .withHint(
+                            "Use an ICU collation such as \"en-US-x-icu\", whose order differs slightly from that of the C library.");
+        } else if (found == null) {
+            throw errorAt(
+                    name,
+                    ErrorCode.UNDEFINED_OBJECT,
+                    "collation \"" + name + "\" for encoding \"UTF8\" does not exist");
+        } else if (found.isUserDefined()) {
+            path.requireUsage(List.of(found.schema(), found.name()), catalog);
+        }
+        return found;
+    }
+
+    /** Returns the name of a collation that is valid under every search path. */
+    public static String print(Collation collation) {
+        return (collation.isUserDefined() ? Identifiers.quote(collation.schema()) + "." : "")
+                + Identifiers.quote(collation.name());
     }
 
     /** Looks up an object of one kind. Throws UNDEFINED_TABLE, UNDEFINED_OBJECT or WRONG_OBJECT_TYPE. */

@@ -336,7 +336,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     public Expr visitCollate(Collate node) {
         Expr operand = binder.bind(node.operand());
         SqlType type = TypeNames.collate(
-                operand.type(), Collation.named(node.collation()).explicit());
+                operand.type(), context.collation(node.collation()).withExplicit(true));
         return tree.setDomain(node, tree.domainOf(node.operand()), coercer.coerce(operand, type));
     }
 
@@ -691,7 +691,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitLike(Like node) {
-        Expr operand = binder.bindOperand(node.ignoreCase() ? node.operand() : Collate.strip(node.operand()));
+        Expr operand = binder.bindOperand(node.operand());
         Expr pattern = node.escape() == null
                 ? binder.bindOperand(node.pattern())
                 : call(node, "like_escape", node.pattern(), node.escape());

@@ -65,7 +65,7 @@ public final class TypeNames {
         } else {
             type = builtin(name);
         }
-        Collation collation = name.collation() == null ? Collation.DEFAULT : Collation.named(name.collation());
+        Collation collation = name.collation() == null ? Collation.DEFAULT : names.requireCollation(name.collation());
         if (name.collation() != null
                 && collation.isDefault()
                 && found instanceof DomainDef

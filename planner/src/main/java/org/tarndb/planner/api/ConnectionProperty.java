@@ -22,6 +22,7 @@ public enum ConnectionProperty {
     READ_ONLY("read_only", false, "false", "Whether the connection is read-only", "false", "true"),
     CREATE("create", false, "true", "Whether to create the database if it does not exist", "true", "false"),
     TEMPLATE("template", true, "", "Name of the in-memory database that a new in-memory database starts as a copy of"),
+    ICU_LOCALE("icu_locale", false, "", "Language of the default collation of a new database, such as en-US"),
     LOG_MIN_DURATION_STATEMENT(
             "log_min_duration_statement", false, "-1", "Duration from which statements are logged, or -1 to log none"),
     ONLINE_DDL(

@@ -6,6 +6,7 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.type.Collation;
 
 /** A printer of stored SQL. {@code pretty} omits the parentheses that precedence makes unnecessary. */
 public interface Definitions {
@@ -54,6 +55,11 @@ public interface Definitions {
     /** Prints an identifier. */
     default String quote(String name) {
         return Identifiers.quote(name);
+    }
+
+    /** Prints the name of a collation. */
+    default String collation(Collation collation) {
+        return (collation.isUserDefined() ? quote(collation.schema()) + "." : "") + quote(collation.name());
     }
 
     /** Prints the name of an operator class. */

@@ -13,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -23,6 +25,7 @@ import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -108,6 +111,17 @@ public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
         return find(localName(text), objects::relation);
     }
 
+    /** Returns a user-defined collation, or null. */
+    public @Nullable Collation findCollation(String text) {
+        Catalog catalog = objects.catalog();
+        return find(
+                localName(text),
+                name -> catalog.find(Namespace.COLLATION, name).stream()
+                        .map(address -> ((CollationDef) catalog.containerOf(address)).definition())
+                        .findAny()
+                        .orElse(null));
+    }
+
     public @Nullable PgType findType(String text) {
         Matcher bounds = ARRAY_BOUNDS.matcher(text);
         if (bounds.find()) {
@@ -152,6 +166,10 @@ public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
                 List.of(object.name().name()),
                 name -> objects.catalog().find(object.namespace(), name).isEmpty() ? null : name);
         return object.name().equals(found) ? quote(object.name().name()) : qualified(object.name());
+    }
+
+    public String print(Collation collation) {
+        return collation.isUserDefined() ? print(new CollationDef(collation)) : quote(collation.name());
     }
 
     /** Returns the SQL name of a type with a modifier, or without one if it is null. */
@@ -311,6 +329,9 @@ public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
         ObjectAddress address = objects.addressAt(location);
         if (address != null && (address.kind() == ObjectKind.SCHEMA || address.kind() == ObjectKind.EXTENSION)) {
             return address.kind().label() + " " + objects.catalog().nameOf(address);
+        }
+        if (address != null && address.kind() == ObjectKind.COLLATION) {
+            return "collation " + print(objects.catalog().containerOf(address));
         }
         if (address == null || address.kind() != ObjectKind.DEFAULT) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "describing this object is not supported");

@@ -25,6 +25,7 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
+import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.CompositeTypeDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -45,6 +46,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.catalog.UserDef;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -73,6 +75,7 @@ public final class PgObjects {
     public static final long PG_TYPE_OID = 1247;
     public static final long PG_PROC_OID = 1255;
     private static final long PG_EXTENSION_OID = 3079;
+    private static final long PG_COLLATION_OID = 3456;
     private static final long PG_ATTRDEF_OID = 2604;
     private static final long PG_NAMESPACE_OID = 2615;
     public static final long PG_REWRITE_OID = 2618;
@@ -466,6 +469,7 @@ public final class PgObjects {
                                 ? TypeOids.ofRowType(address.id())
                                 : oid,
                         0);
+            case COLLATION -> new Location(PG_COLLATION_OID, oid, 0);
             case FUNCTION, PROCEDURE -> new Location(PG_PROC_OID, oid, 0);
             case DEFAULT ->
                 catalog.object(address.id()) instanceof DomainDef
@@ -537,6 +541,17 @@ public final class PgObjects {
 
     public Catalog catalog() {
         return catalog;
+    }
+
+    /** Returns the built-in and the user-defined collations. */
+    public Stream<Collation> collations() {
+        return Stream.concat(
+                Collation.builtIns().stream(),
+                catalog.objects(CollationDef.class).stream().map(CollationDef::definition));
+    }
+
+    public Optional<Collation> collation(long oid) {
+        return collations().filter(collation -> collation.oid() == oid).findFirst();
     }
 
     /** Returns the users and the predefined roles. */

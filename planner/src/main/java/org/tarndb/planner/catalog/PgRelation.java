@@ -228,19 +228,19 @@ public record PgRelation(
     String keyPart(int position, Definitions definitions, boolean pretty) {
         IndexColumn part = parts().get(position);
         return indexColumn(position, definitions, pretty)
-                + keyOptions(hasOwnCollation(position) ? part : part.withCollation(null), definitions);
+                + keyOptions(hasOwnCollation(position) ? part : part.withCollations(null, List.of()), definitions);
     }
 
     /** Returns whether a key part has another collation than its column or expression, whose type may have changed. */
     private boolean hasOwnCollation(int position) {
-        String name = parts().get(position).collation();
-        return name != null
-                && !name.equals(Collation.of(columns().get(position).type()).sqlName());
+        Collation own = parts().get(position).collation();
+        return own != null
+                && own.oid() != Collation.of(columns().get(position).type()).oid();
     }
 
     /** Returns the collation, operator class and order of a key part, each after a space unless it is the default. */
     public static String keyOptions(IndexColumn part, Definitions definitions) {
-        return (part.collation() == null ? "" : " COLLATE " + definitions.quote(part.collation()))
+        return (part.collation() == null ? "" : " COLLATE " + definitions.collation(part.collation()))
                 + (part.operatorClass() == null ? "" : " " + definitions.operatorClass(part.operatorClass()))
                 + (part.classParameters().isEmpty() ? "" : " (" + parameters(part.classParameters(), definitions) + ")")
                 + (part.descending() ? " DESC" : "")

@@ -48,7 +48,7 @@ public final class RowExpressionBinder {
 
     private static BindContext contextOf(TableDef table, Expression node) {
         List<String> used = RowExpressionService.columnNames(node);
-        return BindContext.ofTypes(Lists.filter(table.columns(), column -> used.contains(column.name())));
+        return BindContext.ofTypes(Lists.filter(table.columns(), column -> used.contains(column.name())), table);
     }
 
     private Expr bindWith(BiFunction<ExpressionBinder, Expression, Expr> method) {
@@ -57,7 +57,7 @@ public final class RowExpressionBinder {
         } catch (TarnException e) {
             throw e.code() == ErrorCode.UNDEFINED_OBJECT
                     ? StatementErrors.unsupported(
-                            "naming a domain, or a type that no column in the expression has, in a table's "
+                            "naming a domain, a user-defined collation, or a type that no column in the expression has, in a table's "
                                     + description,
                             node)
                     : e;

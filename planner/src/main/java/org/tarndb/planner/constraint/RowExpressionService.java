@@ -59,7 +59,11 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private record Parsed(Expression node, List<String> names) {}
 
     /** A cache key: the SQL text, and the names and types of the table columns that it references. */
-    private record Key(String sql, List<ColumnDef> columns, List<TypeDef> definitions) {}
+    private record Key(
+            String sql,
+            List<ColumnDef> columns,
+            List<TypeDef> definitions,
+            @Nullable String locale) {}
 
     private static final Cache<String, Parsed> PARSED =
             CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(CAPACITY).build();
@@ -87,7 +91,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
             }
         }
         List<SqlType> used = columns.stream().map(ColumnDef::type).toList();
-        CompiledRowExpression compiled = compileCached(table, new Key(sql, columns, TypeDef.usedBy(used)));
+        CompiledRowExpression compiled =
+                compileCached(table, new Key(sql, columns, TypeDef.usedBy(used), table.icuLocale()));
         return compiled.withColumns(
                 compiled.columns().stream().map(ordinals::get).toList());
     }
@@ -110,7 +115,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
                     BindContext.of(Catalog.empty(), SearchPath.DEFAULT),
                     context);
         }
-        ColumnConversion conversion = ColumnConversion.bind(table, node, assignedTo, namesOf(environment), context);
+        ColumnConversion conversion =
+                ColumnConversion.bind(table, node, assignedTo, namesOf(table, environment), context);
         requireReproducible(conversion.isReproducible(), sql);
         return conversion;
     }
@@ -126,7 +132,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
 
     @Override
     public VolatileDefault compileDefault(TableDef table, int ordinal, String sql, JobDef.Environment environment) {
-        BindContext names = namesOf(environment);
+        BindContext names = namesOf(table, environment);
         ColumnConversion conversion = ColumnConversion.bind(
                 table, parseCached(sql).node, table.columns().get(ordinal), names, RowEvaluationContext.INSTANCE);
         byte[] anyRow =
@@ -164,8 +170,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
                 DateTimes.toInstant(environment.nowMicros()));
     }
 
-    private static BindContext namesOf(JobDef.Environment environment) {
-        Catalog catalog = Catalog.empty();
+    private static BindContext namesOf(TableDef table, JobDef.Environment environment) {
+        Catalog catalog = NameResolver.emptyCatalogOf(table);
         for (SchemaObject object : environment.objects()) {
             catalog = catalog.withSchema(object.name().schema()).withObject(object);
         }
@@ -216,6 +222,9 @@ public final class RowExpressionService implements RowExpressionCompiler {
         if (columns.isEmpty()) {
             columns.add(new ColumnDef("placeholder", SqlType.BOOLEAN, true, null));
         }
-        return TableDef.builder(table.id(), table.name()).columns(columns).build();
+        return TableDef.builder(table.id(), table.name())
+                .columns(columns)
+                .icuLocale(key.locale)
+                .build();
     }
 }

@@ -41,6 +41,7 @@ import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.TextStyle;
 
 /**
@@ -194,6 +195,11 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
     @Override
     public String quote(String name) {
         return names.quote(name);
+    }
+
+    @Override
+    public String collation(Collation collation) {
+        return names.print(collation);
     }
 
     @Override

@@ -955,7 +955,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
 
     @Override
     public Term visitCollate(Collate node) {
-        return collate(term(node.operand()), node.collation());
+        return collate(term(node.operand()), names.print(context.names().requireCollation(node.collation())));
     }
 
     private Term collate(Term operand, String collation) {
@@ -964,7 +964,7 @@ final class ExpressionDeparser implements ExpressionVisitor<ExpressionDeparser.T
         if (!ExtensionType.isString(type) && (!type.kind().isCharacter() || type.equals(SqlType.BYTE_CHAR))) {
             return typed;
         }
-        Term term = operation(Form.OTHER, typed.type, "", List.of(typed), "", " COLLATE " + names.quote(collation));
+        Term term = operation(Form.OTHER, typed.type, "", List.of(typed), "", " COLLATE " + collation);
         return new Term(term.form, term.type, null, term.printer, operand, collation);
     }
 

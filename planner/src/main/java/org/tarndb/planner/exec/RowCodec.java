@@ -24,7 +24,7 @@ public final class RowCodec {
     private ByteBuffer output = ByteBuffer.allocate(INITIAL_BYTES);
 
     public RowCodec(List<SqlType> types) {
-        this.types = types.stream().map(SqlType::unconstrained).toArray(SqlType[]::new);
+        this.types = types.stream().map(SqlType::orderType).toArray(SqlType[]::new);
     }
     /** Encodes the rows at {@code count} consecutive positions. */
     public byte[] encode(ColumnVector[] columns, int from, int count) {

@@ -12,6 +12,7 @@ import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
@@ -32,6 +33,11 @@ public record CastExpr(Expr operand, SqlType type, boolean assignment) implement
     public boolean preservesValues() {
         boolean widens = type.equals(SqlType.NUMERIC) || type.equals(SqlType.BIGINT);
         return Casts.isIdentity(operand.type(), type) || (operand.type().kind().isInteger() && widens);
+    }
+
+    /** Returns whether the cast changes nothing but the collation. */
+    public boolean isCollation() {
+        return Collation.of(type).applyTo(operand.type()).equals(type);
     }
 
     @Override

@@ -27,11 +27,12 @@ final class ComparisonEvaluator extends CompiledExpr {
 
     ComparisonEvaluator(Call call) {
         super(call);
-        this.commonType = ComparisonType.of(
+        this.accepted = acceptedOrderings((Intrinsic) call.function());
+        ComparisonType type = ComparisonType.of(
                 call.arguments().get(0).type(), call.arguments().get(1).type());
+        this.commonType = accepted == EQUAL || accepted == (LESS | GREATER) ? type.forEquality() : type;
         this.left = CoercionEvaluator.of(call.arguments().get(0), commonType);
         this.right = CoercionEvaluator.of(call.arguments().get(1), commonType);
-        this.accepted = acceptedOrderings((Intrinsic) call.function());
     }
 
     private static int acceptedOrderings(Intrinsic function) {

@@ -7,6 +7,7 @@ import org.tarndb.planner.function.ConstantContext;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
@@ -42,7 +43,9 @@ public final class NormalForm {
         if (!(call.function() instanceof Intrinsic function)) {
             List<Expr> uncast = arguments.stream()
                     .map(argument -> argument instanceof CastExpr cast
-                                    && cast.type().equals(SqlType.TEXT)
+                                    && cast.type()
+                                            .equals(Collation.of(cast.operand().type())
+                                                    .applyTo(SqlType.TEXT))
                                     && cast.operand().type().kind() == TypeKind.VARCHAR
                             ? cast.operand()
                             : argument)

@@ -9,7 +9,10 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.CollationProvider;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.SqlType;
@@ -28,6 +31,7 @@ public final class Arguments {
     private final @Nullable Object[] values;
     private final AtomicReference<@Nullable CacheEntry> cache;
     private @Nullable Collation collation;
+    private CollationProvider.@Nullable Collator collator;
     private int steps;
 
     private record CacheEntry(Object key, Object value) {}
@@ -164,12 +168,27 @@ public final class Arguments {
         return types.get(index);
     }
 
-    /** Returns whether the collation restricts case conversion and character classes to ASCII. */
-    public boolean hasAsciiRules() {
+    public Collation collation() {
         if (collation == null) {
             collation = Collation.of(types);
         }
-        return collation.isAscii();
+        return collation;
+    }
+
+    /** Returns the collator of the call, or null if its collation needs none. See {@link Collation#collator}. */
+    public CollationProvider.@Nullable Collator collator() {
+        if (collator == null && !collation().sortsByCodePoint()) {
+            collator = collation().collator();
+        }
+        return collator;
+    }
+
+    /** Throws unless only identical strings are equal. {@code feature} names the operation that relies on that. */
+    public void requireDeterministic(String feature) {
+        if (!collation().isDeterministic() && collator() != null) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED, "nondeterministic collations are not supported for " + feature);
+        }
     }
 
     public SqlType resultType() {

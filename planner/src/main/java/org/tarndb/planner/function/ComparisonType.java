@@ -8,6 +8,7 @@ import java.util.stream.Stream;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
@@ -51,7 +52,7 @@ public record ComparisonType(SqlType target) {
         }
         if (a.isCharacter() && b.isCharacter()) {
             boolean padded = (a == TypeKind.CHAR || b == TypeKind.CHAR) && a != TypeKind.TEXT && b != TypeKind.TEXT;
-            return padded ? SqlType.BPCHAR : SqlType.TEXT;
+            return collated(padded ? SqlType.BPCHAR : SqlType.TEXT, left, right);
         }
         if (a.isNetwork() && b.isNetwork()) {
             return SqlType.of(TypeKind.INET);
@@ -63,7 +64,7 @@ public record ComparisonType(SqlType target) {
             return SqlType.of(TypeKind.VARBIT);
         }
         if (b == TypeKind.UNKNOWN || left.unconstrained().equals(right.unconstrained())) {
-            return left.unconstrained();
+            return collated(left.unconstrained(), left, right);
         }
         if (a == TypeKind.UNKNOWN || a.isCharacter()) {
             return right.unconstrained();
@@ -75,6 +76,18 @@ public record ComparisonType(SqlType target) {
             return left.dependsOnZone() || right.dependsOnZone() ? SqlType.TIMESTAMP_TZ : SqlType.TIMESTAMP;
         }
         return a.isTimeOfDay() && b.isTimeOfDay() ? SqlType.TIME_TZ : commonNested(left, right);
+    }
+
+    private static SqlType collated(SqlType type, SqlType left, SqlType right) {
+        Collation collation = Collation.of(left).combine(Collation.of(right));
+        return collation.sortsByCodePoint() ? type : collation.applyTo(type).orderType();
+    }
+
+    /** Returns a type that has the same equality, and a cheaper order if that order would need a collator. */
+    public ComparisonType forEquality() {
+        return Collation.of(target).isIcu() && Collation.of(target).isDeterministic()
+                ? new ComparisonType(target.unconstrained())
+                : this;
     }
 
     /**
@@ -101,7 +114,7 @@ public record ComparisonType(SqlType target) {
         } else if (a.isNumeric() && b.isNumeric() && !left.equals(SqlType.OID) && !right.equals(SqlType.OID)) {
             return own.kind().isApproximate() || (a.isInteger() && b.isInteger()) ? own : common(left, right);
         } else if (Stream.of(left, right).allMatch(type -> type.kind().isCharacter() || ExtensionType.isString(type))) {
-            SqlType common = common(left, right);
+            SqlType common = common(left, right).unconstrained();
             return common.equals(SqlType.TEXT)
                             && (own.equals(SqlType.NAME) || (own.equals(SqlType.BYTE_CHAR) && left.equals(right)))
                     ? own

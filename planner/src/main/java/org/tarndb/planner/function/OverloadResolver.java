@@ -267,7 +267,12 @@ final class OverloadResolver {
                     : type.unconstrained().equals(target)
                             || ((type.kind() == TypeKind.VARCHAR || type.kind() == TypeKind.TEXT)
                                     && target.equals(SqlType.TEXT));
-            targets.add(unchanged ? type : Collation.of(type).passTo(target));
+            SqlType converted = unchanged ? type : Collation.of(type).passTo(target);
+            // A polymorphic function compares values as the type of any of its arguments does.
+            Collation shared = declared instanceof Pseudo && declared != Pseudo.ANY
+                    ? Collation.of(types)
+                    : Collation.of(converted);
+            targets.add(shared.hasOrderOf(Collation.of(converted)) ? converted : shared.applyTo(converted));
         }
         return targets;
     }

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
 
@@ -131,6 +132,18 @@ public record ResolvedCall(
         List<SqlType> types = new ArrayList<>(argumentTypes);
         types.add(SqlType.array(types.remove(types.size() - 1)));
         return new ResolvedCall(spread, types, columns, defaults, positions);
+    }
+
+    /** Returns this call with a collation for the strings that have no stronger one. */
+    public ResolvedCall withCollation(Collation collation) {
+        return new ResolvedCall(
+                definition,
+                argumentTypes.stream().map(collation::passTo).toList(),
+                columns.stream()
+                        .map(column -> new Column(column.name, collation.passTo(column.type)))
+                        .toList(),
+                defaults,
+                positions);
     }
 
     /** Returns this call with a single result column of another type. */

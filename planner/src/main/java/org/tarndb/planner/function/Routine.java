@@ -82,8 +82,15 @@ public record Routine(
 
     /** Returns a copy whose strings have the collation of the call's arguments. */
     Routine withCollation(Collation collation) {
-        UnaryOperator<ColumnDef> collated = value -> value.withType(collation.passTo(value.type()));
-        return new Routine(definition, parameters.stream().map(collated).toList(), collated.apply(result), table);
+        // PostgreSQL derives the collations in an unquoted body when the routine is created.
+        Collation inner =
+                definition.form() == RoutineDef.Form.STRING ? collation.withExplicit(false) : Collation.DEFAULT;
+        UnaryOperator<ColumnDef> collated = value -> value.withType(inner.passTo(value.type()));
+        return new Routine(
+                definition,
+                parameters.stream().map(collated).toList(),
+                result.withType(collation.passTo(result.type())),
+                table);
     }
 
     /** Returns a copy in which the polymorphic types of one family resolve to a domain or its array type. */

@@ -12,10 +12,12 @@ import org.tarndb.planner.optimizer.predicate.Sargable;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.type.Collation;
 
 /** The test of whether a search can return its rows in a required order. It considers the whole entry of an index. */
 final class OrderMatcher {
     private final KeyAccess access;
+    private final TableTerms terms;
     private final List<IndexColumn> columns;
     private final List<Integer> key;
     private final BitSet fixed;
@@ -41,6 +43,7 @@ final class OrderMatcher {
 
     private OrderMatcher(KeyAccess access, TableTerms terms, BitSet fixed, List<SortKey> order) {
         this.access = access;
+        this.terms = terms;
         this.columns = TableTerms.entryColumns(access.table(), access.index());
         this.key = terms.entryTerms(access.table(), access.index());
         this.fixed = fixed;
@@ -58,7 +61,9 @@ final class OrderMatcher {
             while (part < key.size() && has(settled, key.get(part))) {
                 part++;
             }
-            if (part == key.size() || key.get(part) != next.column()) {
+            if (part == key.size()
+                    || key.get(part) != next.column()
+                    || Collation.of(terms.type(next.column())).isOutdated()) {
                 return null;
             }
             boolean backward = next.descending() != columns.get(part).descending();

@@ -217,11 +217,11 @@ final class ProjectFilterPlanner {
         return below;
     }
 
-    /** Returns whether a cast only widens the type or applies COLLATE. */
+    /** Returns whether a cast only widens the type or applies a collation with the same order. */
     private static boolean keepsOrder(CastExpr cast) {
         SqlType from = cast.operand().type();
-        return Casts.isIdentity(from, cast.type())
-                || Collation.of(cast.type()).applyTo(from).equals(cast.type());
+        return Collation.haveSameOrder(from, cast.type())
+                && (Casts.isIdentity(from, cast.type()) || cast.isCollation());
     }
 
     private static Candidate addProjection(

@@ -392,7 +392,9 @@ final class ScanPlanner {
         IndexDef index = scan.index();
         List<Integer> key = index == null
                 ? scan.table().primaryKey()
-                : Lists.map(index.columns(), column -> column.isExpression() ? TableColumns.UNUSED : column.ordinal());
+                : Lists.map(
+                        index.columns(),
+                        column -> scan.table().orderedColumn(column) < 0 ? TableColumns.UNUSED : column.ordinal());
         int parts = 0;
         for (int column : groupColumns) {
             int part = key.indexOf(scan.columns().get(column));

@@ -40,7 +40,6 @@ import org.tarndb.planner.expr.InSet;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Intrinsic;
-import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
@@ -262,7 +261,7 @@ public final class BackfillPlanner {
                 if (conflict != null && index.shape().excludesOverlaps()) {
                     throw new BlockingRequiredException("Its ON CONFLICT clause depends on overlapping ranges.");
                 }
-                keys.add(index.columns().stream().map(IndexColumn::ordinal).toList());
+                keys.add(index.columns().stream().map(target::orderedColumn).toList());
             }
         }
         keys.removeIf(key -> conflict == null || key.stream().anyMatch(this::isGenerated));

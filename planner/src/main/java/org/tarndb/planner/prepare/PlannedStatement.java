@@ -145,6 +145,7 @@ public record PlannedStatement(
         return catalog == other
                 || (readsOnlySystemViews()
                         && catalog.schemas().equals(other.schemas())
+                        && catalog.collation().equals(other.collation())
                         && privileges.builtIns().stream().allMatch(resolves -> resolves.test(other)));
     }
 

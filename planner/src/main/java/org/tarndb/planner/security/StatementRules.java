@@ -25,6 +25,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.Routines;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -32,6 +33,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.job.Job;
 
@@ -55,6 +57,11 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
                 || type == ObjectType.PROCEDURE
                 || type == ObjectType.ROUTINE) {
             return Stream.ofNullable(Routines.find(names, type, name));
+        }
+        if (type == ObjectType.COLLATION) {
+            return Stream.ofNullable(names.findCollation(name))
+                    .filter(Collation::isUserDefined)
+                    .map(CollationDef::new);
         }
         if (type == ObjectType.EXTENSION) {
             return Stream.ofNullable(names.catalog().extension(name.last().text()));

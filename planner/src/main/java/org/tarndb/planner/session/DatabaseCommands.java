@@ -12,6 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.function.BiConsumer;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.statement.DatabaseStatement.AlterDatabase;
 import org.tarndb.parser.ast.statement.DatabaseStatement.AlterUserSetting;
@@ -26,7 +27,9 @@ import org.tarndb.planner.command.ddl.UserCommands;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.function.ClientConnection;
 import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
+import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
@@ -83,6 +86,8 @@ final class DatabaseCommands {
                 locales.put(category, locale);
             }
         }
+        boolean icu = "icu".equalsIgnoreCase(options.get("locale_provider"));
+        String icuLocale = icu ? icuLocale(options) : null;
         options.entrySet().removeIf(option -> isFixed(option.getKey(), option.getValue()));
         changeFiles("CREATE DATABASE", (scope, pending) -> {
             requireCreateDb("create database");
@@ -108,8 +113,26 @@ final class DatabaseCommands {
             });
             awaitUnused(template, "source database");
             pending.accept(created.oid());
-            server.databases.copy(template, created.oid(), control.cancellation());
+            UnaryOperator<Catalog> localize = catalog -> {
+                if (!node.options().containsKey("locale_provider")
+                        || Objects.equals(icuLocale, catalog.property(DatabaseProperty.ICU_LOCALE))) {
+                    return catalog;
+                }
+                catalog.requireEmpty(ErrorCode.INVALID_PARAMETER_VALUE);
+                return catalog.withProperty(DatabaseProperty.ICU_LOCALE.name(), icuLocale);
+            };
+            server.databases.copy(template, created.oid(), localize, control.cancellation());
         });
+    }
+
+    /** Removes the options that the provider ICU accepts, and returns the locale. It ignores those of the C library. */
+    private static String icuLocale(Map<String, String> options) {
+        String locale = options.getOrDefault("icu_locale", options.get("locale"));
+        if (locale == null) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "LOCALE or ICU_LOCALE must be specified");
+        }
+        options.keySet().removeIf(option -> option.matches("locale_provider|icu_locale|locale|lc_collate|lc_ctype"));
+        return DatabaseProperty.ICU_LOCALE.validate(locale);
     }
 
     private static boolean isFixed(String option, String value) {
@@ -121,10 +144,10 @@ final class DatabaseCommands {
                             ErrorCode.FEATURE_NOT_SUPPORTED,
                             option.toUpperCase(Locale.ROOT) + " \"" + value + "\" is not supported")
                     .withDetail(
-                            "All databases have the encoding UTF8, the built-in locale C.UTF-8 and the default tablespace.")
+                            "All databases have the encoding UTF8, the default tablespace, and the built-in locale C.UTF-8 or one of ICU.")
                     .withHint(
                             option.matches("lc_.*|.*locale.*")
-                                    ? "Use LOCALE 'C.UTF-8' or LC_COLLATE 'C'. Text then sorts by code point, and case conversion follows Unicode."
+                                    ? "Use LOCALE 'C.UTF-8' to sort by code point, or LOCALE_PROVIDER icu to sort by the rules of a language."
                                     : null);
         }
         return accepted != null;

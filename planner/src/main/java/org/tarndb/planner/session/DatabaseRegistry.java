@@ -19,15 +19,18 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.planner.api.ConnectionProperty;
 import org.tarndb.planner.api.ConnectionSettings;
+import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.RemoteSession;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.api.SessionFactory;
+import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.metrics.Metrics;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.access.ExternalAccess;
@@ -84,6 +87,9 @@ public final class DatabaseRegistry implements SessionFactory {
             ParsedSettings parsed,
             Function<DefaultSession, T> start) {
         try {
+            if (settings.isSet(ConnectionProperty.ICU_LOCALE)) {
+                setLocale(session, settings.value(ConnectionProperty.ICU_LOCALE));
+            }
             session.transaction().setSessionIsolation(parsed.isolation());
             session.setReadOnly(parsed.readOnly());
             session.settings().setDefaults(parsed.sessionDefaults(), "client");
@@ -108,6 +114,16 @@ public final class DatabaseRegistry implements SessionFactory {
         } catch (RuntimeException | Error e) {
             session.close();
             throw e;
+        }
+    }
+
+    /** Gives an empty database its default collation, or checks that of any other. */
+    private static void setLocale(DefaultSession session, String locale) {
+        String current =
+                session.engine().database().confirmedVersion().catalog().property(DatabaseProperty.ICU_LOCALE);
+        if (!DatabaseProperty.ICU_LOCALE.validate(locale).equals(current)) {
+            session.execute(
+                    session.prepare("SET DATABASE ICU_LOCALE " + SqlType.TEXT.literal(locale)), new Parameters(0), 0);
         }
     }
 

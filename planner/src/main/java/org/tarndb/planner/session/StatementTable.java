@@ -30,6 +30,7 @@ import org.tarndb.parser.ast.statement.Checkpoint;
 import org.tarndb.parser.ast.statement.Comment;
 import org.tarndb.parser.ast.statement.Commit;
 import org.tarndb.parser.ast.statement.Copy;
+import org.tarndb.parser.ast.statement.CreateCollation;
 import org.tarndb.parser.ast.statement.CreateCompositeType;
 import org.tarndb.parser.ast.statement.CreateDomain;
 import org.tarndb.parser.ast.statement.CreateEnum;
@@ -65,6 +66,7 @@ import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.PublishTables;
 import org.tarndb.parser.ast.statement.ReassignOwned;
 import org.tarndb.parser.ast.statement.Refresh;
+import org.tarndb.parser.ast.statement.RefreshCollation;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.ReindexAll;
 import org.tarndb.parser.ast.statement.ReleaseSavepoint;
@@ -100,6 +102,7 @@ import org.tarndb.parser.ast.statement.WithStatement;
 import org.tarndb.planner.command.CommandPlanner;
 import org.tarndb.planner.command.LockTablesPlan;
 import org.tarndb.planner.command.ddl.AlterTablePlan;
+import org.tarndb.planner.command.ddl.CollationHandler;
 import org.tarndb.planner.command.ddl.CompositeTypeHandler;
 import org.tarndb.planner.command.ddl.CreateIndexPlan;
 import org.tarndb.planner.command.ddl.CreateViewPlan;
@@ -318,6 +321,14 @@ final class StatementTable {
                         "ALTER TYPE",
                         owner(ObjectType.TYPE, RenameEnumValue::name),
                         ddl(TypeHandler::renameValue));
+            case "CreateCollation" ->
+                define(CreateCollation.class, "CREATE COLLATION", CHECKED_WHEN_RUN, ddl(CollationHandler::create));
+            case "RefreshCollation" ->
+                define(
+                        RefreshCollation.class,
+                        "ALTER COLLATION",
+                        owner(ObjectType.COLLATION, RefreshCollation::name),
+                        ddl(CollationHandler::refresh));
             case "CreateExtension" ->
                 define(CreateExtension.class, "CREATE EXTENSION", CHECKED_WHEN_RUN, ddl(ExtensionHandler::create));
             case "UpdateExtension" ->

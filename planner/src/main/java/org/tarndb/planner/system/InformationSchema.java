@@ -463,7 +463,7 @@ public final class InformationSchema {
         }
         return view.name("collation", item -> {
             Collation collation = Collation.of(column.apply(item).type());
-            return collation.isDefault() ? null : new ObjectName(Catalog.PG_CATALOG, collation.sqlName());
+            return collation.isDefault() ? null : new ObjectName(collation.schema(), collation.name());
         });
     }
 

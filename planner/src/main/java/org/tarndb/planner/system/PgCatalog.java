@@ -27,6 +27,7 @@ import org.tarndb.planner.function.search.TokenType;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.Membership;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -39,6 +40,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.IndexMethod;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.RegconfigType;
@@ -56,6 +58,7 @@ final class PgCatalog {
                         List.of(
                                 namespaces(),
                                 database(),
+                                collations(),
                                 databaseSettings(),
                                 memberships(),
                                 roles("pg_roles"),
@@ -165,8 +168,47 @@ final class PgCatalog {
                 .column("datallowconn", DatabaseDef::allowsConnections)
                 .column("datcollate", database -> database.locales().getOrDefault("lc_collate", "C"))
                 .column("datctype", database -> database.locales().getOrDefault("lc_ctype", "C"))
+                .column(
+                        "datlocprovider",
+                        (database, scan) -> collationOf(database, scan).isIcu() ? 'i' : 'b')
+                .column(
+                        "datlocale",
+                        (database, scan) -> collationOf(database, scan).isIcu()
+                                ? collationOf(database, scan).locale()
+                                : "C.UTF-8")
+                .column(
+                        "datcollversion",
+                        (database, scan) -> collationOf(database, scan).reportedVersion())
                 .column("datconnlimit", DatabaseDef::connectionLimit)
                 .column("datacl", (database, scan) -> scan.objects().aclItems(database.address()));
+    }
+
+    private static Collation collationOf(DatabaseDef database, ViewBuilder.Scan scan) {
+        Catalog catalog = catalogOf(database, scan);
+        return catalog == null ? Collation.DEFAULT : catalog.collation();
+    }
+
+    private static @Nullable Catalog catalogOf(DatabaseDef database, ViewBuilder.Scan scan) {
+        return database.oid() == scan.catalog().access().database().oid()
+                ? scan.catalog()
+                : scan.services().catalog().catalogOf(database);
+    }
+
+    private static ViewBuilder<?> collations() {
+        ViewBuilder.Property<Collation> libraryLocale = c -> c.provider().equals("c") ? c.locale() : null;
+        return view("pg_collation", scan -> scan.objects().collations())
+                .column("oid", Collation::oid)
+                .column("collname", Collation::name)
+                .column("collnamespace", (c, scan) -> scan.objects().schemas().get(c.schema()))
+                .column("collowner", (c, scan) -> scan.ownerOid(c.isUserDefined() ? new CollationDef(c) : null))
+                .column("collprovider", Collation::provider)
+                .column("collisdeterministic", Collation::isDeterministic)
+                .column("collencoding", c -> c.provider().equals("b") ? 6 : -1)
+                .column("collcollate", libraryLocale)
+                .column("collctype", libraryLocale)
+                .column("colllocale", c -> c.isIcu() || c.provider().equals("b") ? c.locale() : null)
+                .column("collicurules", c -> c.rules().isEmpty() ? null : c.rules())
+                .column("collversion", Collation::reportedVersion);
     }
 
     static Stream<DatabaseDef> databases(ViewBuilder.Scan scan) {
@@ -257,7 +299,7 @@ final class PgCatalog {
     /** Returns the uses of roles in one database. The current database also supplies those of the shared objects. */
     private static Stream<RoleUse> roleUses(DatabaseDef database, ViewBuilder.Scan scan) {
         boolean current = database.oid() == scan.catalog().access().database().oid();
-        Catalog catalog = current ? scan.catalog() : scan.services().catalog().catalogOf(database);
+        Catalog catalog = catalogOf(database, scan);
         if (catalog == null) {
             return Stream.empty();
         }

@@ -31,7 +31,6 @@ import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 
@@ -87,7 +86,7 @@ final class PgConstraintViews {
     static long collation(IndexColumn part, SqlType type) {
         return part.collation() == null
                 ? PgTypeViews.collation(type)
-                : Collation.named(part.collation()).oid();
+                : part.collation().oid();
     }
 
     private static List<Long> ofKeyParts(PgRelation index, BiFunction<IndexColumn, SqlType, Long> property) {
@@ -308,18 +307,23 @@ final class PgConstraintViews {
                     isRule && !target.equals(ObjectAddress.schema(object.name().schema()))
                             ? ruleOf(object)
                             : objects.locate(source);
-            Location to = source.kind() == ObjectKind.COLUMN
-                    ? new Location(
-                            PgObjects.PG_TYPE_OID,
-                            object.columns()
-                                    .get(object.ordinalOfNumber(source.part()))
-                                    .typeOid(),
-                            0)
-                    : object instanceof DomainDef domain
-                                    && source.kind() == ObjectKind.TYPE
-                                    && target.kind() != ObjectKind.SCHEMA
-                            ? new Location(PgObjects.PG_TYPE_OID, domain.value().typeOid(), 0)
-                            : objects.locate(target);
+            Location to = target.kind() == ObjectKind.COLLATION
+                    ? objects.locate(target)
+                    : source.kind() == ObjectKind.COLUMN
+                            ? new Location(
+                                    PgObjects.PG_TYPE_OID,
+                                    object.columns()
+                                            .get(object.ordinalOfNumber(source.part()))
+                                            .typeOid(),
+                                    0)
+                            : object instanceof DomainDef domain
+                                            && source.kind() == ObjectKind.TYPE
+                                            && target.kind() != ObjectKind.SCHEMA
+                                    ? new Location(
+                                            PgObjects.PG_TYPE_OID,
+                                            domain.value().typeOid(),
+                                            0)
+                                    : objects.locate(target);
             if (object instanceof RoutineDef routine
                     && target.kind().hasRows()
                     && !routine.body().uses().contains(target)) {

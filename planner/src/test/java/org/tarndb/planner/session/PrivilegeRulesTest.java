@@ -116,6 +116,9 @@ class PrivilegeRulesTest {
             CREATE EXTENSION pgcrypto
             ALTER EXTENSION citext UPDATE
             DROP EXTENSION citext
+            CREATE COLLATION mine FROM "C"
+            ALTER COLLATION bytes REFRESH VERSION
+            DROP COLLATION bytes
             CREATE FUNCTION n() RETURNS int RETURN 1
             ALTER PROCEDURE p SECURITY DEFINER
             DROP ROUTINE p
@@ -194,7 +197,7 @@ class PrivilegeRulesTest {
                 CREATE TABLE t (id int PRIMARY KEY, secret text); INSERT INTO t VALUES (1, 'x');
                 CREATE UNIQUE INDEX i ON t (secret); CREATE DOMAIN d AS int; CREATE TYPE pair AS (a int);
                 CREATE PROCEDURE p() BEGIN ATOMIC END; REVOKE ALL ON PROCEDURE p FROM PUBLIC;
-                CREATE VIEW v AS SELECT id FROM t; CREATE EXTENSION citext""");
+                CREATE VIEW v AS SELECT id FROM t; CREATE COLLATION bytes FROM "C"; CREATE EXTENSION citext""");
         eve.logIn("eve");
     }
 

@@ -13,7 +13,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.StoredAs;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.ExtensionType;
 
 /**
@@ -534,6 +537,19 @@ public final class Catalog implements NameSource {
 
     public @Nullable String property(DatabaseProperty property) {
         return properties.get(property.name());
+    }
+
+    /** Returns the default collation of the database. */
+    public Collation collation() {
+        return Collation.ofDatabase(property(DatabaseProperty.ICU_LOCALE));
+    }
+
+    /** Throws unless the default collation can still change, because no object has copied it. */
+    public void requireEmpty(ErrorCode code) {
+        if (objects().size() > extensions().size()) {
+            throw new TarnException(code, "cannot change the default collation of a database that is not empty")
+                    .withHint("Create an empty database with the collation, and restore a dump into it.");
+        }
     }
 
     /** Returns the name of the internal property that records a takeover of published tables by this database. */

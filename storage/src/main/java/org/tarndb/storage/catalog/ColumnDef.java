@@ -6,10 +6,12 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -105,11 +107,14 @@ public record ColumnDef(
         }
     }
 
-    /** Returns the address of the object that defines the column's declared type, or nothing for a built-in type. */
+    /** Returns the addresses of the column's declared type and of its collation, unless they are built in. */
     public List<ObjectAddress> typeAddresses() {
         return domain == null || SystemDomains.contains(domain.definition())
                 ? TypeDef.addressesOf(type)
-                : List.of(ObjectAddress.of(domain.definition()));
+                : Stream.concat(
+                                Stream.of(ObjectAddress.of(domain.definition())),
+                                CollationDef.addressesOf(Collation.of(type)).stream())
+                        .toList();
     }
 
     /** Returns the IDs of all user-defined types that the column embeds: its domains, and the types of its fields. */

@@ -17,6 +17,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.InvertedKeys;
 import org.tarndb.storage.index.OperatorClass;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -34,6 +35,9 @@ final class ComputedKey {
     private final List<OperatorClass> classes;
 
     private final List<IndexColumn> columns;
+
+    /** The collations that keep the expressions from being evaluated, because the results could differ from the entries. */
+    private final List<Collation> outdated;
 
     private ComputedKey(
             TableDef table, IndexDef index, @Nullable RowExpression[] parts, @Nullable RowExpression predicate) {
@@ -55,6 +59,9 @@ final class ComputedKey {
                         .toList());
         this.parts = parts;
         this.predicate = predicate;
+        this.outdated = columns.get(0).usedCollations().stream()
+                .filter(Collation::isOutdated)
+                .toList();
     }
 
     static ComputedKey compile(TableDef table, IndexDef index) {
@@ -131,9 +138,9 @@ final class ComputedKey {
         int expressions = 0;
         for (IndexColumn column : index.columns()) {
             SqlType type = column.isExpression()
-                    ? expressionTypes.get(expressions++)
+                    ? Collation.ofDatabase(table.icuLocale()).passTo(expressionTypes.get(expressions++))
                     : table.columns().get(column.ordinal()).type();
-            parts.add(new KeyPart(type, true, column.descending(), column.nullsFirst()));
+            parts.add(new KeyPart(column.keyType(type), true, column.descending(), column.nullsFirst()));
             ordinals.add(column.ordinal());
         }
         return KeyCodec.of(parts, ordinals);
@@ -163,6 +170,7 @@ final class ComputedKey {
     /** Evaluates the key parts. */
     @Nullable
     Object[] values(RowLayout layout, byte[] row) {
+        requireCurrentCollations();
         @Nullable Object[] values = new @Nullable Object[parts.length];
         for (int i = 0; i < parts.length; i++) {
             RowExpression expression = parts[i];
@@ -211,7 +219,14 @@ final class ComputedKey {
         return false;
     }
 
+    private void requireCurrentCollations() {
+        if (!outdated.isEmpty()) {
+            outdated.get(0).collator();
+        }
+    }
+
     boolean accepts(RowLayout layout, byte[] row) {
+        requireCurrentCollations();
         RowExpression condition = predicate;
         return condition == null || Boolean.TRUE.equals(condition.evaluate(layout, row));
     }
@@ -223,6 +238,7 @@ final class ComputedKey {
     }
 
     void write(KeyWriter writer, RowLayout layout, byte[] row) {
+        requireCurrentCollations();
         RowReader reader = layout.reader(row);
         for (int i = 0; i < parts.length; i++) {
             RowExpression expression = parts[i];

@@ -9,6 +9,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyWriter;
@@ -23,6 +24,7 @@ import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Keys;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.Multirange;
 import org.tarndb.storage.type.SqlType;
 
@@ -197,6 +199,17 @@ public sealed class IndexEntries permits TaskEntries {
     /** Returns whether a key expression or the predicate uses the column. */
     public boolean usesInExpression(int ordinal) {
         return isComputed && computed().uses(ordinal);
+    }
+
+    /** Returns whether another version of a collator may have computed the expressions or the predicate. */
+    public boolean isOutdated() {
+        Stream<Collation> inputs = IntStream.range(0, table.columns().size())
+                .filter(this::usesInExpression)
+                .boxed()
+                .flatMap(ordinal -> table.columns().get(ordinal).type().withNestedTypes())
+                .map(Collation::of);
+        return Stream.concat(inputs, index.columns().get(0).usedCollations().stream())
+                .anyMatch(Collation::isOutdated);
     }
 
     /** Returns whether the index has a key expression or a predicate. */

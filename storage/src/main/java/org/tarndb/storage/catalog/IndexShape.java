@@ -229,7 +229,7 @@ public record IndexShape(
     }
 
     IndexShape resolve(NameSource names) {
-        return withExpressions(sql -> sql.resolve(names));
+        return withParts(column -> column.resolve(names)).withExpressions(sql -> sql.resolve(names));
     }
 
     /** Returns a copy whose fill, if it has one, has another ID and state. */
@@ -292,6 +292,25 @@ public record IndexShape(
                 nullsDistinct,
                 included,
                 condition == null ? null : mapper.apply(condition),
+                uses,
+                deferral,
+                primary,
+                fill,
+                using);
+    }
+
+    /** Returns whether the index can name another object in an expression or as the collation of a key part. */
+    boolean hasNames() {
+        return isComputed() || !uses.isEmpty();
+    }
+
+    public IndexShape withParts(UnaryOperator<IndexColumn> mapper) {
+        return new IndexShape(
+                columns.stream().map(mapper).toList(),
+                unique,
+                nullsDistinct,
+                included,
+                condition,
                 uses,
                 deferral,
                 primary,

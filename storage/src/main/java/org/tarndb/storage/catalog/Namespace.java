@@ -13,6 +13,8 @@ public enum Namespace {
     ROUTINE,
     /** Extensions. A name is unique in the database. */
     EXTENSION,
+    /** Collations. A name is unique in its schema. */
+    COLLATION,
     /** Triggers. A name is unique in its table or view. */
     TRIGGER,
     /** Constraints. A name is unique in the object that contains it. */

@@ -22,6 +22,7 @@ public enum ObjectKind {
     FUNCTION(Level.SCHEMA, List.of(Privilege.EXECUTE)),
     PROCEDURE(Level.SCHEMA, List.of(Privilege.EXECUTE)),
     EXTENSION(Level.SCHEMA, List.of()),
+    COLLATION(Level.SCHEMA, List.of()),
     INDEX(Level.PART, List.of()),
     COLUMN(Level.PART, List.of()),
     CONSTRAINT(Level.PART, List.of()),

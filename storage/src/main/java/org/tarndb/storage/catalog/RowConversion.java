@@ -21,6 +21,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TextStyle;
 import org.tarndb.storage.type.TypeKind;
@@ -226,7 +227,7 @@ public final class RowConversion {
 
     /** Returns whether a cast between two types either fails or returns an equal value. */
     public static boolean preservesValues(SqlType from, SqlType to) {
-        return Casts.isIdentity(from, to)
+        return (Casts.isIdentity(from, to) && Collation.of(from).hasEqualityOf(Collation.of(to)))
                 || (from.kind().isInteger()
                         && (to.kind().isInteger() || (to.kind() == TypeKind.DECIMAL && to.scale() >= 0)));
     }

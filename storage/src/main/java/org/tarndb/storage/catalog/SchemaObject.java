@@ -9,7 +9,15 @@ import org.tarndb.storage.type.SqlType;
 
 /** An object that has an ID and belongs to a schema, such as a table or a type. Implementations are immutable. */
 public sealed interface SchemaObject
-        permits TableDef, ViewDef, SequenceDef, TypeDef, RoutineDef, DomainDef, CompositeTypeDef, ExtensionDef {
+        permits TableDef,
+                ViewDef,
+                SequenceDef,
+                TypeDef,
+                RoutineDef,
+                DomainDef,
+                CompositeTypeDef,
+                CollationDef,
+                ExtensionDef {
     /** Returns the object ID, which survives renames and is never reused. */
     long id();
 

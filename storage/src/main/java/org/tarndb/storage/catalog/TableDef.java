@@ -28,6 +28,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 import org.tarndb.storage.store.StoreSpace;
+import org.tarndb.storage.type.Collation;
 
 /**
  * A table definition: columns, keys, indexes and constraints. Immutable, so callers can detect changes by comparing
@@ -65,6 +66,7 @@ public final class TableDef implements SchemaObject {
     private final @Nullable StatementJobDef statementJob;
     private final long completedStatementId;
     private final @Nullable Materialization materialization;
+    private final @Nullable String icuLocale;
     /** The result of {@link #primaryKeyIndex()}, once computed. */
     private volatile @Nullable IndexDef primaryKeyIndex;
 
@@ -129,6 +131,7 @@ public final class TableDef implements SchemaObject {
         this.statementJob = builder.statementJob;
         this.completedStatementId = builder.completedStatementId;
         this.materialization = builder.materialization;
+        this.icuLocale = builder.icuLocale;
         List<IndexEntries> mappings = new ArrayList<>();
         boolean computedUnique = false;
         for (IndexDef index : indexes) {
@@ -170,6 +173,7 @@ public final class TableDef implements SchemaObject {
                 .jobs(jobs, completedJobId)
                 .statementJob(statementJob, completedStatementId)
                 .materialization(materialization)
+                .icuLocale(icuLocale)
                 .schemas(schemas);
     }
 
@@ -568,6 +572,18 @@ public final class TableDef implements SchemaObject {
         return ordinal;
     }
 
+    /** Returns a copy of {@link DatabaseProperty#ICU_LOCALE}, for the expressions that are compiled without a catalog. */
+    public @Nullable String icuLocale() {
+        return icuLocale;
+    }
+
+    /** Returns the column whose order a key part has, or {@link IndexColumn#EXPRESSION}. */
+    public int orderedColumn(IndexColumn part) {
+        return part.collation() == null && part.operatorClass() == null
+                ? part.ordinal()
+                : part.orderedColumn(ordinal -> columns.get(ordinal).type());
+    }
+
     /** Returns whether a column is part of the primary key, of a foreign key or of the key of a unique index. */
     public boolean isKeyColumn(int ordinal) {
         return primaryKey.contains(ordinal)
@@ -669,7 +685,13 @@ public final class TableDef implements SchemaObject {
                         || index.columns().size() != ordinals.size()
                         || !ordinals.contains(index.columns().get(0).ordinal())
                         || !index.columns().stream()
-                                .map(IndexColumn::ordinal)
+                                .map(part -> part.collation() == null
+                                                || part.isExpression()
+                                                || part.collation()
+                                                        .hasEqualityOf(Collation.of(columns.get(part.ordinal())
+                                                                .type()))
+                                        ? part.ordinal()
+                                        : IndexColumn.EXPRESSION)
                                 .collect(Collectors.toSet())
                                 .equals(Set.copyOf(ordinals)));
     }
@@ -810,7 +832,7 @@ public final class TableDef implements SchemaObject {
         List<IndexDef> newIndexes = indexes;
         for (int i = 0; i < indexes.size(); i++) {
             IndexDef index = indexes.get(i);
-            if (index.shape().isComputed()) {
+            if (index.shape().hasNames()) {
                 newIndexes =
                         replace(newIndexes, i, index.withShape(index.shape().resolve(names)));
             }
@@ -1007,6 +1029,7 @@ public final class TableDef implements SchemaObject {
             @Stored(17) long completedJobId,
             @Stored(20) long lastIndexBeforeKey,
             @Stored(value = 21, nullable = true) @Nullable Materialization materialization,
+            @Stored(value = 35, nullable = true) @Nullable String icuLocale,
             @Stored(22) List<TriggerDef> triggers,
             @Stored(23) List<Long> disabledKeyIds,
             @Stored(value = 30, nullable = true) @Nullable RowSecurity rowSecurity,
@@ -1035,6 +1058,7 @@ public final class TableDef implements SchemaObject {
                     table.completedJobId,
                     table.lastIndexBeforeKey,
                     table.materialization,
+                    table.icuLocale,
                     table.triggers,
                     table.disabledKeyIds,
                     table.rowSecurity,
@@ -1077,6 +1101,7 @@ public final class TableDef implements SchemaObject {
                     .jobs(jobs, completedJobId)
                     .statementJob(statementJob, completedStatementId)
                     .materialization(materialization)
+                    .icuLocale(icuLocale)
                     .schemas(new RowSchemas(schemaId, lastColumnId, current, oldSchemas))
                     .build();
         }
@@ -1104,6 +1129,7 @@ public final class TableDef implements SchemaObject {
         private @Nullable StatementJobDef statementJob;
         private long completedStatementId;
         private @Nullable Materialization materialization;
+        private @Nullable String icuLocale;
         private @Nullable RowSchemas schemas;
 
         private Builder(long id, ObjectName name) {
@@ -1151,6 +1177,11 @@ public final class TableDef implements SchemaObject {
 
         public Builder options(SortedMap<String, String> changed) {
             options = changed;
+            return this;
+        }
+
+        public Builder icuLocale(@Nullable String changed) {
+            icuLocale = changed;
             return this;
         }
 

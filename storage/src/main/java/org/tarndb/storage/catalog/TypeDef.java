@@ -2,6 +2,7 @@ package org.tarndb.storage.catalog;
 
 import java.util.List;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.EnumDef;
 import org.tarndb.storage.type.ExtensionType;
@@ -35,7 +36,7 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
                 .toList();
     }
 
-    /** Returns the address of the object that defines a type or its element type, or nothing for a built-in type. */
+    /** Returns the address of the object that defines a type, its element type or its collation, or nothing. */
     public static List<ObjectAddress> addressesOf(SqlType type) {
         SqlType base = type.baseType();
         if (base instanceof ExtensionType added) {
@@ -47,15 +48,15 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
         }
         return base.kind() == TypeKind.ENUM
                 ? List.of(ObjectAddress.of(ObjectKind.TYPE, base.enumDef().id(), 0))
-                : List.of();
+                : CollationDef.addressesOf(Collation.of(base));
     }
 
     /** Returns a catalog's version of a user-defined type or an array of one. Returns a current type itself. */
     public static SqlType refresh(SqlType type, Catalog catalog) {
         List<ObjectAddress> used = addressesOf(type);
         SchemaObject found = used.isEmpty() ? null : catalog.object(used.get(0).id());
-        if (found == null) {
-            return type;
+        if (found == null || found instanceof CollationDef) {
+            return CollationDef.refresh(Collation.of(type), catalog).applyTo(type);
         }
         SqlType current = found instanceof TypeDef definition
                 ? definition.type()

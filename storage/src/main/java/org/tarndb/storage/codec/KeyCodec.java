@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.ByteSearch;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 
 /** The encoder and decoder for the keys of one tree. {@link KeyWriter} describes the encoding. Immutable. */
@@ -57,7 +58,7 @@ public final class KeyCodec {
     /** Returns whether two types have the same key encoding. They must satisfy {@link Casts#isIdentity}. */
     public static boolean haveSameEncoding(SqlType from, SqlType to) {
         return from.kind().isInteger()
-                || from.baseType().keyWidth() == to.baseType().keyWidth();
+                || (from.baseType().keyWidth() == to.baseType().keyWidth() && Collation.haveSameOrder(from, to));
     }
 
     public int parts() {

@@ -5,6 +5,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteSearch;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.Representation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -100,7 +101,8 @@ public final class KeyWriter {
             putInteger(type, reader.getLong(row, column));
         } else if (reader instanceof RowFormat format
                 && !format.isReference(row, column)
-                && (type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR)) {
+                && (type.kind() == TypeKind.TEXT || type.kind() == TypeKind.VARCHAR)
+                && Collation.of(type).sortsByCodePoint()) {
             putEscaped(row, format.variableStart(row, column), format.variableEnd(row, column));
         } else {
             putEncoded(type, Objects.requireNonNull(reader.get(row, column)));

@@ -38,6 +38,9 @@ public enum ErrorCode {
     WINDOWING_ERROR(1083, "42P20", false),
     INVALID_RECURSION(1084, "42P19", false),
     INDETERMINATE_DATATYPE(1085, "42P18", false),
+    COLLATION_MISMATCH(1075, "42P21", false),
+    INDETERMINATE_COLLATION(1076, "42P22", false),
+    COLLATION_VERSION_MISMATCH(1077, "55000", false),
     INVALID_OFFSET(1086, "2201X", false),
     /** The user lacks a privilege, or the external-access policy denies a location or a store. */
     INSUFFICIENT_PRIVILEGE(1090, "42501", false),

@@ -1,5 +1,7 @@
 package org.tarndb.storage.pattern;
 
+import java.util.BitSet;
+import java.util.Comparator;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -81,6 +83,43 @@ public final class LikePattern {
             token++;
         }
         return token == pattern.length();
+    }
+
+    /**
+     * Matches under a nondeterministic collation, in which each run of literal characters must equal some substring.
+     * It tracks all positions that the pattern so far can reach, so the time is polynomial.
+     */
+    public static boolean matches(String text, String pattern, Comparator<String> order, Runnable poll) {
+        BitSet reached = BitSet.valueOf(new long[] {1});
+        for (int token = 0; token < pattern.length() && !reached.isEmpty(); ) {
+            char wildcard = pattern.charAt(token);
+            StringBuilder run = new StringBuilder();
+            for (; token < pattern.length() && "%_".indexOf(pattern.charAt(token)) < 0; token++) {
+                run.append(pattern.charAt(token) == '\\' ? escaped(pattern, ++token) : pattern.charAt(token));
+            }
+            token += run.isEmpty() ? 1 : 0;
+            String literal = run.toString();
+            BitSet next = new BitSet();
+            for (int start = reached.nextSetBit(0); start >= 0; start = reached.nextSetBit(start + 1)) {
+                // The last run must match the whole rest of the text.
+                for (int end = token == pattern.length() && wildcard != '_' ? text.length() : start;
+                        end <= text.length();
+                        end++) {
+                    poll.run();
+                    if (!next.get(end)
+                            && (end == text.length() || !Character.isLowSurrogate(text.charAt(end)))
+                            && (wildcard == '%'
+                                    || (wildcard == '_'
+                                            ? end > start
+                                            : order.compare(text.substring(start, end), literal) == 0))) {
+                        next.set(end);
+                        end = wildcard == '_' ? text.length() : end;
+                    }
+                }
+            }
+            reached = next;
+        }
+        return reached.get(text.length());
     }
 
     private static int nextCandidate(String text, int previous, char token) {

@@ -66,13 +66,22 @@ public final class Regex {
         this.initials = automaton.initials(root.first, root.last);
     }
 
+    /** The definitions of the character classes, which depend on the collation. */
+    public enum Classes {
+        /** Only ASCII characters have a case or belong to a class. */
+        ASCII,
+        UNICODE,
+        /** Digits include those of all scripts, symbols are not punctuation, and marks are not letters. */
+        ICU
+    }
+
     /**
      * Compiles a pattern with PostgreSQL's option letters.
      *
      * @throws TarnException INVALID_REGULAR_EXPRESSION, or FEATURE_NOT_SUPPORTED for constructs such as back references
      */
-    public static Regex compile(String pattern, String flags, boolean ascii) {
-        return new Regex(new RegexParser(pattern, flags, ascii));
+    public static Regex compile(String pattern, String flags, Classes classes) {
+        return new Regex(new RegexParser(pattern, flags, classes));
     }
 
     /** Adds a node to the automaton. Its groups are ignored unless {@code captures} is true. */

@@ -27,6 +27,8 @@ final class RegexParser {
     /** Whether only ASCII characters have a case or belong to a class. */
     private final boolean ascii;
 
+    private final boolean icu;
+
     private int index;
     private int depth;
     private int groupCount;
@@ -36,8 +38,9 @@ final class RegexParser {
     private boolean expanded;
     private boolean literal;
 
-    RegexParser(String pattern, String flags, boolean ascii) {
-        this.ascii = ascii;
+    RegexParser(String pattern, String flags, Regex.Classes classes) {
+        this.ascii = classes == Regex.Classes.ASCII;
+        this.icu = classes == Regex.Classes.ICU;
         checkSize(pattern.length());
         this.pattern = pattern;
         flags.chars().forEach(flag -> setOption((char) flag, ErrorCode.INVALID_PARAMETER_VALUE));
@@ -156,11 +159,11 @@ final class RegexParser {
     }
 
     private boolean followsWord(String text, int position) {
-        return position > 0 && restrict(RegexParser::isWord).test(text.codePointBefore(position));
+        return position > 0 && restrict(this::isWord).test(text.codePointBefore(position));
     }
 
     private boolean precedesWord(String text, int position) {
-        return position < text.length() && restrict(RegexParser::isWord).test(text.codePointAt(position));
+        return position < text.length() && restrict(this::isWord).test(text.codePointAt(position));
     }
 
     private RegexNode atom() {
@@ -296,9 +299,9 @@ final class RegexParser {
             name.appendCodePoint(next());
         }
         IntPredicate members = switch (name.toString()) {
-            case "alpha" -> Unicode::isAlphabetic;
+            case "alpha" -> icu ? c -> Unicode.isLetterOrDigit(c) && !Unicode.isDigit(c) : Unicode::isAlphabetic;
             case "alnum" -> c -> c != '_' && isWord(c);
-            case "word" -> RegexParser::isWord;
+            case "word" -> this::isWord;
             case "upper" -> ignoreCase ? Unicode::isAlphabetic : Unicode::isUpperCase;
             case "lower" -> ignoreCase ? Unicode::isAlphabetic : Unicode::isLowerCase;
             case "print" -> c -> isGraphic(c) || Unicode.getType(c) == Character.SPACE_SEPARATOR;
@@ -306,8 +309,8 @@ final class RegexParser {
             case "ascii" -> c -> c < 0x80;
             case "blank" -> c -> c == ' ' || c == '\t';
             case "cntrl" -> Character::isISOControl;
-            case "digit" -> RegexParser::isDigit;
-            case "punct" -> RegexParser::isPunctuation;
+            case "digit" -> icu ? Unicode::isDigit : RegexParser::isDigit;
+            case "punct" -> this::isPunctuation;
             case "space" -> RegexParser::isSpace;
             case "xdigit" -> c -> c < 0x80 && Character.digit(c, 16) >= 0;
             default -> throw invalid("invalid character class");
@@ -321,9 +324,9 @@ final class RegexParser {
 
     private @Nullable IntPredicate shorthandClass() {
         IntPredicate members = switch (peek(0) == '\\' ? peek(1) : 0) {
-            case 'd', 'D' -> RegexParser::isDigit;
+            case 'd', 'D' -> icu ? Unicode::isDigit : RegexParser::isDigit;
             case 's', 'S' -> RegexParser::isSpace;
-            case 'w', 'W' -> RegexParser::isWord;
+            case 'w', 'W' -> this::isWord;
             default -> null;
         };
         if (members == null) {
@@ -337,8 +340,8 @@ final class RegexParser {
         return c >= '0' && c <= '9';
     }
 
-    private static boolean isWord(int c) {
-        return Unicode.isAlphabetic(c) || isDigit(c) || c == '_';
+    private boolean isWord(int c) {
+        return (icu ? Unicode.isLetterOrDigit(c) : Unicode.isAlphabetic(c) || isDigit(c)) || c == '_';
     }
 
     private static boolean isSpace(int c) {
@@ -350,11 +353,13 @@ final class RegexParser {
     }
 
     /** Tests for punctuation or a symbol. Java numbers these categories consecutively. */
-    private static boolean isPunctuation(int c) {
+    private boolean isPunctuation(int c) {
         int category = Unicode.getType(c);
         return category >= Character.DASH_PUNCTUATION
                 && category <= Character.FINAL_QUOTE_PUNCTUATION
-                && !Unicode.isAlphabetic(c);
+                && !(icu
+                        ? category >= Character.MATH_SYMBOL && category <= Character.OTHER_SYMBOL
+                        : Unicode.isAlphabetic(c));
     }
 
     /** Reads a character, which may be written as an escape sequence. */

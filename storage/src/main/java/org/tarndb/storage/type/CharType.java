@@ -2,7 +2,7 @@ package org.tarndb.storage.type;
 
 /** The CHAR type. Values are padded with spaces, which comparisons ignore. */
 final class CharType extends TextType {
-    CharType(int length, int collation) {
+    CharType(int length, Collation collation) {
         super(TypeKind.CHAR, length, collation);
     }
 

@@ -352,8 +352,8 @@ final class JsonPathParser {
         }
         reserve(pattern.contains("{") ? REPETITION_BYTES : 4L * NODE_BYTES * pattern.length());
         String lines = flags.contains("s") ? (flags.contains("m") ? "w" : "s") : (flags.contains("m") ? "n" : "p");
-        Regex regex =
-                Regex.compile(pattern, (flags.contains("i") ? "i" : "") + (flags.contains("q") ? "q" : lines), false);
+        Regex regex = Regex.compile(
+                pattern, (flags.contains("i") ? "i" : "") + (flags.contains("q") ? "q" : lines), Regex.Classes.UNICODE);
         StringBuilder ordered = new StringBuilder();
         REGEX_FLAGS.chars().filter(flag -> flags.indexOf(flag) >= 0).forEach(ordered::appendCodePoint);
         return new LikeRegex(operand, pattern, ordered.toString(), regex);

@@ -5,7 +5,7 @@ import java.time.ZoneId;
 /** The JSON type, which validates text and otherwise keeps it unchanged. */
 final class JsonType extends TextType {
     JsonType() {
-        super(TypeKind.JSON, UNSPECIFIED, 0);
+        super(TypeKind.JSON, 0);
     }
 
     @Override

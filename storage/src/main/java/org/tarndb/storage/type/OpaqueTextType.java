@@ -7,7 +7,7 @@ import java.time.ZoneId;
 /** REFCURSOR and VOID, whose values are strings without operators. */
 final class OpaqueTextType extends TextType {
     OpaqueTextType(TypeKind kind) {
-        super(kind, UNSPECIFIED, 0);
+        super(kind, 0);
     }
 
     @Override

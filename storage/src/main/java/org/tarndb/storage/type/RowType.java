@@ -63,7 +63,7 @@ final class RowType extends NestedType {
         return definition != null || systemName != null
                 ? this
                 : row(fields.stream()
-                        .map(field -> new Field(field.name(), field.type().unconstrained()))
+                        .map(field -> new Field(field.name(), field.type().orderType()))
                         .toList());
     }
 

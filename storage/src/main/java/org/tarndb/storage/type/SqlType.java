@@ -97,7 +97,8 @@ public abstract class SqlType {
             @Stored(value = 5, nullable = true) @Nullable EnumDef enumDef,
             @Stored(6) boolean vector,
             @Stored(value = 7, nullable = true) @Nullable CompositeDef compositeDef,
-            @Stored(value = 8, nullable = true) ExtensionType.@Nullable Name extension)
+            @Stored(value = 8, nullable = true) ExtensionType.@Nullable Name extension,
+            @Stored(value = 35, nullable = true) @Nullable Collation collation)
             implements Supplier<SqlType> {
         StoredType(SqlType type) {
             this(
@@ -108,13 +109,17 @@ public abstract class SqlType {
                     type.kind == TypeKind.ENUM ? type.enumDef() : null,
                     type.isVector(),
                     type.compositeDef(),
-                    type instanceof ExtensionType added ? added.name() : null);
+                    type instanceof ExtensionType added ? added.name() : null,
+                    type.identity() instanceof Collation other ? other : null);
         }
 
         @Override
         public SqlType get() {
             if (element != null) {
                 return vector ? ArrayType.vector(element) : array(element);
+            }
+            if (collation != null) {
+                return TextType.of(kind, modifier - 1, collation);
             }
             if (extension != null) {
                 return ExtensionType.of(extension);
@@ -159,8 +164,7 @@ public abstract class SqlType {
             case SMALLINT, INTEGER, BIGINT -> new IntegerType(kind, precision);
             case DECIMAL -> new NumericType(precision, scale);
             case REAL, DOUBLE_PRECISION -> new FloatType(kind);
-            case CHAR -> new CharType(precision, scale);
-            case VARCHAR, TEXT, UNKNOWN -> new TextType(kind, precision, scale);
+            case CHAR, VARCHAR, TEXT, UNKNOWN -> TextType.of(kind, precision, Collation.STANDARD.get(scale));
             case BYTEA -> new ByteaType(precision);
             case DATE, TIME, TIMESTAMP, TIMESTAMP_WITH_TIME_ZONE -> new DateTimeType(kind, precision);
             case TIME_WITH_TIME_ZONE -> new ZonedTimeType(precision);
@@ -331,9 +335,17 @@ public abstract class SqlType {
                 || baseType().kind == TypeKind.OID_ALIAS;
     }
 
-    /** Returns this type without length, precision or scale. */
+    /** Returns this type without length, precision, scale or collation. */
     public SqlType unconstrained() {
         return precision == UNSPECIFIED && scale == 0 ? this : of(kind);
+    }
+
+    /** Returns the {@link #unconstrained} type, but with a collation that has this type's order and equality. */
+    public final SqlType orderType() {
+        Collation collation = Collation.of(this);
+        return collation.sortsByCodePoint()
+                ? unconstrained()
+                : collation.order().applyTo(unconstrained());
     }
 
     /** Returns PostgreSQL's one-word name for the type, such as {@code int4}, or {@code _int4} for its array. */

@@ -2,21 +2,40 @@ package org.tarndb.storage.type;
 
 import java.nio.ByteBuffer;
 import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
 /** The TEXT and VARCHAR types, and the base of other types that hold strings. Strings compare by code point. */
 class TextType extends SqlType {
-    TextType(TypeKind kind, int length, int collation) {
-        super(kind, length, collation);
-        if (!Collation.exists(collation)) {
-            throw new IllegalArgumentException("invalid collation " + collation);
-        }
+    final Collation collation;
+
+    /** The scale is the position among the standard collations, or -1. */
+    TextType(TypeKind kind, int length, Collation collation) {
+        super(kind, length, Collation.STANDARD.indexOf(collation));
+        this.collation = collation;
     }
 
     /** Creates a type without a collation, whose scale distinguishes it from other types of its kind. */
     TextType(TypeKind kind, int code) {
         super(kind, UNSPECIFIED, code);
+        this.collation = Collation.DEFAULT;
+    }
+
+    static TextType of(TypeKind kind, int length, Collation collation) {
+        // With a more specific type, the bytecode verifier would load every subclass.
+        Object type = !collation.sortsByCodePoint()
+                ? (Object) new CollatedType(kind, length, collation)
+                : kind == TypeKind.CHAR
+                        ? (Object) new CharType(length, collation)
+                        : new TextType(kind, length, collation);
+        return (TextType) type;
+    }
+
+    @Override
+    @Nullable
+    Object identity() {
+        return scale() < 0 ? collation : null;
     }
 
     @Override

@@ -11,6 +11,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.ddl.ForeignKeySpec;
@@ -175,6 +176,23 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns,
                             + to.columns().get(referenced).name() + "\" are of incompatible types: " + type
                             + " and " + referencedType + ".")
                     .withHint("Use the same type for both columns.");
+        }
+        Collation collation = Collation.of(type);
+        if (!collation.hasEqualityOf(Collation.of(referencedType))) {
+            throw new TarnException(
+                            ErrorCode.COLLATION_MISMATCH,
+                            "foreign key constraint \"" + keyName + "\" cannot be implemented")
+                    .withDetail("If either collation is nondeterministic, then both collations have to be the same.");
+        } else if (collation.nondeterministic()
+                && (type.kind() == TypeKind.CHAR
+                        || referencedType.kind() == TypeKind.CHAR
+                        || type.kind() == TypeKind.ARRAY)
+                && !type.equals(referencedType)) {
+            // The conversion of a key needs its text, which such a key lacks.
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "a foreign key between types " + type + " and " + referencedType
+                            + " with a nondeterministic collation is not supported");
         }
     }
 

@@ -27,7 +27,7 @@ public final class SupportingIndex {
         }
         for (IndexDef index : table.indexes()) {
             List<Integer> ordinals =
-                    index.columns().stream().map(IndexColumn::ordinal).toList();
+                    index.columns().stream().map(table::orderedColumn).toList();
             if (index.coversAllRows() && !index.isOwnedByForeignKey() && startsWith(ordinals, columns)) {
                 return OptionalLong.of(index.id());
             }

@@ -94,6 +94,7 @@ abstract class Registration {
                         && built.index().shape().uses().stream()
                                 .anyMatch(used -> (used.kind() == ObjectKind.EXTENSION
                                                 || used.kind() == ObjectKind.TYPE
+                                                || used.kind() == ObjectKind.COLLATION
                                                 || used.kind().isRoutine())
                                         && !tip.catalog().contains(used)))) {
             throw schemaChanged();

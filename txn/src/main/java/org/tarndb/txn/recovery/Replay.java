@@ -17,12 +17,14 @@ import org.tarndb.txn.view.WriteSet;
 
 /** The execution of journal records, by recovery and by followers. */
 public final class Replay {
-    /** Resource failures and damaged runs, which do not indicate a corrupted record. */
+    /** Resource failures, damaged runs and unavailable collations, which do not indicate a corrupted record. */
     private static final Set<ErrorCode> STORAGE_FAILURES = EnumSet.of(
             ErrorCode.FILE_CORRUPTED,
             ErrorCode.DISK_FULL,
             ErrorCode.TOO_MANY_OPEN_FILES,
             ErrorCode.IO_ERROR,
+            ErrorCode.FEATURE_NOT_SUPPORTED,
+            ErrorCode.COLLATION_VERSION_MISMATCH,
             ErrorCode.OUT_OF_MEMORY);
 
     /** The version that a record produced, its transaction, if any, and the rows that it wrote. */

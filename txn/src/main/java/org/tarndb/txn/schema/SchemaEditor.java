@@ -22,7 +22,9 @@ import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RowSecurity;
@@ -154,8 +156,13 @@ public final class SchemaEditor {
     /** Sets a database property, or resets it if the value is null. Throws INVALID_PARAMETER_VALUE. */
     public void setProperty(DatabaseProperty property, @Nullable String value) {
         statement.lock(CatalogLocks.ofProperty(property.name()), LockMode.EXCLUSIVE);
-        statement.changeCatalog(
-                new CatalogChange.SetProperty(property.name(), value == null ? null : property.validate(value)));
+        String valid = value == null ? null : property.validate(value);
+        if (property == DatabaseProperty.ICU_LOCALE
+                && !Objects.equals(valid, statement.catalog().property(property))) {
+            statement.catalog().schemas().forEach(this::lockSchema);
+            statement.catalog().requireEmpty(ErrorCode.OBJECT_NOT_IN_STATE);
+        }
+        statement.changeCatalog(new CatalogChange.SetProperty(property.name(), valid));
     }
 
     /** Records a takeover of published tables. No lock is needed, because the ID is unique. */
@@ -220,6 +227,7 @@ public final class SchemaEditor {
         TableDef table = TableDef.builder(tableId, name)
                 .columns(spec.columns())
                 .materialization(materialization)
+                .icuLocale(statement.catalog().property(DatabaseProperty.ICU_LOCALE))
                 .primaryKey(spec.primaryKey(), spec.primaryKeyName())
                 .indexes(spec.uniqueConstraints().stream()
                         .map(unique -> indexes().newIndex(tableId, unique))
@@ -282,8 +290,20 @@ public final class SchemaEditor {
                 .orElse(null);
     }
 
+    /** Locks the name of a collation, and returns whether it is free. */
+    public boolean tryReserveCollation(ObjectName name) {
+        tryReserveName(name);
+        Predicate<Catalog> isFree =
+                catalog -> catalog.find(Namespace.COLLATION, name).isEmpty();
+        return isFree.test(statement.catalog(isFree));
+    }
+
     private void reserveName(SchemaObject object) {
-        if (!(object instanceof RoutineDef routine)) {
+        if (object.kind() == ObjectKind.COLLATION) {
+            if (!tryReserveCollation(object.name())) {
+                throw new TarnException(ErrorCode.DUPLICATE_OBJECT, object.describe() + " already exists");
+            }
+        } else if (!(object instanceof RoutineDef routine)) {
             reserveName(object.name());
         } else if (lockSignature(routine) != null) {
             throw new TarnException(

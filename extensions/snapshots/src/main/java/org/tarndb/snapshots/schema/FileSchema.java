@@ -9,6 +9,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -105,7 +106,10 @@ public record FileSchema(List<FileColumn> columns, int lastFieldId, List<Integer
             ColumnDef column = table.columns().get(ordinal);
             FileType type = FileType.of(column.type());
             boolean inKey = table.primaryKey().contains(ordinal);
-            columns.add(new FileColumn(valueId(ordinal), column.name(), Role.VALUE, column.type(), type, inKey));
+            // The bounds and sort orders of Iceberg follow code points.
+            SqlType stored =
+                    Collation.of(column.type()).isIcu() ? Collation.DEFAULT.applyTo(column.type()) : column.type();
+            columns.add(new FileColumn(valueId(ordinal), column.name(), Role.VALUE, stored, type, inKey));
         }
 
         private String uniqueName(String baseName) {

@@ -26,6 +26,7 @@ import org.tarndb.snapshots.schema.FileType;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -81,8 +82,17 @@ final class TableIdentity {
         return forms.toString();
     }
 
+    /** Describes the fields of the key, and the collations that order the files. */
     String rowKey() {
-        return schema.keyFieldIds().stream().map(String::valueOf).collect(Collectors.joining(","));
+        return schema.keyFieldIds().stream().map(String::valueOf).collect(Collectors.joining(","))
+                + table.primaryKey().stream()
+                        .map(ordinal ->
+                                Collation.of(table.columns().get(ordinal).type()))
+                        .map(c -> c.isIcu()
+                                ? ";" + c.locale() + " " + c.version() + " " + c.nondeterministic() + c.rules()
+                                : ";")
+                        .collect(Collectors.joining())
+                        .replaceFirst(";+$", "");
     }
 
     /** Creates metadata for an empty table. {@code TableMetadata.newTableMetadata} would reassign the field IDs. */

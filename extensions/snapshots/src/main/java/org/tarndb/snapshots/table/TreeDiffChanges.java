@@ -23,6 +23,7 @@ import org.tarndb.snapshots.table.SnapshotFiles.LiveFile;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.txn.snapshot.PublishPhase;
 import org.tarndb.txn.snapshot.RunStatus;
 
@@ -194,6 +195,8 @@ final class TreeDiffChanges implements Changes {
     private static byte @Nullable [] boundPrefix(
             FileColumn column, @Nullable Map<Integer, ByteBuffer> bounds, KeyCodec codec) {
         Object bound = IcebergFiles.bound(column, bounds);
-        return bound == null ? null : codec.encodePrefix(new @Nullable Object[] {bound}, 1);
+        return bound == null || Collation.of(codec.part(0).type()).isIcu()
+                ? null
+                : codec.encodePrefix(new @Nullable Object[] {bound}, 1);
     }
 }

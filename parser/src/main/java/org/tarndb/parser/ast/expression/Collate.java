@@ -2,14 +2,13 @@ package org.tarndb.parser.ast.expression;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
 
 /**
- * {@code operand COLLATE collation}. All supported collations sort by code point.
- *
- * @param collation the name of the collation, without a schema
+ * {@code operand COLLATE collation}.
  */
-public record Collate(Expression operand, String collation, Position position) implements Expression {
-    /** Removes the COLLATE clauses from an expression that is only compared or sorted. */
+public record Collate(Expression operand, QualifiedName collation, Position position) implements Expression {
+    /** Removes the COLLATE clauses that apply to a whole expression. */
     public static Expression strip(Expression node) {
         return node instanceof Collate collate ? strip(collate.operand) : node;
     }

@@ -46,7 +46,7 @@ public record CreateIndex(
             boolean hasDirection,
             @Nullable QualifiedName operatorClass,
             List<Option> parameters,
-            @Nullable String collation) {}
+            @Nullable QualifiedName collation) {}
 
     public CreateIndex {
         keys = List.copyOf(keys);

@@ -15,6 +15,7 @@ public enum ObjectType {
     AGGREGATE,
     ROUTINE,
     EXTENSION,
+    COLLATION,
     INDEX,
     COLUMN,
     TRIGGER,

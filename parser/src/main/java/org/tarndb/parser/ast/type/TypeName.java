@@ -23,7 +23,7 @@ public record TypeName(
         List<Integer> modifiers,
         @Nullable IntervalQualifier interval,
         boolean array,
-        @Nullable String collation,
+        @Nullable QualifiedName collation,
         int dimensions,
         Position position)
         implements Node {

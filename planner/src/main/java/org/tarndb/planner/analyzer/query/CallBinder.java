@@ -23,6 +23,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Fold;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.ResolvedCall;
@@ -95,8 +96,13 @@ final class CallBinder {
         List<Expr> typed = hypothetical
                 ? unifyHypothetical(arguments, node)
                 : context.coercer().coerce(inputs, function.argumentTypes());
+        if (node.distinct() || !node.withinGroup().isEmpty()) {
+            typed = Lists.map(typed, context.coercer()::ordered);
+        }
         List<OrderKey> order = new ArrayList<>();
-        node.withinGroup().forEach(item -> order.add(sortKey(typed.get(directArgumentCount + order.size()), item)));
+        for (SortItem item : node.withinGroup()) {
+            order.add(sortKey(typed.get(directArgumentCount + order.size()), item));
+        }
         node.orderBy().forEach(item -> order.add(sortKey(binder.bind(item.expression()), item)));
         if (node.distinct()) {
             checkDistinct(node, arguments, order);
@@ -143,7 +149,7 @@ final class CallBinder {
     }
 
     private OrderKey sortKey(Expr key, SortItem item) {
-        return OrderKey.of(context.coercer().comparable(key, item), item);
+        return OrderKey.of(context.coercer().ordered(context.coercer().comparable(key, item)), item);
     }
 
     /** Gives each value of a hypothetical row the same type as the sort key that it is compared with. */
@@ -178,7 +184,7 @@ final class CallBinder {
 
     private void checkDistinct(FunctionCall node, List<Expr> arguments, List<OrderKey> order) {
         List<Expr> compared = arguments.stream()
-                .map(argument -> context.coercer().comparable(argument, node))
+                .map(argument -> context.coercer().ordered(context.coercer().comparable(argument, node)))
                 .toList();
         if (!compared.containsAll(OrderKey.exprs(order))) {
             throw errorAt(

@@ -28,9 +28,11 @@ import org.tarndb.planner.exec.setop.WorkTableScan;
 import org.tarndb.planner.exec.subquery.CteScan;
 import org.tarndb.planner.exec.subquery.SubPlan;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -266,12 +268,16 @@ final class CommonTableDefinition {
                 left.columns().stream()
                         .map(column -> column.map(this::asRecord))
                         .toList());
+        // The work table has the default collation of the database, even if the first rows lack it.
+        Collation fallback = environment.context().names().catalog().collation();
         List<ResultColumn> columns = RowScope.rename(seed.columns(), node.columns()).stream()
                 .map(column -> ResultColumn.of(
                                 column.label(),
-                                Coercer.isUnknown(column.expr())
-                                        ? SqlType.TEXT
-                                        : column.expr().type())
+                                fallback.passTo(
+                                        Coercer.isUnknown(column.expr())
+                                                ? SqlType.TEXT
+                                                : Collation.implicit(
+                                                        column.expr().type())))
                         .withDomain(column.domain()))
                 .toList();
         List<SqlType> types = columns.stream().map(ResultColumn::type).toList();
@@ -281,7 +287,15 @@ final class CommonTableDefinition {
                         .asNonRepeatable(),
                 columns);
         AnalyzedQuery step = new QueryAnalyzer(inner.withRecursionBarrier(null)).analyze(union.right());
-        AnalyzedQuery combined = new QueryAnalyzer(inner).combine(union, List.of(seed, step));
+        List<OutputColumn> first = new ArrayList<>(seed.columns());
+        for (int i = 0; recursive && fallback.isIcu() && i < first.size(); i++) {
+            if (Collation.of(types.get(i)).equals(fallback)) {
+                Expr value = environment.context().coercer().coerce(first.get(i).expr(), types.get(i));
+                first.set(
+                        i, first.get(i).withExpr(value).withDomain(first.get(i).domain()));
+            }
+        }
+        AnalyzedQuery combined = new QueryAnalyzer(inner).combine(union, List.of(seed.withColumns(first), step));
         if (!recursive) {
             return combined;
         }
@@ -290,7 +304,14 @@ final class CommonTableDefinition {
         if (!overall.equals(declaredTypes(columns))) {
             throw errorAt(
                             node,
-                            ErrorCode.DATATYPE_MISMATCH,
+                            overall.toString().equals(declaredTypes(columns).toString())
+                                            && Lists.anyMatch(
+                                                    combined.columns(),
+                                                    column -> !Collation.of(column.expr()
+                                                                    .type())
+                                                            .isDefault())
+                                    ? ErrorCode.COLLATION_MISMATCH
+                                    : ErrorCode.DATATYPE_MISMATCH,
                             "recursive query \"" + node.name() + "\" has types " + declaredTypes(columns)
                                     + " in non-recursive term but types " + overall + " overall")
                     .withHint("Cast the output of the non-recursive term to the correct type.");

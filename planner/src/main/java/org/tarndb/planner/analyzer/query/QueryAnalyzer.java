@@ -41,6 +41,8 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.SqlType;
 
 /** The analyzer that resolves the names and types of a query and builds its relational algebra. */
 final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
@@ -198,12 +200,12 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
             DomainDef.Use domain =
                     DomainBinder.unify(given, domains.apply(column).toList(), environment.context());
             List<Expr> values = coercer.unify(construct, given);
+            SqlType type = Collation.implicit(values.get(0).type());
             for (int i = 0; i < rows.size(); i++) {
-                rows.get(i).set(column, values.get(i));
+                rows.get(i).set(column, coercer.coerce(values.get(i), type));
             }
             String label = labels.apply(column);
-            columns.add(new ResultColumn(
-                            label, label, values.get(0).type(), values.stream().anyMatch(Expr::nullable), null)
+            columns.add(new ResultColumn(label, label, type, values.stream().anyMatch(Expr::nullable), null)
                     .withDomain(domain));
         }
         return columns;

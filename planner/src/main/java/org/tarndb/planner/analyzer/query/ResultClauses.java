@@ -18,6 +18,7 @@ import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.QueryExpression.RowLimit;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.LockClauses;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.Projection;
@@ -82,6 +83,8 @@ final class ResultClauses {
                     ErrorCode.INVALID_COLUMN_REFERENCE,
                     "for SELECT DISTINCT, ORDER BY expressions must appear in select list");
         }
+        Coercer coercer = environment.context().coercer();
+        order.replaceAll(key -> new OrderKey(coercer.ordered(key.expr()), key.descending(), key.nullsFirst()));
     }
 
     private void addOrder(OrderKey key) {

@@ -766,7 +766,7 @@ final class AlterTableExecutor {
 
     private boolean hasOwnCollation(IndexColumn part) {
         Collation ofColumn = Collation.of(table.columns().get(part.ordinal()).type());
-        return part.collation() != null && Collation.named(part.collation()) != ofColumn;
+        return part.collation() != null && part.collation().oid() != ofColumn.oid();
     }
 
     /** Locks the index of USING INDEX, and checks that a key on its columns would have the same index. */

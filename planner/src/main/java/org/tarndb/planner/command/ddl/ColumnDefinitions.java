@@ -42,8 +42,10 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
+import org.tarndb.storage.type.TypeOids;
 
 /** Converter from the column clauses of one table to validated definitions. It creates their sequences. */
 final class ColumnDefinitions {
@@ -117,8 +119,9 @@ final class ColumnDefinitions {
     /** Returns a column with another declared type. */
     ColumnDef withType(ColumnDef column, TypeName name) {
         ColumnDef declared = TypeNames.declare(name, ddl.names());
-        ColumnDef typed =
-                column.withType(declared.type()).withDomain(declared.domain()).withDimensions(name.dimensions());
+        ColumnDef typed = column.withType(ddl.catalog().collation().passTo(declared.type()))
+                .withDomain(declared.domain())
+                .withDimensions(name.dimensions());
         if (typed.type().kind() == TypeKind.VOID) {
             throw errorAt(name, ErrorCode.INVALID_TABLE_DEFINITION, "a column cannot have pseudo-type void");
         } else if (typed.type().isPseudoType()) {
@@ -209,10 +212,12 @@ final class ColumnDefinitions {
         StoredSql sql = ddl.store(value, table, null, context);
         // PostgreSQL keeps a null default if it overrides that of a domain, or if it needs a conversion.
         SqlType type = column.type();
-        boolean converted = (type.kind() != TypeKind.INTERVAL && !type.equals(type.unconstrained()))
+        boolean converted = (type.kind() != TypeKind.INTERVAL && TypeOids.modifier(type) >= 0)
                 || (value instanceof Cast cast
                         && !cast.type().builtinName().matches("unknown|record")
-                        && !context.declare(cast.type()).type().equals(type));
+                        && !Collation.of(type)
+                                .applyTo(context.declare(cast.type()).type())
+                                .equals(type));
         return column.withDefault(
                 bound instanceof Literal literal
                                 && literal.value() == null

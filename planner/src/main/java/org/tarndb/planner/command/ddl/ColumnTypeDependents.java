@@ -75,7 +75,8 @@ final class ColumnTypeDependents {
         for (AlterTableAction action : actions) {
             if (action instanceof AlterTableAction.SetDataType set) {
                 ColumnDef before = table.columns().get(NameResolver.requireColumn(table, set.column()));
-                var after = TypeNames.declare(set.type(), ddl.names());
+                ColumnDef after = TypeNames.declare(set.type(), ddl.names());
+                after = after.withType(ddl.catalog().collation().passTo(after.type()));
                 changed.add(before.name());
                 sameOperators &= set.using() == null && haveSameOperators(before.type(), after.type());
                 if (!before.type().equals(after.type())) {
@@ -197,7 +198,7 @@ final class ColumnTypeDependents {
         }
         boolean integer = column.type().kind().isInteger();
         boolean sameOperands = operandType(column.type()).equals(operandType(newType))
-                && Collation.of(column.type()) == Collation.of(newType);
+                && Collation.of(column.type()).equals(Collation.of(newType));
         return (integer || sameOperands)
                 && SqlPrinter.find(Expression.class, root).stream()
                         .filter(node -> integer

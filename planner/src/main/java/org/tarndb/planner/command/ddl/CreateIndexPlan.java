@@ -131,7 +131,7 @@ public final class CreateIndexPlan extends DdlCommand {
     /** Locks the routines and extensions that an index uses, and builds it within the transaction. */
     private static IndexDef create(DdlContext ddl, TableDef table, IndexSpec spec) {
         spec.shape().routines(ddl.catalog()).forEach(routine -> ddl.lockUsed(routine, table.name()));
-        ddl.lockExtensions(spec.shape().uses());
+        ddl.lockKeyObjects(spec.shape().uses(), table.name());
         return spec.constraint()
                 ? ddl.schema().constraints().addUnique(table, spec)
                 : ddl.schema().indexes().createIndex(table, spec);

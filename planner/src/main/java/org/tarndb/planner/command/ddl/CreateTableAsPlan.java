@@ -172,7 +172,7 @@ public class CreateTableAsPlan implements CommandPlan {
         TableDef table = scope.schema()
                 .createTable(new TableSpec(
                                 name,
-                                TableCommands.columnsOf(query.columns(), node.columns(), node).stream()
+                                TableCommands.columnsOf(ddl, query.columns(), node.columns(), node).stream()
                                         .map(column -> ddl.lockType(column, name))
                                         .toList(),
                                 List.of(),

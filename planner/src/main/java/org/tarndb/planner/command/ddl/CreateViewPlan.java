@@ -54,7 +54,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
     Definition define(DdlContext ddl, Query query, List<Identifier> columnNames, Node node) {
         QueryPlanner planner = planner(ddl);
         PlannedQuery planned = planner.context().withCompleteTree().withFixedLiterals(() -> planner.plan(query));
-        List<ColumnDef> columns = TableCommands.columnsOf(planned.columns(), columnNames, node);
+        List<ColumnDef> columns = TableCommands.columnsOf(ddl, planned.columns(), columnNames, node);
         if (!planner.context().parameters().toList().isEmpty()) {
             throw errorAt(
                     node,

@@ -272,11 +272,12 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
         return column;
     }
 
-    /** Keeps the extensions among some objects from being dropped concurrently. */
-    void lockExtensions(List<ObjectAddress> uses) {
-        for (SchemaObject extension : names().catalog().extensions()) {
-            if (uses.contains(ObjectAddress.of(extension))) {
-                schema().lock(extension, LockMode.ACCESS_SHARE);
+    /** Keeps the extensions and collations among some objects from being dropped concurrently. */
+    void lockKeyObjects(List<ObjectAddress> uses, ObjectName user) {
+        for (ObjectAddress address : uses) {
+            SchemaObject used = names().catalog().object(address.id());
+            if (used != null && (used.kind() == ObjectKind.EXTENSION || used.kind() == ObjectKind.COLLATION)) {
+                lockUsed(used, user);
             }
         }
     }

@@ -144,6 +144,10 @@ public final class DdlScript {
         Catalog catalog = ddl.catalog;
         DdlScript script = new DdlScript(
                 ddl, catalog.objects().stream().filter(object -> !object.name().isTemporary()), sequences);
+        if (catalog.collation().isIcu()) {
+            script.statements.add("SET DATABASE ICU_LOCALE "
+                    + quoteLiteral(catalog.collation().locale()));
+        }
         if (script.objects.stream().anyMatch(object -> object.kind().isRoutine())) {
             script.statements.add("SET check_function_bodies = off"); // A quoted body may use any later object.
         }
@@ -174,7 +178,7 @@ public final class DdlScript {
         // Properties come last, so that loading does not retain history.
         for (DatabaseProperty property : DatabaseProperty.values()) {
             String value = catalog.withoutArchive().property(property);
-            if (value != null) {
+            if (value != null && property != DatabaseProperty.ICU_LOCALE) {
                 script.statements.add("SET DATABASE " + property.name() + " " + quoteLiteral(value));
             }
         }

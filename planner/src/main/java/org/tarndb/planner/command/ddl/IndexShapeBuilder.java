@@ -37,11 +37,14 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.builtin.OperatorClasses;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -77,6 +80,7 @@ final class IndexShapeBuilder {
     private final List<ColumnDef> values = new ArrayList<>();
     private final Set<RoutineDef> routines = new LinkedHashSet<>();
     private final List<SqlType> types = new ArrayList<>();
+    private final Set<Collation> collations = new LinkedHashSet<>();
     private boolean inverted;
 
     IndexShapeBuilder(TableDef table, Catalog catalog, EvaluationContext statement) {
@@ -105,6 +109,7 @@ final class IndexShapeBuilder {
                 .withIncluded(included(node))
                 .withPredicate(node.where() == null ? null : predicate(node.where()))
                 .withUses(uses)
+                .withParts(part -> part.withCollations(part.collation(), List.copyOf(collations)))
                 .withFill(routines.isEmpty() ? null : new IndexFill(0, values, buildSettings(), false));
     }
 
@@ -252,15 +257,17 @@ final class IndexShapeBuilder {
                 throw StatementErrors.unsupported("a cast of a COLLATE expression as an index key", item)
                         .withHint("Write COLLATE after the cast.");
             }
-            values.add(new ColumnDef("value", type.get(0), true, null));
+            values.add(new ColumnDef("value", Collation.implicit(type.get(0)), true, null));
+            addCollation(catalog.collation().passTo(type.get(0)));
             column = new IndexColumn(sql, item.descending(), nullsFirst);
         }
         types.add(type.get(0));
         if (key.collation() != null) {
-            Collation collation = Collation.named(key.collation());
+            Collation collation = newContext().names().requireCollation(key.collation());
+            uses.addAll(CollationDef.addressesOf(collation));
             TypeNames.collate(type.get(0), collation); // Rejects a type that has no collation.
             if (collation.oid() != Collation.of(type.get(0)).oid()) {
-                column = column.withCollation(collation.sqlName());
+                column = column.withCollations(collation, List.of());
             }
         }
         QualifiedName name = key.operatorClass();
@@ -269,6 +276,13 @@ final class IndexShapeBuilder {
             return column;
         }
         OperatorClass found = operatorClass(method, name, type.get(0));
+        if (found.name().endsWith("_pattern_ops")
+                && Collation.of(column.keyType(type.get(0))).nondeterministic()) {
+            throw errorAt(
+                    item,
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "nondeterministic collations are not supported for operator class \"" + found.name() + "\"");
+        }
         inverted |= !OperatorClasses.isOrdered(found);
         List<String> parameters = IndexOptions.parameters(method.sqlName() + " " + found.name(), key.parameters());
         return found.isDefault() && parameters.isEmpty() ? column : column.withOperatorClass(found.name(), parameters);
@@ -300,8 +314,9 @@ final class IndexShapeBuilder {
         // Binding with the whole catalog first distinguishes a missing type from one that an index cannot name.
         BindContext whole = newContext().withoutInlining().withCompleteTree();
         whole.coercer().fixLiterals(statement);
-        DomainBinder.checkConstants(
-                new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node), statement);
+        Expr bound = new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node);
+        DomainBinder.checkConstants(bound, statement);
+        Exprs.forEach(bound, part -> addCollation(part.type()));
         StoredSql sql = ObjectReferences.inRowExpression(node, table.name(), table, whole);
         if (ObjectReferences.hasWholeRow(sql, table, whole.tree())) {
             throw StatementErrors.unsupported("a whole-row reference in an " + description, node);
@@ -343,6 +358,12 @@ final class IndexShapeBuilder {
                 throw e;
             }
             attempt.accept(newContext());
+        }
+    }
+
+    private void addCollation(SqlType type) {
+        if (Collation.of(type).isIcu()) {
+            collations.add(Collation.of(type).withExplicit(false));
         }
     }
 

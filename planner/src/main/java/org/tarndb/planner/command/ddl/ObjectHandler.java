@@ -46,6 +46,7 @@ abstract class ObjectHandler<T extends SchemaObject> {
             case SEQUENCE -> new SequenceHandler();
             case TYPE -> new TypeHandler();
             case EXTENSION -> new ExtensionHandler();
+            case COLLATION -> new CollationHandler();
             case DOMAIN -> new DomainHandler();
             case FUNCTION, PROCEDURE, AGGREGATE, ROUTINE -> new RoutineHandler(type);
             case DATABASE, SCHEMA, INDEX, COLUMN, TRIGGER, POLICY, CONSTRAINT -> null;

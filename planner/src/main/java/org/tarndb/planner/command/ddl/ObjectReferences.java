@@ -42,6 +42,7 @@ import org.tarndb.planner.function.ResolvedCall;
 import org.tarndb.planner.function.builtin.OidCasts;
 import org.tarndb.planner.system.InformationSchema;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
@@ -58,6 +59,7 @@ import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.BuiltinTypes;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
@@ -191,6 +193,17 @@ class ObjectReferences extends SqlPrinter {
                 .min(Comparator.comparing(extension -> !uses.contains(ObjectAddress.of(extension))))
                 .map(extension -> placeholder(new Name(ObjectAddress.of(extension), true, false, schema)))
                 .orElse(Identifiers.alwaysQuote(schema)));
+    }
+
+    @Override
+    protected SqlPrinter collation(@Nullable QualifiedName name) {
+        Collation collation = name == null ? null : names.requireCollation(name);
+        return collation == null
+                ? this
+                : add(" COLLATE "
+                        + (collation.isUserDefined()
+                                ? use(new CollationDef(collation), collation.name(), false)
+                                : Identifiers.quote(collation.name())));
     }
 
     /** Looks up a name. Stored SQL may name the temporary objects of any session. */

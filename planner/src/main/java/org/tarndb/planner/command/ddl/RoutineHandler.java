@@ -35,6 +35,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.Volatility;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 
 /** The handler of functions and procedures, and ALTER FUNCTION. */
@@ -233,6 +234,7 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
     }
 
     static String typeName(ColumnDef value) {
-        return DdlGenerator.declaredType(value).replaceFirst(" COLLATE (\"[A-Z]+\"|\\w+)$", "");
+        return DdlGenerator.declaredType(value.withType(
+                value.type().baseType().equals(SqlType.NAME) ? value.type() : Collation.DEFAULT.applyTo(value.type())));
     }
 }

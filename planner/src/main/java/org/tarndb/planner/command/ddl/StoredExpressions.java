@@ -62,8 +62,10 @@ final class StoredExpressions {
     static void validateIndexes(TableDef table, int ordinal, SqlType type) {
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.set(ordinal, columns.get(ordinal).withType(type));
-        TableDef changed =
-                TableDef.builder(table.id(), table.name()).columns(columns).build();
+        TableDef changed = TableDef.builder(table.id(), table.name())
+                .columns(columns)
+                .icuLocale(table.icuLocale())
+                .build();
         for (IndexEntries index : table.entries()) {
             if (index.usesColumn(ordinal)) {
                 if (index.fillId() == 0) { // Otherwise a change of an input drops the index first.
@@ -87,9 +89,11 @@ final class StoredExpressions {
         for (IndexColumn part : parts) {
             SqlType type = typeOf(changed, index, part);
             if (part.collation() != null) {
-                Collation named = Collation.named(part.collation());
-                boolean keepsName = type.baseType().kind().isCharacter() && named == Collation.of(type);
-                if (!keepsName && named == Collation.of(typeOf(table, index, part))) {
+                long named = part.collation().oid();
+                boolean keepsName = type.baseType().kind().isCharacter()
+                        && named == Collation.of(type).oid();
+                if (!keepsName
+                        && named == Collation.of(typeOf(table, index, part)).oid()) {
                     throw cannotConvert(index);
                 }
                 TypeNames.collate(type, Collation.DEFAULT);

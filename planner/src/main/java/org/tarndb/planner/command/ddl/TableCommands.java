@@ -35,6 +35,7 @@ import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
@@ -45,6 +46,7 @@ import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
@@ -99,8 +101,11 @@ public final class TableCommands {
                                 : column)
                 .collect(Collectors.toCollection(ArrayList::new));
         SortedMap<String, String> options = validateOptions(node.options());
-        TableDef row =
-                TableDef.builder(0, name).columns(columns).options(options).build();
+        TableDef row = TableDef.builder(0, name)
+                .columns(columns)
+                .options(options)
+                .icuLocale(ddl.catalog().property(DatabaseProperty.ICU_LOCALE))
+                .build();
         for (int i = 0; i < columns.size(); i++) {
             Expression generated = nodes.get(i).generatedAs();
             if (generated != null) {
@@ -199,7 +204,8 @@ public final class TableCommands {
     }
 
     /** Returns the columns of a table or view that a query defines. Explicit names replace the leading labels. */
-    static List<ColumnDef> columnsOf(List<ResultColumn> results, List<Identifier> explicitNames, Node statement) {
+    static List<ColumnDef> columnsOf(
+            DdlContext ddl, List<ResultColumn> results, List<Identifier> explicitNames, Node statement) {
         if (explicitNames.size() > results.size()) {
             throw errorAt(explicitNames.get(0), ErrorCode.SYNTAX_ERROR, "too many column names were specified");
         }
@@ -209,7 +215,15 @@ public final class TableCommands {
             if (names.size() == columns.size()) {
                 names.add(new Identifier(result.label(), true, statement.position()));
             }
-            SqlType type = result.type();
+            SqlType type = ddl.catalog().collation().passTo(result.type());
+            if (Collation.of(type).isIndeterminate()) {
+                throw errorAt(
+                                statement,
+                                ErrorCode.INDETERMINATE_COLLATION,
+                                "no collation was derived for column \"" + result.label() + "\" with collatable type "
+                                        + type)
+                        .withHint("Use the COLLATE clause to set the collation explicitly.");
+            }
             if (type.baseType().isSystemRow()) {
                 throw StatementErrors.unsupported("a column with the row type of a system view", statement);
             }

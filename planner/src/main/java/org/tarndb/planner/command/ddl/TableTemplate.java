@@ -149,7 +149,7 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
             shape = shape.withTuning(part, List.of());
         }
         shape.routines(ddl.catalog()).forEach(routine -> ddl.lockUsed(routine, copy.name()));
-        ddl.lockExtensions(shape.uses());
+        ddl.lockKeyObjects(shape.uses(), copy.name());
         Stream<String> labels = Stream.concat(
                 shape.declaredColumns().stream()
                         .map(part -> part.expression() == null

@@ -21,6 +21,7 @@ import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 
 /** The names that are visible at one place of a routine while it is compiled. Not thread-safe. */
@@ -44,6 +45,7 @@ final class BlockScope {
      */
     record Unit(
             NameResolver names,
+            Collation collation,
             Variables.Conflict conflict,
             boolean readOnly,
             boolean printsParameters,

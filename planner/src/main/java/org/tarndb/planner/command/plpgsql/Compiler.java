@@ -165,7 +165,10 @@ final class Compiler {
         NameResolver names = scope.unit().names();
         if (node.source() == Declaration.TypeSource.NAME) {
             if (PseudoType.find(type.builtinName()) == null) {
-                return TypeNames.declare(type, names);
+                ColumnDef declared = TypeNames.declare(type, names);
+                return type.collation() != null
+                        ? declared
+                        : declared.withType(scope.unit().collation().passTo(declared.type()));
             }
             if (!type.builtinName().equals("record") || type.array()) {
                 throw errorAt(

@@ -35,6 +35,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
 import org.tarndb.txn.statement.StackDepth;
@@ -115,6 +116,10 @@ public final class PlPgSql implements RoutineLanguage {
                         Objects.requireNonNull(statements.session().services().setting("plpgsql." + name)));
         return new BlockScope.Unit(
                 new NameResolver(statements.catalog(), statements.session().searchPath()),
+                routine == null
+                        ? Collation.DEFAULT
+                        : Collation.of(
+                                routine.inputs().stream().map(ColumnDef::type).toList()),
                 Variables.Conflict.valueOf(option.apply("variable_conflict").toUpperCase(Locale.ROOT)),
                 routine != null && routine.isReadOnly(),
                 isOn(option.apply("print_strict_params")),

@@ -39,7 +39,7 @@ public final class EntryColumns {
             return null;
         }
         for (int part = 0; part < index.columns().size(); part++) {
-            if (index.columns().get(part).ordinal() == column) {
+            if (table.orderedColumn(index.columns().get(part)) == column) {
                 return new Source(Section.INDEX_KEY, part);
             }
         }

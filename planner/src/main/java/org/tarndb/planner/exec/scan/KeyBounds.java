@@ -11,6 +11,7 @@ import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.SystemType;
 import org.tarndb.storage.type.TypeKind;
@@ -121,20 +122,28 @@ public record KeyBounds(
     /** Returns whether searching a key part for a value of the specified type is equivalent to the SQL comparison. */
     public static boolean isSearchable(SqlType part, SqlType value) {
         TypeKind from = value.kind();
-        return switch (part.kind()) {
-            // Exact and approximate numbers are compared as doubles, which can make distinct exact keys equal.
-            case SMALLINT, INTEGER, BIGINT, DECIMAL -> from.isNumeric() && !from.isApproximate();
-            case REAL, DOUBLE_PRECISION -> from.isNumeric();
-            case CHAR -> from == TypeKind.CHAR || from == TypeKind.VARCHAR;
-            // A numeric array must already fit the key's type, because the search does not rescale its elements.
-            case ARRAY ->
-                Casts.isIdentity(value, part.element().kind() == TypeKind.DECIMAL ? part : part.unconstrained());
-            case DATE, TIMESTAMP -> from == TypeKind.DATE || from == TypeKind.TIMESTAMP;
-            case CIDR -> from.isNetwork();
-            case UNKNOWN -> false;
-            case TEXT -> Casts.isIdentity(value, SqlType.TEXT);
-            default -> Casts.isIdentity(value, part.unconstrained());
-        };
+        return hasOrderOf(part, value)
+                && switch (part.kind()) {
+                    // Exact and approximate numbers are compared as doubles, which can make distinct exact keys equal.
+                    case SMALLINT, INTEGER, BIGINT, DECIMAL -> from.isNumeric() && !from.isApproximate();
+                    case REAL, DOUBLE_PRECISION -> from.isNumeric();
+                    case CHAR -> from == TypeKind.CHAR || from == TypeKind.VARCHAR;
+                    // A numeric array must already fit the key's type, because the search does not rescale its
+                    // elements.
+                    case ARRAY ->
+                        Casts.isIdentity(
+                                value, part.element().kind() == TypeKind.DECIMAL ? part : part.unconstrained());
+                    case DATE, TIMESTAMP -> from == TypeKind.DATE || from == TypeKind.TIMESTAMP;
+                    case CIDR -> from.isNetwork();
+                    case UNKNOWN -> false;
+                    case TEXT -> Casts.isIdentity(value, SqlType.TEXT);
+                    default -> Casts.isIdentity(value, part.unconstrained());
+                };
+    }
+
+    /** Returns whether a comparison with a value has the collation of a key part. */
+    public static boolean hasOrderOf(SqlType part, SqlType value) {
+        return Collation.of(part).combine(Collation.of(value)).hasOrderOf(Collation.of(part));
     }
 
     /** Returns whether the values are {@code ctid}s, which contain whole row keys. */

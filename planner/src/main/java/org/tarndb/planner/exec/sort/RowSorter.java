@@ -8,6 +8,7 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.DoubleVector;
 import org.tarndb.planner.vector.LongVector;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.NonFinite;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.SqlType;
@@ -126,6 +127,9 @@ final class RowSorter {
             }
             Object value = vector.get(position);
             if (value instanceof String text) {
+                if (!Collation.of(type).sortsByCodePoint()) {
+                    return ofBytes(type.encodeKey(text));
+                }
                 // Addresses sort numerically, so a longer block number is greater.
                 return type.baseType().equals(SystemType.TID) ? text.indexOf(',') : ofText((String) type.hashKey(text));
             }

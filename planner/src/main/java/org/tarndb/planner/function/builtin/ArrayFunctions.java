@@ -511,7 +511,12 @@ final class ArrayFunctions implements FunctionLibrary {
                     : delimiter.isEmpty() ? -1 : TextFunctions.indexOf(text, delimiter, start, a);
             end = found < 0 ? text.length() : found;
             String field = text.substring(start, end);
-            fields.add(a.count() > 2 && field.equals(a.get(2)) ? null : field);
+            fields.add(
+                    a.count() > 2
+                                    && !a.isNull(2)
+                                    && ComparisonType.of(a.type(0), a.type(2)).compare(field, a.text(2)) == 0
+                            ? null
+                            : field);
         }
         return fields;
     }

@@ -51,6 +51,7 @@ import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
@@ -533,9 +534,31 @@ final class ObjectFunctions implements FunctionLibrary {
                 d,
                 "pg_get_statisticsobjdef pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_partition_constraintdef(oid) -> text"
                         + "; pg_statistics_obj_is_visible(oid) -> boolean; pg_get_statisticsobjdef_expressions(oid) -> text[]"
-                        + "; pg_partition_root(regclass) -> regclass; pg_column_compression(any) -> text; pg_current_logfile([text]) -> text; pg_collation_actual_version pg_database_collation_actual_version(oid) -> text",
+                        + "; pg_partition_root(regclass) -> regclass; pg_column_compression(any) -> text; pg_current_logfile([text]) -> text",
                 "Always null.",
                 a -> Optional.empty());
+        lookup(
+                d,
+                "pg_collation_actual_version(oid) -> text",
+                "Version of a collation on the class path.",
+                a -> objects(a)
+                        .collation(a.integer(0))
+                        .map(collation -> collation.current().reportedVersion()));
+        lookup(
+                d,
+                "pg_database_collation_actual_version(oid) -> text",
+                "Version of the default collation of a database.",
+                a -> query(a, "SELECT datcollversion FROM pg_catalog.pg_database WHERE oid = $1", a.integer(0)));
+        d.scalar("pg_collation_for(any) -> text", "Collation of the argument.", a -> {
+                    if (!a.type(0).baseType().kind().isCharacter()
+                            && !ExtensionType.isString(a.type(0).baseType())) {
+                        throw new TarnException(
+                                ErrorCode.DATATYPE_MISMATCH, "collations are not supported by type " + a.type(0));
+                    }
+                    return a.collation().isIndeterminate() ? null : names(a).print(a.collation());
+                })
+                .acceptsNulls()
+                .stable();
         d.scalar("pg_jit_available pg_numa_available() -> boolean", "Always false.", a -> false);
         d.scalar(
                         "pg_stat_clear_snapshot pg_stat_force_next_flush() -> void",

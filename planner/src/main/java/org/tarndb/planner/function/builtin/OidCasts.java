@@ -131,9 +131,8 @@ public record OidCasts(OidAlias alias, PgNames names) {
             case REGOPERATOR -> operatorOf(text);
             case REGCOLLATION ->
                 builtInName(text)
-                        .flatMap(name -> Stream.of(Collation.values())
-                                .filter(known -> known.sqlName().equals(name))
-                                .findFirst())
+                        .map(Collation::builtIn)
+                        .or(() -> Optional.ofNullable(names.findCollation(text)))
                         .map(Collation::oid);
         };
     }
@@ -271,11 +270,7 @@ public record OidCasts(OidAlias alias, PgNames names) {
                         .map(type -> names.printType(type, null))
                         .or(() -> BuiltinTypes.unsupportedName(oid));
             case REGOPER, REGOPERATOR -> PgOperators.withOid(oid).map(this::print);
-            case REGCOLLATION ->
-                Stream.of(Collation.values())
-                        .filter(known -> known.oid() == oid)
-                        .map(known -> names.quote(known.sqlName()))
-                        .findFirst();
+            case REGCOLLATION -> objects.collation(oid).map(names::print);
             case REGNAMESPACE -> Optional.ofNullable(objects.schema(oid)).map(names::quote);
             case REGROLE ->
                 Optional.ofNullable(objects.user(oid)).map(UserDef::name).map(names::quote);

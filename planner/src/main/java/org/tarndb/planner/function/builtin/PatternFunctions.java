@@ -17,6 +17,7 @@ import org.tarndb.storage.pattern.LikePattern;
 import org.tarndb.storage.pattern.Regex;
 import org.tarndb.storage.pattern.Regex.Match;
 import org.tarndb.storage.pattern.SimilarPattern;
+import org.tarndb.storage.type.CollationProvider;
 import org.tarndb.storage.type.ResultSize;
 
 /** LIKE, SIMILAR TO and the regular expression functions. The first two arguments are the text and the pattern. */
@@ -48,11 +49,10 @@ final class PatternFunctions implements FunctionLibrary {
 
     private static void operators(Declarations d) {
         operator(d, "~~", "`LIKE`.", a -> like(a.text(0), a.text(1), a));
-        operator(
-                d,
-                "~~*",
-                "`ILIKE`.",
-                a -> like(TextFunctions.lower(a.text(0), a), TextFunctions.lower(a.text(1), a), a));
+        operator(d, "~~*", "`ILIKE`.", a -> {
+            a.requireDeterministic("ILIKE");
+            return like(TextFunctions.lower(a.text(0), a), TextFunctions.lower(a.text(1), a), a);
+        });
         operator(d, "~", "Tests for a regular expression match.", a -> occurs(a, ""));
         operator(d, "~*", "Tests for a regular expression match, ignoring case.", a -> occurs(a, "i"));
         d.scalar(
@@ -117,7 +117,10 @@ final class PatternFunctions implements FunctionLibrary {
     }
 
     static boolean like(String text, String pattern, Arguments a) {
-        return LikePattern.matches(text, pattern, a::checkCancelled);
+        CollationProvider.Collator collator = a.collation().isDeterministic() ? null : a.collator();
+        return collator == null
+                ? LikePattern.matches(text, pattern, a::checkCancelled)
+                : LikePattern.matches(text, pattern, collator::compare, a::checkCancelled);
     }
 
     private static String likeEscape(Arguments a) {
@@ -135,7 +138,16 @@ final class PatternFunctions implements FunctionLibrary {
     }
 
     private static Regex regex(Arguments a, String pattern, String flags) {
-        return a.cached(List.of(pattern, flags), Regex.class, () -> Regex.compile(pattern, flags, a.hasAsciiRules()));
+        a.requireDeterministic("regular expressions");
+        return a.cached(
+                List.of(pattern, flags),
+                Regex.class,
+                () -> Regex.compile(
+                        pattern,
+                        flags,
+                        a.collation().isIcu()
+                                ? Regex.Classes.ICU
+                                : a.collation().isAscii() ? Regex.Classes.ASCII : Regex.Classes.UNICODE));
     }
 
     private static boolean occurs(Arguments a, String flags) {

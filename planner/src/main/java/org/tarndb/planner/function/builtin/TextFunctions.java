@@ -17,6 +17,8 @@ import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.pattern.Unicode;
+import org.tarndb.storage.type.CollationProvider;
+import org.tarndb.storage.type.CollationProvider.Case;
 import org.tarndb.storage.type.Numbers;
 import org.tarndb.storage.type.ResultSize;
 import org.tarndb.storage.type.SqlType;
@@ -56,11 +58,11 @@ final class TextFunctions implements FunctionLibrary {
         d.scalar(
                 "^@ starts_with(text, prefix text) -> boolean",
                 "Tests for a prefix.",
-                a -> a.text(0).startsWith(a.text(1)));
+                a -> searched(a).startsWith(a.text(1)));
         d.scalar(
                 "ends_with(text, suffix text) -> boolean",
                 "Tests for a suffix.",
-                a -> a.text(0).endsWith(a.text(1)));
+                a -> searched(a).endsWith(a.text(1)));
         d.scalar(
                 "is_normalized(text, form text = 'NFC') -> boolean",
                 "Implements `IS NORMALIZED`.",
@@ -126,16 +128,10 @@ final class TextFunctions implements FunctionLibrary {
     }
 
     private static void transformation(Declarations d) {
-        d.scalar(
-                "upper ucase(text) -> text",
-                "Converts to upper case.",
-                a -> mapCase(a.text(0), Unicode::toUpperCase, a));
+        d.scalar("upper ucase(text) -> text", "Converts to upper case.", a -> convert(a.text(0), Case.UPPER, a));
         d.scalar("lower lcase(text) -> text", "Converts to lower case.", a -> lower(a.text(0), a));
-        d.scalar(
-                "casefold(text) -> text",
-                "Removes case distinctions.",
-                a -> lower(mapCase(a.text(0), Unicode::toUpperCase, a), a));
-        d.scalar("initcap(text) -> text", "Capitalizes each word.", a -> capitalize(a.text(0), a.hasAsciiRules()));
+        d.scalar("casefold(text) -> text", "Removes case distinctions.", a -> convert(a.text(0), Case.FOLD, a));
+        d.scalar("initcap(text) -> text", "Capitalizes each word.", a -> convert(a.text(0), Case.TITLE, a));
         d.scalar(
                 "reverse(text) -> text",
                 "Reverses the characters.",
@@ -196,8 +192,14 @@ final class TextFunctions implements FunctionLibrary {
         return length;
     }
 
+    private static String searched(Arguments a) {
+        a.requireDeterministic("substring searches");
+        return a.text(0);
+    }
+
     /** Searches like String.indexOf, but can be canceled. */
     static int indexOf(String text, String search, int from, Arguments a) {
+        a.requireDeterministic("substring searches");
         a.checkCancelled();
         if (search.length() <= SHORT_SEARCH) {
             return text.indexOf(search, from);
@@ -342,11 +344,26 @@ final class TextFunctions implements FunctionLibrary {
 
     /** Converts to lower case in the collation of a call. */
     static String lower(String text, Arguments a) {
-        return mapCase(text, Unicode::toLowerCase, a);
+        return convert(text, Case.LOWER, a);
+    }
+
+    private static String convert(String text, Case target, Arguments a) {
+        CollationProvider.Collator collator = a.collator();
+        if (collator != null) {
+            String converted = collator.convert(text, target);
+            ResultSize.check(converted.length());
+            return converted;
+        }
+        return switch (target) {
+            case LOWER -> mapCase(text, Unicode::toLowerCase, a);
+            case UPPER -> mapCase(text, Unicode::toUpperCase, a);
+            case TITLE -> capitalize(text, a.collation().isAscii());
+            case FOLD -> lower(convert(text, Case.UPPER, a), a);
+        };
     }
 
     private static String mapCase(String text, IntUnaryOperator mapping, Arguments a) {
-        return map(text, a.hasAsciiRules() ? c -> c < 0x80 ? mapping.applyAsInt(c) : c : mapping);
+        return map(text, a.collation().isAscii() ? c -> c < 0x80 ? mapping.applyAsInt(c) : c : mapping);
     }
 
     /** Maps each code point, deleting those that map to -1. */

@@ -104,6 +104,11 @@ public record InvertedAccess(InvertedCondition condition, List<Expr> used, List<
             if (!call.function().nullPolicy().isStrict() || others.stream().anyMatch(Exprs::usesColumns)) {
                 return null;
             }
+            Collation collation = Collation.of(Exprs.types(call.arguments()));
+            if (!collation.isDeterministic()
+                    || (collation.isIcu() && call.function().sqlName().matches("[<>]=?"))) {
+                return null; // The keys have the order and equality of code points.
+            }
             int term = terms.term(operand) != TableTerms.NONE ? terms.term(operand) : terms.term(uncast(operand));
             OperatorClass.Operator operator =
                     new OperatorClass.Operator(call.function().sqlName(), Exprs.types(call.arguments()), position);

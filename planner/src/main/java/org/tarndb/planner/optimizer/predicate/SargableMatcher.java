@@ -27,6 +27,7 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.Sargable.Interval;
 import org.tarndb.planner.optimizer.predicate.Sargable.Point;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -59,7 +60,8 @@ final class SargableMatcher {
         int term = terms.term(node);
         if (term == TableTerms.NONE
                 && node instanceof CastExpr cast
-                && Casts.isIdentity(cast.operand().type(), cast.type())) {
+                && Casts.isIdentity(cast.operand().type(), cast.type())
+                && Collation.haveSameOrder(cast.operand().type(), cast.type())) {
             Target operand = target(cast.operand());
             return operand == null ? null : new Target(operand.term, operand.type, cast.type());
         }
@@ -121,8 +123,8 @@ final class SargableMatcher {
                 : new Sargable(value.term(), List.of(value.points().get(0), isNull), List.of(), true);
     }
 
-    private static Sargable point(Target target, Expr value, Match match) {
-        return new Sargable(target.term, List.of(new Point(value, match)), List.of(), true);
+    private Sargable point(Target target, Expr value, Match match) {
+        return new Sargable(terms.equalityTerm(target.term), List.of(new Point(value, match)), List.of(), true);
     }
 
     private @Nullable Sargable booleanTerm(Expr operand, Expr value) {
@@ -170,6 +172,9 @@ final class SargableMatcher {
     }
 
     private @Nullable Sargable comparison(Intrinsic kind, Target target, Expr value) {
+        if (!KeyBounds.hasOrderOf(target.compared, value.type())) {
+            return null;
+        }
         Expr bound = bound(target, value);
         if (bound == null) {
             return isConstant(value) ? approximate(kind, target, value) : null;
@@ -212,7 +217,10 @@ final class SargableMatcher {
             Point padded = new Point(new CastExpr(value, SqlType.BPCHAR), Match.EQUAL);
             return new Sargable(target.term, List.of(padded), List.of(), false);
         }
-        if (kind == Intrinsic.EQUAL && key == TypeKind.VARCHAR && from == TypeKind.CHAR) {
+        if (kind == Intrinsic.EQUAL
+                && key == TypeKind.VARCHAR
+                && from == TypeKind.CHAR
+                && Collation.of(target.type).sortsByCodePoint()) {
             Expr trimmed = new CastExpr(value, SqlType.TEXT); // The keys may have trailing spaces.
             Expr above = Call.of("||", trimmed, new Literal(SqlType.TEXT, "!"));
             return inexact(target, new Interval(trimmed, true, above, false));
@@ -324,6 +332,9 @@ final class SargableMatcher {
 
     /** Matches LIKE or {@code starts_with} as the range of strings with a prefix. The call must still be checked. */
     private @Nullable Sargable prefix(Call call) {
+        if (!Collation.of(Exprs.types(call.arguments())).isDeterministic()) {
+            return null;
+        }
         Sargable only = onlyMatch(call);
         if (only != null) {
             return only;
@@ -335,7 +346,7 @@ final class SargableMatcher {
         };
         Target target = kind == null || call.arguments().size() != 2
                 ? null
-                : target(call.arguments().get(0));
+                : inCodePointOrder(call.arguments().get(0));
         if (kind == null
                 || target == null
                 || !target.accepts(SqlType.TEXT)
@@ -352,6 +363,14 @@ final class SargableMatcher {
         return upper instanceof Literal literal && literal.value() == null
                 ? null
                 : inexact(target, new Interval(lower, true, upper, false));
+    }
+
+    /** Returns the term in which the strings with a prefix are adjacent. */
+    private @Nullable Target inCodePointOrder(Expr text) {
+        return target(
+                Collation.of(text.type()).sortsByCodePoint()
+                        ? text
+                        : new CastExpr(text, Collation.C.applyTo(text.type())));
     }
 
     /** Matches a pattern that accepts only one string, such as the {@code ~ '^(name)$'} that psql sends. */

@@ -22,9 +22,11 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TimeZones;
 
@@ -45,6 +47,9 @@ public final class TableTerms {
     private final List<SqlType> columns;
     private final Map<Expr, Integer> termsByExpression = new HashMap<>();
     private final Map<Integer, SqlType> types = new HashMap<>();
+    /** For each term that is indexed only in another order, the term of such an index that has the same equality. */
+    private final Map<Integer, Integer> equalityTerms = new HashMap<>();
+
     private final Map<Long, int[]> termsByIndex = new HashMap<>();
     private final Map<Long, List<Expr>> predicates = new HashMap<>();
 
@@ -69,7 +74,9 @@ public final class TableTerms {
     public static TableTerms of(TableDef table, Function<StoredSql, Expr> binder) {
         TableTerms result = ofColumns(table);
         for (IndexDef index : table.indexes()) {
-            if (index.isActive() && index.shape().isComputed()) {
+            if (index.isActive()
+                    && (index.shape().isComputed()
+                            || Lists.anyMatch(index.columns(), part -> table.orderedColumn(part) < 0))) {
                 result.add(table, index, binder.andThen(expr -> result.addRequirements(index, expr)));
             }
         }
@@ -107,6 +114,7 @@ public final class TableTerms {
         TableTerms result = new TableTerms(columns);
         result.termsByExpression.putAll(termsByExpression);
         result.types.putAll(types);
+        result.equalityTerms.putAll(equalityTerms);
         result.termsByIndex.putAll(termsByIndex);
         result.predicates.putAll(predicates);
         requirements.forEach((index, requirement) -> {
@@ -119,12 +127,27 @@ public final class TableTerms {
     }
 
     private void add(TableDef table, IndexDef index, Function<StoredSql, Expr> binder) {
+        IndexEntries entries = table.entries(index);
+        if (entries.isOutdated()) {
+            return;
+        }
         int[] partTerms = new int[index.columns().size()];
         for (int part = 0; part < partTerms.length; part++) {
-            StoredSql expression = index.columns().get(part).sql();
-            partTerms[part] = expression == null
-                    ? index.columns().get(part).ordinal()
-                    : register(binder.apply(expression), table.entries(index).type(part));
+            IndexColumn column = index.columns().get(part);
+            SqlType type = entries.type(part);
+            SqlType keyType =
+                    entries.isInverted() ? type : entries.codec().part(part).type();
+            Expr value =
+                    column.sql() == null ? new ColumnRef(column.ordinal(), type, true) : binder.apply(column.sql());
+            int own = column.sql() == null ? column.ordinal() : register(value, type);
+            partTerms[part] = Collation.haveSameOrder(type, keyType)
+                    ? own
+                    : register(new CastExpr(value, Collation.of(keyType).applyTo(value.type())), keyType);
+            if (partTerms[part] != own
+                    && Collation.of(keyType).hasEqualityOf(Collation.of(type))
+                    && !isOrderedBy(table, own)) {
+                equalityTerms.putIfAbsent(own, partTerms[part]);
+            }
         }
         termsByIndex.put(index.id(), partTerms);
         StoredSql sql = index.shape().condition();
@@ -134,13 +157,21 @@ public final class TableTerms {
         }
     }
 
+    private static boolean isOrderedBy(TableDef table, int term) {
+        return table.primaryKey().contains(term)
+                || Lists.anyMatch(
+                        table.indexes(),
+                        index -> Lists.anyMatch(index.columns(), part -> table.orderedColumn(part) == term));
+    }
+
     /**
      * Assigns a number to an indexed expression. Returns {@link #NONE} if a query could compute a different value than
      * the index stores, because of the session time zone or a type conversion.
      */
     private int register(Expr expression, SqlType keyType) {
-        Expr expr = NormalForm.of(expression);
-        if (Exprs.dependsOnSession(expr) || !isStoredUnchanged(expr.type(), keyType)) {
+        Expr expr = normalize(expression);
+        if (Exprs.dependsOnSession(expr)
+                || !isStoredUnchanged(Collation.of(keyType).applyTo(expression.type()), keyType)) {
             return NONE;
         }
         Integer existing = termsByExpression.get(expr);
@@ -170,7 +201,24 @@ public final class TableTerms {
         if (termsByExpression.isEmpty() || !Exprs.usesColumns(node)) {
             return NONE;
         }
-        return termsByExpression.getOrDefault(NormalForm.of(node), NONE);
+        return termsByExpression.getOrDefault(normalize(node), NONE);
+    }
+
+    /** Returns a normal form in which only the order of the outermost collation remains, and not its name. */
+    private static Expr normalize(Expr expr) {
+        Expr value = expr;
+        while (value instanceof CastExpr cast && cast.isCollation()) {
+            value = cast.operand();
+        }
+        Expr normal = NormalForm.of(value);
+        return Collation.haveSameOrder(value.type(), expr.type())
+                ? normal
+                : new CastExpr(normal, expr.type().orderType());
+    }
+
+    /** Returns the term in which to search for a value of another. */
+    int equalityTerm(int term) {
+        return equalityTerms.isEmpty() ? term : equalityTerms.getOrDefault(term, term);
     }
 
     /** Returns the normal forms of the indexed expressions. */
@@ -181,7 +229,7 @@ public final class TableTerms {
     /** Returns the term number of an index key part. */
     public int term(IndexDef index, int part) {
         int[] partTerms = termsByIndex.get(index.id());
-        return partTerms == null ? index.columns().get(part).ordinal() : partTerms[part];
+        return partTerms == null ? index.columns().get(part).orderedColumn(columns::get) : partTerms[part];
     }
 
     /** Returns the key columns of an index's entries, which end with the primary key. {@code index} may be null. */

@@ -56,7 +56,7 @@ public final class ColumnFacts {
     public record Equality(int left, SqlType leftType, int right, SqlType rightType) {
         /** Returns whether equal values of the two columns compare alike with any other value. */
         public boolean isTransitive() {
-            return leftType.unconstrained().equals(rightType.unconstrained())
+            return leftType.orderType().equals(rightType.orderType())
                     || (leftType.kind().isInteger() && rightType.kind().isInteger());
         }
     }
@@ -163,7 +163,7 @@ public final class ColumnFacts {
                     && index.coversAllRows()
                     && Lists.allMatch(
                             index.columns(),
-                            part -> !part.isExpression()
+                            part -> table.orderedColumn(part) >= 0
                                     && columns.get(part.ordinal())
                                     && (notNull.get(part.ordinal())
                                             || !table.columns()

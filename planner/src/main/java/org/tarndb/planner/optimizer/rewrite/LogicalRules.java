@@ -37,6 +37,7 @@ import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.FunctionDefinition;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -117,6 +118,10 @@ public final class LogicalRules {
         if (input instanceof TableScan) {
             return null;
         }
+        if (!(input instanceof LogicalProject || input instanceof LogicalFilter || input instanceof Join)
+                && splitsEqualValues(filter)) {
+            return null;
+        }
         boolean isVolatile = Rels.isVolatile(filter);
         if (isVolatile && !Rels.isRepeatable(input)) {
             RelNode pushed = pushBelowLock(input, Rexes.toExpr(filter.getCondition()));
@@ -138,6 +143,15 @@ public final class LogicalRules {
         return input instanceof Join join
                 ? JoinFilters.push(Rexes.conjuncts(filter.getCondition()), join)
                 : CalciteRules.applyFirst(filter);
+    }
+
+    /** Returns whether a filter overrides a nondeterministic collation, by which its input may have grouped the rows. */
+    private static boolean splitsEqualValues(LogicalFilter filter) {
+        return Exprs.contains(
+                Rexes.toExpr(filter.getCondition()),
+                part -> part instanceof CastExpr cast
+                        && Collation.of(cast.operand().type()).nondeterministic()
+                        && !Collation.haveSameOrder(cast.operand().type(), cast.type()));
     }
 
     /** Moves the conditions that use no volatile value below a projection, so that it skips rows as in PostgreSQL. */

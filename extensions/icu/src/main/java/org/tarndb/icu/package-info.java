@@ -1,0 +1,5 @@
+/** The collations of ICU4J. */
+@NullMarked
+package org.tarndb.icu;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,36 @@
+package org.tarndb.storage.type;
+
+import java.util.Set;
+
+/** The source of ICU collations. {@code tarn-icu} registers it for {@link java.util.ServiceLoader}. Thread-safe. */
+public interface CollationProvider {
+    /** The conversions of the functions {@code lower}, {@code upper}, {@code initcap} and {@code casefold}. */
+    enum Case {
+        LOWER,
+        UPPER,
+        TITLE,
+        FOLD
+    }
+
+    /** The rules of one locale. Its methods never wait, because keys are computed under the commit latch. */
+    interface Collator {
+        /** Returns a text that changes whenever the keys may. */
+        String version();
+
+        int compare(String a, String b);
+
+        /** Returns bytes whose unsigned order agrees with {@link #compare}, and of which only the last is 0. */
+        byte[] key(String text);
+
+        String convert(String text, Case target);
+    }
+
+    /** Returns the language tags that have predefined collations. */
+    Set<String> locales();
+
+    /** Returns the language tag for a locale that a user has written. Throws INVALID_PARAMETER_VALUE. */
+    String canonicalize(String locale);
+
+    /** Returns the collator for a language tag and a tailoring, usually from a cache. Throws INVALID_PARAMETER_VALUE. */
+    Collator open(String locale, String rules);
+}
