@@ -98,8 +98,10 @@ class TimeTravelTest {
         run(connection, "ALTER TABLE t ADD later int");
         run(connection, "CREATE VIEW mixed AS SELECT t.later, p.id FROM t, " + past + " p");
         assertEquals(4, column(connection, "TABLE mixed").size());
-        for (String query :
-                List.of("SELECT * FROM " + past, "SELECT (SELECT later FROM (SELECT) s, " + past + ") FROM t")) {
+        for (String query : List.of(
+                "SELECT * FROM " + past,
+                "SELECT t FROM " + past,
+                "SELECT (SELECT later FROM (SELECT) s, " + past + ") FROM t")) {
             run(connection, "CREATE VIEW old AS " + query);
             String message = assertThrows(SQLException.class, () -> run(connection, "TABLE old"))
                     .getMessage();

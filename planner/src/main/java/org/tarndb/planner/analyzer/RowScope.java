@@ -150,7 +150,14 @@ public final class RowScope implements Scope {
     /** The columns that stored SQL may name, but that the version of their table lacks. */
     private List<Absent> absent = List.of();
 
-    private record Absent(String item, String label, String description) {}
+    private record Absent(String item, String label, String description) {
+        TarnException error() {
+            return new TarnException(
+                            ErrorCode.UNDEFINED_COLUMN,
+                            description + " did not exist at that point, or had another type")
+                    .withHint("Use a later point after AS OF, or omit the column.");
+        }
+    }
 
     private final List<OutputColumn> systemColumns = new ArrayList<>();
 
@@ -378,10 +385,7 @@ public final class RowScope implements Scope {
             Absent column = absent.get(i);
             if (column.label.equals(name.last().text())
                     && (name.isSimple() || name.texts().get(0).equals(column.item))) {
-                throw new TarnException(
-                                ErrorCode.UNDEFINED_COLUMN,
-                                column.description + " did not exist at that point, or had another type")
-                        .withHint("Use a later point after AS OF, or omit the column.");
+                throw column.error();
             }
         }
         if (name.isSimple()) {
@@ -566,6 +570,11 @@ public final class RowScope implements Scope {
         Relation relation = relation(name);
         if (relation == null) {
             return null;
+        }
+        for (Absent column : absent) {
+            if (column.item.equals(relation.name)) {
+                throw column.error();
+            }
         }
         if (relation.isScalar()) {
             OutputColumn value = relation.columns.get(0);
