@@ -35,6 +35,7 @@ module org.tarndb.jdbc.all {
             org.tarndb.planner.contrib.BtreeGistExtension,
             org.tarndb.planner.contrib.CitextExtension,
             org.tarndb.planner.contrib.HstoreExtension,
+            org.tarndb.planner.contrib.LtreeExtension,
             org.tarndb.planner.contrib.PgCryptoExtension,
             org.tarndb.planner.contrib.TrigramExtension,
             org.tarndb.planner.contrib.UnaccentExtension,

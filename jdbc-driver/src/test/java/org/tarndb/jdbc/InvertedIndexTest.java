@@ -48,7 +48,7 @@ class InvertedIndexTest {
     private static final int STEPS = Integer.getInteger("steps", 100);
     private static final Pattern PLACEHOLDER = Pattern.compile("\\$(\\w+)");
     private static final Pattern VALUE = Pattern.compile("«(.*?)»");
-    private static final List<String> EXTENSIONS = List.of("btree_gin", "pg_trgm", "hstore");
+    private static final List<String> EXTENSIONS = List.of("btree_gin", "pg_trgm", "hstore", "ltree");
 
     /** Each column's name, type and random value. */
     private static final List<String[]> COLUMNS = table("""
@@ -62,6 +62,8 @@ class InvertedIndexTest {
             v; tsvector; $vector
             t; text; $text
             h; hstore; $pairs
+            l; ltree; $ltree
+            m; ltree[]; $ltrees
             """);
 
     /** Each index's definition, followed by conditions that it can answer. */
@@ -76,6 +78,8 @@ class InvertedIndexTest {
             gist (to_tsvector('simple', t)); to_tsvector('simple', t) @@ $query
             gin (t gin_trgm_ops); t LIKE $pattern; t ILIKE $pattern; t % $text; $word <% t; t %>> $word; t = $text
             gin (h); h @> $pairs; h ?? $word; h ??| $words; h ??& $words
+            gist (l); l <@ $ltree; l @> $ltree; $ltree @> l; l ~ $lquery; l ?? ARRAY[$lquery, $lquery]; l @ $labels
+            gist (m); m <@ $ltree; m @> $ltree; $lquery ~ m; m @ $labels
             """);
 
     private final Set<Integer> usedIndexes = new TreeSet<>();
@@ -363,6 +367,11 @@ class InvertedIndexTest {
             case "ints" -> "{" + list(4, ",", () -> orNull(number())) + "}»::int[]";
             case "words" -> "{" + list(4, ",", () -> orNull(quoted())) + "}»::text[]";
             case "pairs" -> list(3, ",", () -> quoted() + "=>" + orNull(quoted())) + "»::hstore";
+            case "ltree" -> list(4, ".", this::label) + "»::ltree";
+            case "ltrees" -> "{" + list(3, ",", () -> '"' + list(3, ".", this::label) + '"') + "}»::ltree[]";
+            case "lquery" -> level() + pick("", "." + level(), "." + level() + "." + level()) + "»::lquery";
+            case "labels" ->
+                pick("", "!") + labelPattern() + pick(" & ", " | ", " & !") + labelPattern() + "»::ltxtquery";
             case "json" -> json(2) + "»::jsonb";
             case "path" -> pick("", "strict ") + "$" + steps() + pick("", " ? (" + test("@", 1) + ")") + "»::jsonpath";
             case "test" -> pick("", "strict ") + test("$", 1) + "»::jsonpath";
@@ -377,6 +386,18 @@ class InvertedIndexTest {
     /** Returns small numbers much more often than large ones. */
     private String number() {
         return Integer.toString((int) Math.pow(60, random.nextDouble()) - 2);
+    }
+
+    private String label() {
+        return pick("a", "a", "b", "ab", "a-b", "a_b", "A", "c");
+    }
+
+    private String labelPattern() {
+        return label() + pick("", "", "", "*", "@", "%");
+    }
+
+    private String level() {
+        return pick("*", labelPattern(), pick("", "!") + labelPattern() + "|" + label() + pick("", "{,2}", "{2}"));
     }
 
     /** Includes words that are longer than a key. */

@@ -38,7 +38,7 @@ abstract class BundledExtension implements Extension {
         return true;
     }
 
-    /** Declares the comparison functions of a type, and operators whose symbols are enclosed in {@code mark}. */
+    /** Declares the comparison functions of a type, and operators that are enclosed in {@code mark} unless it is empty. */
     static void declareComparisons(Declarations d, DataType type, String mark) {
         Map.<String, IntPredicate>of(
                         "%2$s_eq", order -> order == 0,
@@ -48,7 +48,8 @@ abstract class BundledExtension implements Extension {
                         "%1$s>%1$s %2$s_gt", order -> order > 0,
                         "%1$s>=%1$s %2$s_ge", order -> order >= 0)
                 .forEach((names, test) -> d.scalar(
-                        (names + "(%2$s, %2$s) -> boolean").formatted(mark, type.name()),
+                        ((mark.isEmpty() ? names.substring(names.indexOf(' ') + 1) : names) + "(%2$s, %2$s) -> boolean")
+                                .formatted(mark, type.name()),
                         "Compares in sort order.",
                         a -> test.test(type.compare(a.value(0), a.value(1)))));
     }

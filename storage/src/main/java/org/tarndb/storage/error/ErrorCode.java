@@ -41,6 +41,7 @@ public enum ErrorCode {
     COLLATION_MISMATCH(1075, "42P21", false),
     INDETERMINATE_COLLATION(1076, "42P22", false),
     COLLATION_VERSION_MISMATCH(1077, "55000", false),
+    NAME_TOO_LONG(1078, "42622", false),
     INVALID_OFFSET(1086, "2201X", false),
     /** The user lacks a privilege, or the external-access policy denies a location or a store. */
     INSUFFICIENT_PRIVILEGE(1090, "42501", false),

@@ -1,5 +1,6 @@
 package org.tarndb.storage.type;
 
+import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -26,6 +27,19 @@ public class TextScanner {
     /** Returns the next character, or a space at the end. */
     public char peek() {
         return position < text.length() ? text.charAt(position) : ' ';
+    }
+
+    public boolean atEnd() {
+        return position == text.length();
+    }
+
+    /** Consumes and returns the code points up to the first that fails a test. */
+    public String acceptWhile(IntPredicate test) {
+        int start = position;
+        while (!atEnd() && test.test(text.codePointAt(position))) {
+            position = text.offsetByCodePoints(position, 1);
+        }
+        return text.substring(start, position);
     }
 
     public boolean atSpace() {

@@ -92,7 +92,7 @@ final class IndexOptions {
             new Parameter("gin", "gin_pending_list_limit", SqlType.DOUBLE, 64, Integer.MAX_VALUE),
             new Parameter("brin", "pages_per_range", SqlType.DOUBLE, 1, 131_072),
             new Parameter("brin", "autosummarize", SqlType.BOOLEAN, 0, 0),
-            new Parameter("gist (tsvector|gist_trgm|gist_hstore)_ops", "siglen", SqlType.DOUBLE, 1, 2024),
+            new Parameter("gist (tsvector|gist_trgm|gist_hstore|gist__?ltree)_ops", "siglen", SqlType.DOUBLE, 1, 2024),
             new Parameter("brin .*_bloom_ops", "n_distinct_per_range", SqlType.DOUBLE, -1, Integer.MAX_VALUE),
             new Parameter("brin .*_bloom_ops", "false_positive_rate", SqlType.DOUBLE, 0.0001, 0.25),
             new Parameter("brin .*_minmax_multi_ops", "values_per_range", SqlType.DOUBLE, 8, 256));
