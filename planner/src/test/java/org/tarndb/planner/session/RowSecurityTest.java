@@ -78,6 +78,36 @@ class RowSecurityTest {
         assertFalse((error + " " + error.detail()).contains("hunter"), error::toString);
     }
 
+    /** Neither a cheaper condition nor one that an index covers may see a hidden row. */
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "who = current_user",
+                "who IN (SELECT name FROM member)",
+                "EXISTS (SELECT FROM member WHERE name = who)",
+                "NOT EXISTS (SELECT FROM member WHERE name <> who)",
+                "is_member(who)",
+                "who = 'eve' AND random() < 2"
+            })
+    void policyRunsBeforeOtherConditions(String policy) {
+        run(admin, """
+                UPDATE t SET secret = '1' WHERE id = 1; INSERT INTO t SELECT g, 'bob', 'x' || g, g FROM generate_series(10, 500) g;
+                CREATE INDEX ON t (n) INCLUDE (secret); CREATE TABLE member AS SELECT 'eve' AS name; GRANT SELECT ON member TO eve;
+                CREATE FUNCTION is_member(w text) RETURNS bool COST 10000 LANGUAGE plpgsql AS 'BEGIN RETURN w = current_user; END';
+                ALTER POLICY own ON t USING (""" + policy + ")");
+        for (String sql : List.of(
+                "SELECT id FROM t WHERE secret::int > 0",
+                "SELECT id FROM t WHERE n < 3 AND secret::int > 0",
+                "SELECT id FROM t JOIN (VALUES (1), (2)) v (k) ON n = k AND secret::int = k",
+                "SELECT k FROM (VALUES (1), (2)) v (k) WHERE EXISTS (SELECT FROM t WHERE id = k AND secret::int > 0)",
+                "SELECT id FROM t WHERE secret::int > 0 FOR UPDATE",
+                "UPDATE t SET n = 1 WHERE n < 3 AND secret::int > 0 RETURNING id",
+                "MERGE INTO t USING member ON secret::int > 0 WHEN MATCHED THEN UPDATE SET n = 1 RETURNING id",
+                "DELETE FROM t WHERE secret::int > 0 RETURNING id")) {
+            assertEquals(List.of("1"), run(eve, sql), sql);
+        }
+    }
+
     /** CVE-2017-7484, CVE-2019-10130 and CVE-2025-8713. */
     @ParameterizedTest
     @ValueSource(strings = {"t", "fenced"})
@@ -107,6 +137,10 @@ class RowSecurityTest {
             String plan = run(eve, "EXPLAIN " + query + condition).toString();
             assertTrue(plan.matches(".*(KeyLookup t|Scan t .*key).*"), plan);
         }
+        run(admin, "CREATE INDEX by_lower ON t (lower(secret))");
+        assertFalse(run(eve, "EXPLAIN " + query + "lower(secret) = 'own'")
+                .toString()
+                .contains("by_lower"));
         assertEquals(List.of(), run(eve, "SELECT attname FROM pg_stats"));
     }
 
