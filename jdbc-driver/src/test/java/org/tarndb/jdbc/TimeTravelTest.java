@@ -108,6 +108,10 @@ class TimeTravelTest {
             assertTrue(message.contains("column \"later\" of table \"t\" did not exist at that point"), message);
             run(connection, "DROP VIEW old");
         }
+        String copy = "CREATE TABLE copy AS SELECT t FROM " + past;
+        assertEquals(
+                "0A000",
+                assertThrows(SQLException.class, () -> run(connection, copy)).getSQLState());
     }
 
     @Test

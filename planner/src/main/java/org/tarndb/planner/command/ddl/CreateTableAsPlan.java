@@ -9,8 +9,10 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.planner.analyzer.QueryPlanner;
+import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.dml.DmlPlanner;
 import org.tarndb.planner.api.Result;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
@@ -25,6 +27,7 @@ import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.ddl.BlockingRequiredException;
@@ -168,6 +171,13 @@ public class CreateTableAsPlan implements CommandPlan {
 
     private TableDef define(ObjectName name, QueryPlan query, DdlContext ddl) {
         StatementScope scope = ddl.scope();
+        for (ResultColumn column : query.columns()) {
+            SqlType type = column.type().baseType();
+            if (type.compositeDef() != null
+                    && !type.equals(TypeDef.refresh(type, scope.view().catalog()))) {
+                throw StatementErrors.unsupported("storing a value of an earlier version of a row type", node);
+            }
+        }
         String primaryKeyName = new ConstraintNames(name, scope.view().catalog()).generate(List.of(), "pkey");
         TableDef table = scope.schema()
                 .createTable(new TableSpec(
