@@ -71,3 +71,10 @@ INSERT INTO customer (email, tags, photo, score, referrer)
 VALUES ('zoë@example.org', ARRAY['a b', NULL, '"'], '\x00ff5c', 'Infinity', 2), ('bo@example.com', '{}', '', 1e-7, NULL);
 INSERT INTO "Sales"."order" (customer, status, price, quantity, note)
 VALUES (1, 'paid', 9.99, 3, E'tab\there\n\\.\n'), (1, 'won''t pay', 5, NULL, '\N'), (2, DEFAULT, 1, 1, '');
+CREATE EXTENSION btree_gist;
+CREATE TYPE timerange AS RANGE (subtype = time);
+CREATE TABLE shift (
+    worker int, first time, last time, place point,
+    EXCLUDE USING gist (timerange(first, last) WITH &&, worker WITH =) WHERE (worker > 0)
+);
+INSERT INTO shift VALUES (1, '08:00', '12:00', '(1,2)');

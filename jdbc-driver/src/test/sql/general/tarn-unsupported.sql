@@ -24,7 +24,13 @@ CREATE TABLE c (a int4multirange, EXCLUDE USING gist (a WITH &&));
 --> ERROR 0A000
 CREATE TABLE c (a int4range, b int4range, EXCLUDE USING gist (a WITH &&, b WITH &&));
 --> ERROR 0A000
-CREATE TABLE c (a point);
+CREATE TYPE r AS RANGE (subtype = int, canonical = f);
+--> ERROR 0A000
+CREATE TYPE r AS RANGE (subtype = int[]);
+--> ERROR 0A000
+SELECT point(1, 2) + point(1, 2);
+--> ERROR 0A000
+CREATE TABLE c (a box);
 --> ERROR 0A000
 CREATE TEXT SEARCH CONFIGURATION c (COPY = english);
 --> ERROR 0A000
@@ -44,7 +50,7 @@ SELECT to_tsvector('turkish', 'a');
 --> ERROR 0A000
 SELECT xmlelement(NAME a);
 --> ERROR 0A000
-EXPLAIN (FORMAT JSON) SELECT 1;
+EXPLAIN (FORMAT YAML) SELECT 1;
 --> ERROR 0A000
 SELECT xmin FROM t;
 --> ERROR 0A000

@@ -15,7 +15,7 @@ SELECT '{}'::list[];
 --> ERROR 0A000
 SELECT 'infinity'::interval;
 --> ERROR 0A000
-CREATE TABLE shapes (p point);
+CREATE TABLE shapes (p polygon);
 --> ERROR 0A000
 SELECT (repeat('[', 501) || repeat(']', 501))::jsonb;
 --> ERROR 54001

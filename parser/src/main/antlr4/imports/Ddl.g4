@@ -86,6 +86,14 @@ createEnum
     : CREATE TYPE qualifiedName AS ENUM LPAREN (STRING (COMMA STRING)*)? RPAREN
     ;
 
+createRange
+    : CREATE TYPE qualifiedName AS RANGE LPAREN rangeOption (COMMA rangeOption)* RPAREN
+    ;
+
+rangeOption
+    : label EQUAL typeName
+    ;
+
 addEnumValue
     : ALTER TYPE qualifiedName ADD VALUE ifNotExists? STRING ((BEFORE | AFTER) STRING)?
     ;

@@ -41,6 +41,7 @@ releaseSavepoint
 
 setTransaction
     : SET (SESSION CHARACTERISTICS AS | SESSION | LOCAL)? TRANSACTION transactionModes
+    | SET TRANSACTION SNAPSHOT STRING
     ;
 
 setConstraints

@@ -35,6 +35,7 @@ class PgDumpTest {
     private static final List<String> VIOLATIONS = List.of(
             "INSERT INTO customer (email) VALUES ('BO@example.com')",
             "INSERT INTO article VALUES ('first')",
+            "INSERT INTO shift VALUES (1, '11:00')",
             "DROP EXTENSION unaccent",
             "UPDATE customer SET tier = 'other'",
             "UPDATE customer SET referrer = 99",

@@ -32,7 +32,7 @@ final class UnsupportedFeatures {
             new Feature("(FETCH|MOVE) (PRIOR|FIRST|LAST|ABSOLUTE|RELATIVE|BACKWARD|-)", "$1 $2"),
             new Feature("(PREPARE TRANSACTION|SECURITY LABEL)", "$1"),
             new Feature("(IMPORT FOREIGN SCHEMA|COMMIT PREPARED|ROLLBACK PREPARED)", "$1"),
-            new Feature("(SET TRANSACTION SNAPSHOT|SET (?:LOCAL |SESSION )?XML OPTION|REINDEX SYSTEM)", "$1"),
+            new Feature("(SET (?:LOCAL |SESSION )?XML OPTION|REINDEX SYSTEM)", "$1"),
             new Feature("ALTER DATABASE \\S+ (SET TABLESPACE|REFRESH)", "ALTER DATABASE ... $1"),
             new Feature("CREATE SCHEMA (\\S+ ){1,3}(CREATE|GRANT)", "a statement within CREATE SCHEMA"),
             new Feature("(GRANT|REVOKE) .* ON (TYPE|DOMAIN|LANGUAGE|TABLESPACE)", "$1 ON $2"),
@@ -42,8 +42,7 @@ final class UnsupportedFeatures {
                     "(DROP|ALTER|COMMENT ON) AGGREGATE .*(\\( \\* \\)|ORDER BY)",
                     "an ordered-set aggregate or one without parameters"),
             new Feature("CREATE TYPE \\S+ (\\. \\S+ )?(;|<EOF>|\\( \\w+ =)", "a base type or shell type"),
-            new Feature("COMMENT ON (ROLE|DATABASE)", "COMMENT ON $1"),
-            new Feature("CREATE TYPE \\S+ (\\. \\S+ )?AS RANGE", "a range type"));
+            new Feature("COMMENT ON (ROLE|DATABASE)", "COMMENT ON $1"));
 
     /** Patterns that must include the rejected token. */
     private static final List<Feature> CLAUSES = List.of(

@@ -44,6 +44,7 @@ import org.tarndb.txn.notify.NotificationQueue;
 import org.tarndb.txn.schema.OnlineChanges;
 import org.tarndb.txn.statement.ConstraintModes;
 import org.tarndb.txn.statement.DdlRecorder;
+import org.tarndb.txn.statement.ExportedSnapshot;
 import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.statement.RowTracker;
@@ -69,7 +70,8 @@ public final class Transaction {
     private final TransactionContext context;
     private final Jobs jobs;
     private final TransactionState state;
-    private final Pin pin;
+    private Pin pin;
+    private boolean exportsSnapshots;
     private Durability durability = Durability.DEFAULT;
 
     private long savepointUses;
@@ -131,6 +133,37 @@ public final class Transaction {
         register();
         journalsOutcome = !isReadOnly() && id().epoch() != TransactionId.FOLLOWER_EPOCH;
         return id();
+    }
+
+    /**
+     * Lets other transactions import the read snapshot until this one ends, and returns its ID. At READ COMMITTED, that is
+     * the newest confirmed version.
+     */
+    public String exportSnapshot() {
+        requireActive();
+        DatabaseVersion version =
+                isolation() == IsolationLevel.READ_COMMITTED ? context.pipeline.confirmed() : state.versionToRead();
+        String name = id() + "-" + version.csn();
+        exportsSnapshots = true;
+        context.exportedSnapshots.put(name, new ExportedSnapshot(version, pin));
+        return name;
+    }
+
+    /** Reads an exported snapshot. Must precede the first statement. Throws UNDEFINED_OBJECT or INVALID_PARAMETER_VALUE. */
+    public void importSnapshot(String name) {
+        // The exporter removes the entry before it closes its pin, so it waits for the copy.
+        ExportedSnapshot found = context.exportedSnapshots.computeIfPresent(name, (unused, exported) -> {
+            pin.close();
+            pin = exported.pin().copy();
+            return exported;
+        });
+        if (found == null) {
+            throw name.matches("[0-9A-F-]+")
+                    ? new TarnException(ErrorCode.UNDEFINED_OBJECT, "snapshot \"" + name + "\" does not exist")
+                    : new TarnException(
+                            ErrorCode.INVALID_PARAMETER_VALUE, "invalid snapshot identifier: \"" + name + "\"");
+        }
+        state.setSnapshot(found.version());
     }
 
     public IsolationLevel isolation() {
@@ -957,6 +990,9 @@ public final class Transaction {
 
     private void end() {
         active = false;
+        if (exportsSnapshots) {
+            context.exportedSnapshots.keySet().removeIf(name -> name.startsWith(id() + "-"));
+        }
         state.clear();
         if (registered) {
             context.pipeline.unregister(state);

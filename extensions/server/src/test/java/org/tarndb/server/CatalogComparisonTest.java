@@ -277,7 +277,7 @@ class CatalogComparisonTest {
      * dump.
      */
     @ParameterizedTest
-    @ValueSource(strings = {"plain", "custom"})
+    @ValueSource(strings = {"plain", "custom", "directory"})
     void dumpRestoresIntoPostgres(String format, @TempDir Path directory) throws IOException, SQLException {
         String url = server.url("user=tarn&password=" + TestServer.PASSWORD.replace(" ", "%20"));
         assertEquals("", differences("dump", dump(urlOf("features")), dump(url)));
@@ -291,11 +291,37 @@ class CatalogComparisonTest {
                         dump(restore(url, "restored_" + format, format, directory))));
     }
 
+    /** The type is temporary, because the other tests would find that its constructors are written in SQL. */
+    @Test
+    void dumpsRangeType() throws IOException, SQLException {
+        List<List<String>> dumps = new ArrayList<>();
+        for (String url : List.of(
+                urlOf("features"), server.url("user=tarn&password=" + TestServer.PASSWORD.replace(" ", "%20")))) {
+            try (Connection connection = DriverManager.getConnection(url)) {
+                TestServer.run(connection, """
+        CREATE SCHEMA ranges; CREATE TYPE ranges.timerange AS RANGE (subtype = time);
+        CREATE TABLE ranges.t AS SELECT ranges.timemultirange(ranges.timerange('8:00', '9:00'))""");
+                try {
+                    dumps.add(dump(url, "--schema=ranges"));
+                } finally {
+                    TestServer.run(connection, "DROP SCHEMA ranges CASCADE");
+                }
+            }
+        }
+        assertEquals("", differences("range", dumps.get(0), dumps.get(1)));
+    }
+
     private static String restore(String source, String database, String format, Path directory)
             throws IOException, SQLException {
         String file = directory.resolve(database).toString();
         String target = createDatabase(database);
-        ExternalPrograms.run("pg_dump", "--no-owner", "--format=" + format, "--file=" + file, address(source));
+        ExternalPrograms.run(
+                "pg_dump",
+                "--no-owner",
+                "--format=" + format,
+                "--jobs=" + (format.equals("directory") ? 3 : 1),
+                "--file=" + file,
+                address(source));
         if (format.equals("plain")) {
             ExternalPrograms.run("psql", "-Xq", "-v", "ON_ERROR_STOP=1", "-f", file, address(target));
         } else {

@@ -37,6 +37,7 @@ statement
     | createCompositeType
     | alterCompositeType
     | createEnum
+    | createRange
     | addEnumValue
     | renameEnumValue
     | drop

@@ -38,6 +38,7 @@ import org.tarndb.parser.ast.statement.CreateEnum;
 import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateMaterializedView;
+import org.tarndb.parser.ast.statement.CreateRange;
 import org.tarndb.parser.ast.statement.CreateSequence;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.CreateTableAs;
@@ -309,6 +310,17 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
         return new CreateEnum(
                 name(context.qualifiedName()),
                 context.STRING().stream().map(LiteralBuilder::unquote).toList(),
+                source.position(context));
+    }
+
+    @Override
+    public Statement visitCreateRange(TarnParser.CreateRangeContext context) {
+        return new CreateRange(
+                name(context.qualifiedName()),
+                context.rangeOption().stream()
+                        .map(option -> new CreateRange.Attribute(
+                                builders.names.identifier(option.getStart()), builders.types.type(option.typeName())))
+                        .toList(),
                 source.position(context));
     }
 

@@ -17,6 +17,7 @@ final class ExplainBuilder {
         boolean analyze = context.ANALYZE() != null || context.ANALYSE() != null;
         boolean costs = true;
         boolean timing = true;
+        boolean json = false;
         for (ExplainOptionContext option : context.explainOption()) {
             String name = builders.names.identifier(option.getStart()).text();
             switch (name) {
@@ -24,7 +25,7 @@ final class ExplainBuilder {
                 case "costs" -> costs = flag(option);
                 case "timing" -> timing = flag(option);
                 case "verbose", "buffers", "settings", "summary", "wal", "memory", "generic_plan" -> flag(option);
-                case "format" -> checkFormat(option);
+                case "format" -> json = isJson(option);
                 case "serialize" -> throw builders.source.unsupported(option, "EXPLAIN option SERIALIZE");
                 default -> throw builders.source.error(option, "unrecognized EXPLAIN option \"" + name + "\"", null);
             }
@@ -33,6 +34,7 @@ final class ExplainBuilder {
                 analyze,
                 costs,
                 timing,
+                json,
                 builders.statements.build(context.statement()),
                 builders.source.position(context));
     }
@@ -45,10 +47,11 @@ final class ExplainBuilder {
         };
     }
 
-    private void checkFormat(ExplainOptionContext option) {
-        if (!value(option).equals("TEXT")) {
+    private boolean isJson(ExplainOptionContext option) {
+        if (!value(option).matches("TEXT|JSON")) {
             throw builders.source.unsupported(option, "EXPLAIN format " + value(option));
         }
+        return value(option).equals("JSON");
     }
 
     private static String value(ExplainOptionContext option) {

@@ -229,7 +229,10 @@ final class StatementBuilder extends TarnParserBaseVisitor<Statement> {
     public Statement visitSetTransaction(TarnParser.SetTransactionContext context) {
         Position position = source.position(context);
         return new SetTransaction(
-                context.CHARACTERISTICS() != null, modes(context.transactionModes(), position), position);
+                context.CHARACTERISTICS() != null,
+                modes(context.transactionModes(), position),
+                context.STRING() == null ? null : LiteralBuilder.unquote(context.STRING()),
+                position);
     }
 
     @Override

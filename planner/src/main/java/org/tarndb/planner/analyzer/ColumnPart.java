@@ -93,11 +93,13 @@ public final class ColumnPart {
                 ColumnDef.of(row.fields().get(position)));
     }
 
-    /** Returns whether a type belongs to an extension that has the function for reading or assigning a subscript. */
+    /** Returns whether a type is POINT, or belongs to an extension that has the function for reading or assigning a subscript. */
     static boolean hasSubscripts(SqlType type, String function) {
-        return type instanceof ExtensionType added
-                && Objects.requireNonNull(AvailableExtension.find(added.name().extension()))
-                        .declares(function);
+        return type.kind() == TypeKind.POINT
+                || (type instanceof ExtensionType added
+                        && Objects.requireNonNull(
+                                        AvailableExtension.find(added.name().extension()))
+                                .declares(function));
     }
 
     private void addExtensionSubscript(Subscript node) {

@@ -24,6 +24,7 @@ import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RangeTypeDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -35,6 +36,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.CompositeDef;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -54,6 +56,15 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         }
         for (TypeDef type : TypeDef.usedBy(columns.stream().map(ColumnDef::type).toList())) {
             types = types.withSchema(type.name().schema()).withObject(type);
+        }
+        for (SqlType type : columns.stream()
+                .flatMap(column -> column.type().withNestedTypes())
+                .filter(type -> type.kind() == TypeKind.RANGE)
+                .toList()) {
+            for (SqlType member : List.of(((RangeType) type).rangeType(), ((RangeType) type).multirangeType())) {
+                RangeTypeDef range = new RangeTypeDef(member);
+                types = types.withSchema(range.name().schema()).withObject(range);
+            }
         }
         for (CompositeDef row : columns.stream()
                 .flatMap(column -> column.type().withNestedTypes())

@@ -795,7 +795,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         Expression base = Subscript.operandOf(steps.get(0));
         Expr operand = subscripted(base);
         boolean sliced = steps.stream().anyMatch(Slice.class::isInstance);
-        if (operand.type().kind() == TypeKind.EXTENSION || operand.type().kind() == TypeKind.JSONB) {
+        if (operand.type().kind() != TypeKind.ARRAY) {
             if (sliced) {
                 throw errorAt(last, ErrorCode.DATATYPE_MISMATCH, "cannot slice type " + operand.type());
             }

@@ -16,6 +16,7 @@ import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.RangeTypeDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SystemDomains;
@@ -59,9 +60,11 @@ public final class TypeNames {
                     ? domain.value().type()
                     : found instanceof TypeDef labels
                             ? labels.type()
-                            : found instanceof ExtensionDef extension
-                                    ? extension.type(name.name().last().text())
-                                    : found.rowType();
+                            : found instanceof RangeTypeDef range
+                                    ? range.type()
+                                    : found instanceof ExtensionDef extension
+                                            ? extension.type(name.name().last().text())
+                                            : found.rowType();
         } else {
             type = builtin(name);
         }

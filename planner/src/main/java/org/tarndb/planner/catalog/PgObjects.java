@@ -39,6 +39,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.PseudoType;
+import org.tarndb.storage.catalog.RangeTypeDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SystemDomains;
@@ -404,8 +405,10 @@ public final class PgObjects {
 
     private static List<PgType> typesOf(SchemaObject object, Catalog catalog) {
         long oid = typeOid(object);
-        if (object instanceof TypeDef || object.hasRowType()) {
-            SqlType type = object instanceof TypeDef definition ? definition.type() : object.rowType();
+        if (object instanceof TypeDef || object instanceof RangeTypeDef || object.hasRowType()) {
+            SqlType type = object instanceof TypeDef definition
+                    ? definition.type()
+                    : object instanceof RangeTypeDef range ? range.type() : object.rowType();
             return withArray(
                     new PgType(
                             oid,

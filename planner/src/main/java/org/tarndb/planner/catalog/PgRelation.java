@@ -199,7 +199,7 @@ public record PgRelation(
     /** Returns an exclusion constraint without its deferrability, given the text of each declared key part. */
     public static String exclusion(
             TableDef table, IndexShape shape, IntFunction<String> keyPart, Definitions definitions, boolean pretty) {
-        return "EXCLUDE USING " + shape.method().sqlName()
+        return "EXCLUDE USING " + definitions.quote(shape.method().sqlName())
                 + IntStream.range(0, shape.columns().size())
                         .mapToObj(i ->
                                 keyPart.apply(i) + " WITH " + shape.operators().get(i))

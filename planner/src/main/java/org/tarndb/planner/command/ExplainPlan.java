@@ -1,10 +1,13 @@
 package org.tarndb.planner.command;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Explain;
 import org.tarndb.planner.analyzer.StatementErrors;
@@ -31,8 +34,8 @@ import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.schema.OnlineDdl;
 
 /**
- * The plan for EXPLAIN, which returns one row per line of plan text. It accepts the parameters of the explained
- * statement because their types affect the plan, but only EXPLAIN ANALYZE requires values for them.
+ * The plan for EXPLAIN, which returns one row per line of text, or one JSON document. It accepts the parameters of the
+ * explained statement because their types affect the plan, but only EXPLAIN ANALYZE requires values for them.
  *
  * @param name the text to show for a statement that has no operators
  * @param hidesRows whether the operators read rows that the user cannot see, so that their counts must not be shown
@@ -43,7 +46,7 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
 
     @Override
     public List<ResultColumn> columns() {
-        return COLUMNS;
+        return options.json() ? List.of(ResultColumn.of("QUERY PLAN", SqlType.JSON)) : COLUMNS;
     }
 
     @Override
@@ -72,11 +75,11 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
         for (String line : options.analyze() ? analyze(session) : describe(session)) {
             rows.add(new @Nullable Object[] {line});
         }
-        return new ListRows(COLUMNS, rows);
+        return new ListRows(columns(), rows);
     }
 
     private List<String> describe(SessionControl session) {
-        List<String> lines = new ArrayList<>(describe(explained, new Explainer(options.costs(), false, null)));
+        List<String> lines = new ArrayList<>();
         if (explained instanceof DdlCommand ddl) {
             lines.addAll(ddl.explain(session, options.costs()));
         } else if (explained instanceof OnlineDmlPlan online) {
@@ -85,12 +88,17 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
                 || (explained instanceof DmlPlan && session.onlineDdl() != OnlineDdl.OFF)) {
             lines.add(session.explainWriters(options.statement()));
         }
-        return lines;
+        return format(explained, null, lines, lines.isEmpty() ? Map.of() : Map.of("Notes", lines));
     }
 
-    private List<String> describe(StatementPlan plan, Explainer explainer) {
-        List<String> lines = plan.explain(explainer);
-        return lines.isEmpty() ? List.of(name) : lines;
+    /** Formats a plan, followed by a summary that is given in both formats. */
+    private List<String> format(
+            StatementPlan plan, @Nullable Profile profile, List<String> lines, Map<String, Object> properties) {
+        Explainer explainer = new Explainer(options.costs(), options.timing(), profile);
+        Explainer.Node root = Objects.requireNonNullElse(plan.explain(), Explainer.Node.heading(name));
+        return options.json()
+                ? List.of(new JsonExplainer(explainer).format(root, properties))
+                : Stream.concat(explainer.format(root).stream(), lines.stream()).toList();
     }
 
     private List<String> analyze(SessionControl session) {
@@ -99,17 +107,20 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
         long start = clock.getAsLong();
         StatementPlan executed = runExplained(session);
         long nanos = clock.getAsLong() - start;
-        List<String> lines = new ArrayList<>(
-                describe(executed, new Explainer(options.costs(), options.timing(), hidesRows ? null : profile)));
+        List<String> lines = new ArrayList<>();
+        Map<String, Object> properties = new LinkedHashMap<>();
         QueryMemory memory = session.context().memory();
         if (!hidesRows && (memory.peakBytes() > 0 || memory.spilledBytes() > 0)) {
             lines.add("Memory: peak=" + MemoryAccount.formatSize(memory.peakBytes()) + " spilled="
                     + MemoryAccount.formatSize(memory.spilledBytes()));
+            properties.put("Peak Memory Usage", memory.peakBytes() / 1024);
+            properties.put("Disk Usage", memory.spilledBytes() / 1024);
         }
         if (options.timing()) {
             lines.add("Execution time: " + Profile.formatTime(nanos));
         }
-        return lines;
+        properties.put("Execution Time", Profile.millis((double) nanos));
+        return format(executed, hidesRows ? null : profile, lines, properties);
     }
 
     /** Returns the plan that ran, which is a new one if the statement waited for DDL. */

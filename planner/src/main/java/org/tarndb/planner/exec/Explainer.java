@@ -9,32 +9,35 @@ public record Explainer(
         boolean estimates, boolean timing, @Nullable Profile profile) {
     private static final String INDENT = "  ";
 
+    /** A line of output. A heading, such as the line that describes an UPDATE, has no operator. */
+    public record Node(String line, @Nullable Plan plan, List<Node> inputs) {
+        public static Node of(Plan plan) {
+            return new Node(
+                    plan.describe(), plan, plan.inputs().stream().map(Node::of).toList());
+        }
+
+        public static Node heading(String line, Node... inputs) {
+            return new Node(line, null, List.of(inputs));
+        }
+    }
+
     /** Formats a plan with the default options. */
     public static List<String> explain(Plan root) {
-        return new Explainer(true, false, null).format(root);
+        return new Explainer(true, false, null).format(Node.of(root));
     }
 
-    public List<String> format(Plan plan) {
+    public List<String> format(Node root) {
         List<String> lines = new ArrayList<>();
-        add(plan, "", lines);
+        add(root, "", lines);
         return lines;
     }
 
-    /** Formats a plan below a heading, such as the line that describes an UPDATE. */
-    public List<String> format(String headline, Plan plan) {
-        List<String> lines = new ArrayList<>();
-        lines.add(headline);
-        add(plan, INDENT, lines);
-        return lines;
-    }
-
-    private void add(Plan plan, String indent, List<String> lines) {
+    private void add(Node node, String indent, List<String> lines) {
+        Plan plan = node.plan;
         lines.add(indent
-                + plan.describe()
-                + (estimates ? "  rows=" + Math.round(plan.estimatedRows()) : "")
-                + (profile == null ? "" : "  " + profile.describe(plan, timing)));
-        for (Plan input : plan.inputs()) {
-            add(input, indent + INDENT, lines);
-        }
+                + node.line
+                + (plan != null && estimates ? "  rows=" + Math.round(plan.estimatedRows()) : "")
+                + (plan == null || profile == null ? "" : "  " + profile.describe(plan, timing)));
+        node.inputs.forEach(input -> add(input, indent + INDENT, lines));
     }
 }

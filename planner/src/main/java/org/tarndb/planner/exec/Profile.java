@@ -1,6 +1,9 @@
 package org.tarndb.planner.exec;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -64,6 +67,26 @@ public final class Profile {
                                 ? " spilled=" + MemoryAccount.formatSize(counters.spilledBytes)
                                 : "")
                         + (timing ? " time=" + formatTime(counters.nanos) : "") + ")";
+    }
+
+    /** Returns a node's values under PostgreSQL's keys. As there, rows and time are averages over the runs. */
+    public Map<String, Object> properties(Plan plan, boolean timing) {
+        Counters counters = nodes.getOrDefault(plan, new Counters());
+        double loops = Math.max(1, counters.loops);
+        Map<String, Object> values = new LinkedHashMap<>();
+        if (timing) {
+            values.put("Actual Total Time", millis(counters.nanos / loops));
+        }
+        values.put("Actual Rows", BigDecimal.valueOf(counters.rows / loops).setScale(2, RoundingMode.HALF_UP));
+        values.put("Actual Loops", counters.loops);
+        if (counters.spilledBytes > 0) {
+            values.put("Disk Usage", counters.spilledBytes / 1024);
+        }
+        return values;
+    }
+
+    public static BigDecimal millis(double nanos) {
+        return BigDecimal.valueOf(nanos / NANOS_PER_MILLI).setScale(3, RoundingMode.HALF_UP);
     }
 
     public static String formatTime(long nanos) {

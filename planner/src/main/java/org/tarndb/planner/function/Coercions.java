@@ -92,7 +92,7 @@ public final class Coercions {
         }
         return switch (from.kind()) {
             case ARRAY -> isAllowed(from.element(), to.element(), context);
-            case SYSTEM -> from.equals(to);
+            case SYSTEM, RANGE -> from.equals(to);
             case ENUM -> from.enumDef().id() == to.enumDef().id();
             case ROW -> isRowAllowed(from, to, context);
             default -> true;

@@ -101,7 +101,11 @@ public final class FunctionRegistry {
         for (int i = 0; i < types.size(); i++) {
             SqlType type = types.get(i);
             TypeKind kind = type.kind();
-            if (kind == TypeKind.ENUM || kind == TypeKind.EXTENSION || kind == TypeKind.ARRAY || kind == TypeKind.ROW) {
+            if (kind == TypeKind.ENUM
+                    || kind == TypeKind.RANGE
+                    || kind == TypeKind.EXTENSION
+                    || kind == TypeKind.ARRAY
+                    || kind == TypeKind.ROW) {
                 return false;
             }
         }

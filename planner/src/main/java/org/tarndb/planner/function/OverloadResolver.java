@@ -104,6 +104,12 @@ final class OverloadResolver {
         }
         SqlType common = Coercions.findCommonType(polymorphicInputs(signature, true));
         return identical.stream().distinct().count() <= 1
+                && (identical.size() < 2
+                        || rangeInputs(signature, false).stream()
+                                        .map(RangeType::rangeType)
+                                        .distinct()
+                                        .count()
+                                <= 1)
                 && common != null
                 && !common.equals(SystemType.ANYELEMENT)
                 && rangeInputs(signature, true).stream()
@@ -383,6 +389,10 @@ final class OverloadResolver {
         if (name.equals("greatest") || name.equals("least")) {
             // These are constructs in PostgreSQL, so they report a mismatch in the same way as CASE.
             Coercions.commonType(name.toUpperCase(Locale.ROOT), types);
+        }
+        if (types.stream().anyMatch(type -> type.kind() == TypeKind.POINT)
+                && name.matches("[-+*/]|<>|<<\\|?|\\|?>>|[<>]\\^|\\?[-|]|point")) {
+            return error(ErrorCode.FEATURE_NOT_SUPPORTED, "is not supported");
         }
         return error(ErrorCode.UNDEFINED_FUNCTION, "does not exist")
                 .withHint("You might need to add explicit type casts.");

@@ -53,6 +53,11 @@ public interface SessionServices {
         throw noSession();
     }
 
+    /** Lets other transactions import the read snapshot until this one ends, and returns its ID. */
+    default String exportSnapshot() {
+        throw noSession();
+    }
+
     /**
      * Returns {@code committed}, {@code rolled back}, {@code in progress} or {@code unknown}.
      *

@@ -21,7 +21,7 @@ final class UnsupportedFunctions {
     /** A name pattern for each feature. */
     private static final Map<String, String> FEATURES = Map.of(
             "geometric types",
-            "point|line|lseg|box|polygon|circle|path|area|bound_box|center|diagonal|diameter|height|is(closed|open)"
+            "line|lseg|box|polygon|circle|path|area|bound_box|center|diagonal|diameter|height|is(closed|open)"
                     + "|npoints|pclose|popen|radius|slope|width",
             "the functions behind operators, aggregates and types",
             "(bt)?" + TYPE + "{1,2}_?" + OPERATION + "(_?" + TYPE + ")?|hash_?" + TYPE + "(_?extended)?"

@@ -171,6 +171,11 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
+    public String exportSnapshot() {
+        return session.transaction().exportSnapshot();
+    }
+
+    @Override
     public String transactionStatus(String id) {
         return session.engine()
                 .database()

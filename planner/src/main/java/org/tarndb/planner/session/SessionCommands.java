@@ -99,6 +99,10 @@ final class SessionCommands {
     }
 
     void setTransaction(SetTransaction node) {
+        if (node.snapshot() != null) {
+            session.transaction().importSnapshot(node.snapshot());
+            return;
+        }
         IsolationLevel isolation = node.modes().isolation();
         Boolean readOnly = node.modes().readOnly();
         if (!node.session()) {

@@ -899,6 +899,24 @@ final class SessionTransaction {
         return transaction == null ? null : transaction.discloseId().toString();
     }
 
+    /** Exports the read snapshot. That of an auto-commit statement cannot be imported, because it ends at once. */
+    String exportSnapshot() {
+        if (!savepoints.isEmpty()) {
+            throw new TarnException(ErrorCode.ACTIVE_TRANSACTION, "cannot export a snapshot from a subtransaction");
+        }
+        return commitsEachStatement() ? "0-0-0" : current().exportSnapshot();
+    }
+
+    void importSnapshot(String id) {
+        requireNotStarted("the transaction snapshot");
+        if (!usesSnapshot() || commitsEachStatement()) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "a snapshot-importing transaction must have isolation level SERIALIZABLE or REPEATABLE READ");
+        }
+        current().importSnapshot(id);
+    }
+
     String requireId() {
         String id = currentId();
         if (id == null) {

@@ -38,6 +38,7 @@ import org.tarndb.parser.ast.statement.CreateExtension;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateMaterializedView;
 import org.tarndb.parser.ast.statement.CreatePublication;
+import org.tarndb.parser.ast.statement.CreateRange;
 import org.tarndb.parser.ast.statement.CreateRoutine;
 import org.tarndb.parser.ast.statement.CreateSchema;
 import org.tarndb.parser.ast.statement.CreateSequence;
@@ -117,6 +118,7 @@ import org.tarndb.planner.command.ddl.ObjectCommands;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.command.ddl.OwnerCommands;
 import org.tarndb.planner.command.ddl.PolicyCommands;
+import org.tarndb.planner.command.ddl.RangeTypeHandler;
 import org.tarndb.planner.command.ddl.ReindexPlan;
 import org.tarndb.planner.command.ddl.RoutineHandler;
 import org.tarndb.planner.command.ddl.SequenceCommands;
@@ -309,6 +311,8 @@ final class StatementTable {
                         owner(ObjectType.TYPE, AlterCompositeType::name),
                         ddl(CompositeTypeHandler::alter));
             case "CreateEnum" -> define(CreateEnum.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(TypeHandler::create));
+            case "CreateRange" ->
+                define(CreateRange.class, "CREATE TYPE", CHECKED_WHEN_RUN, ddl(RangeTypeHandler::create));
             case "AddEnumValue" ->
                 define(
                         AddEnumValue.class,

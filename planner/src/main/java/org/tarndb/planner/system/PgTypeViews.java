@@ -14,6 +14,7 @@ import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.DomainDef;
+import org.tarndb.storage.catalog.RangeTypeDef;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.Collation;
@@ -81,7 +82,11 @@ final class PgTypeViews {
                                 ? t.element().oid()
                                 : t.type().isVector()
                                         ? TypeOids.of(t.type().element())
-                                        : t.oid() == TypeOids.of(SqlType.NAME) ? TypeOids.of(SqlType.BYTE_CHAR) : 0)
+                                        : t.oid() == TypeOids.of(SqlType.NAME)
+                                                ? TypeOids.of(SqlType.BYTE_CHAR)
+                                                : t.domain() == null && t.type().kind() == TypeKind.POINT
+                                                        ? TypeOids.of(SqlType.DOUBLE)
+                                                        : 0)
                 .column("typarray", PgType::arrayOid)
                 .column(
                         "typispreferred",
@@ -94,6 +99,7 @@ final class PgTypeViews {
                                         : t.type().kind() == TypeKind.ARRAY
                                                 ? "array"
                                                 : t.type().equals(SqlType.NAME)
+                                                                || t.type().kind() == TypeKind.POINT
                                                         ? "raw_array"
                                                         : t.type().shortName())
                                 + "_subscript_handler"))
@@ -206,6 +212,7 @@ final class PgTypeViews {
                     "record",
                     "anyelement",
                     "aclitem",
+                    "point",
                     "pg_lsn" -> 'd';
             default -> 'i';
         };
@@ -221,10 +228,17 @@ final class PgTypeViews {
     }
 
     private static ViewBuilder<?> ranges() {
-        return view("pg_range", scan -> RangeType.all().stream())
+        return view(
+                        "pg_range",
+                        scan -> Stream.concat(
+                                RangeType.all().stream(),
+                                scan.selected(RangeTypeDef.class)
+                                        .map(RangeTypeDef::range)
+                                        .filter(type -> !type.isMultirange())))
                 .column("rngtypid", type -> TypeOids.of(type))
                 .column("rngsubtype", type -> TypeOids.of(type.subtype()))
                 .column("rngmultitypid", type -> TypeOids.of(type.multirangeType()))
+                .column("rngcollation", type -> collation(type.subtype()))
                 .column("rngsubopc", type -> OperatorViews.classOid(IndexMethod.BTREE, null, type.subtype()));
     }
 

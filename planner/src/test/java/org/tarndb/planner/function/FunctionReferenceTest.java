@@ -22,6 +22,7 @@ class FunctionReferenceTest {
     private static final Map<String, String> HEADINGS = Map.ofEntries(
             Map.entry("BitStringFunctions", "Bit strings"),
             Map.entry("NetworkFunctions", "Network addresses"),
+            Map.entry("PointFunctions", "Points"),
             Map.entry("RangeFunctions", "Ranges and multiranges"),
             Map.entry("CoreOperators", "Comparison and arithmetic"),
             Map.entry("AggregateFunctions", "Aggregate and window functions"),

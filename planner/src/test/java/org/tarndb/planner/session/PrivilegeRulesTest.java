@@ -109,6 +109,7 @@ class PrivilegeRulesTest {
             CREATE TEMP TABLE n (LIKE t)
             CREATE SEQUENCE n
             CREATE TYPE n AS ENUM ()
+            CREATE TYPE n AS RANGE (subtype = int)
             CREATE DOMAIN n AS int
             CREATE TYPE n AS (a int)
             ALTER TYPE pair ADD ATTRIBUTE b int

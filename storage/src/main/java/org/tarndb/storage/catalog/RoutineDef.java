@@ -203,6 +203,14 @@ public record RoutineDef(
     @Override
     public void outline(Outline outline, ObjectGraph others) {
         outline.depend(ObjectAddress.of(this), Dependency.Type.NORMAL, uses());
+        if (isRangeConstructor()) {
+            outline.depend(ObjectAddress.of(this), Dependency.Type.INTERNAL, body.uses());
+        }
+    }
+
+    /** Returns whether the routine belongs to a range type, which is the only object that a quoted body can use. */
+    public boolean isRangeConstructor() {
+        return form == Form.STRING && !body.uses().isEmpty();
     }
 
     /** Returns the other objects that the signature and the body use. */

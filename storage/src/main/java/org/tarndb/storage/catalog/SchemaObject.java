@@ -17,6 +17,7 @@ public sealed interface SchemaObject
                 DomainDef,
                 CompositeTypeDef,
                 CollationDef,
+                RangeTypeDef,
                 ExtensionDef {
     /** Returns the object ID, which survives renames and is never reused. */
     long id();

@@ -42,6 +42,9 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
         if (base instanceof ExtensionType added) {
             return List.of(ExtensionDef.address(added.name().extension()));
         }
+        if (base.kind() == TypeKind.RANGE) {
+            return List.of(ObjectAddress.of(new RangeTypeDef(base)));
+        }
         CompositeDef row = base.compositeDef();
         if (row != null) {
             return List.of(ObjectAddress.of(ObjectKind.valueOf(row.kind()), row.id(), 0));
@@ -55,6 +58,9 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
     public static SqlType refresh(SqlType type, Catalog catalog) {
         List<ObjectAddress> used = addressesOf(type);
         SchemaObject found = used.isEmpty() ? null : catalog.object(used.get(0).id());
+        if (type.baseType().kind() == TypeKind.RANGE) {
+            return type;
+        }
         if (found == null || found instanceof CollationDef) {
             return CollationDef.refresh(Collation.of(type), catalog).applyTo(type);
         }

@@ -102,6 +102,13 @@ final class Epochs {
         }
 
         @Override
+        public Pin copy() {
+            Pin copy = new CountedPin(epoch, counter);
+            epoch.pins.incrementAndGet(counter);
+            return copy;
+        }
+
+        @Override
         public void close() {
             if (!released.getAndSet(true)
                     && epoch.pins.decrementAndGet(counter) == 0

@@ -8,6 +8,11 @@ public interface Pin extends AutoCloseable {
     /** A pin that guards nothing. */
     Pin NONE = () -> {};
 
+    /** Returns another pin that covers the same versions. This one must not be closed meanwhile. */
+    default Pin copy() {
+        return NONE;
+    }
+
     /** Releases the pin. Idempotent and non-blocking. */
     @Override
     void close();

@@ -53,7 +53,6 @@ public final class BuiltinTypes {
     private static final Pattern MODIFIERS = Pattern.compile(" ?\\((\\d{1,9})(?:, ?(-?\\d{1,9}))?\\)");
     /** The PostgreSQL types that Tarn lacks, each with its OID and that of its array type. */
     private static final Map<String, List<Integer>> UNSUPPORTED = Map.ofEntries(
-            Map.entry("point", List.of(600, 1017)),
             Map.entry("lseg", List.of(601, 1018)),
             Map.entry("path", List.of(602, 1019)),
             Map.entry("box", List.of(603, 1020)),

@@ -5,31 +5,91 @@ import java.nio.ByteBuffer;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.Multirange.Cut;
 
 /** The range and multirange types. Both use {@link Multirange} values and the same encodings. */
 public final class RangeType extends SqlType {
     private static final String EMPTY = "empty";
 
+    /** A user-defined range type and its multirange type. They cannot be renamed, so a copy is never outdated. */
+    public record Definition(
+            @Stored(1) SqlType subtype,
+            @Stored(2) Name range,
+            @Stored(3) Name multirange) {
+        public RangeType type(boolean isMultirange) {
+            return new RangeType(this, isMultirange);
+        }
+    }
+
+    /** The object ID and the name of a user-defined type. */
+    public record Name(
+            @Stored(1) long id,
+            @Stored(2) String schema,
+            @Stored(3) String name) {}
+
     private final SqlType subtype;
     private final TypeKind range;
     private final TypeKind multirange;
+    private final boolean isMultirange;
+    private final @Nullable Definition definition;
 
     RangeType(TypeKind kind, TypeKind subtype, TypeKind range, TypeKind multirange) {
         super(kind);
         this.subtype = of(subtype);
         this.range = range;
         this.multirange = multirange;
+        this.isMultirange = kind == multirange;
+        this.definition = null;
     }
 
-    /** Returns the range types, without the multirange types. */
+    private RangeType(Definition definition, boolean isMultirange) {
+        super(TypeKind.RANGE);
+        this.subtype = definition.subtype;
+        this.range = TypeKind.RANGE;
+        this.multirange = TypeKind.RANGE;
+        this.isMultirange = isMultirange;
+        this.definition = definition;
+    }
+
+    /** Returns the definition of a user-defined type. */
+    public Definition definition() {
+        return Objects.requireNonNull(definition);
+    }
+
+    /** Returns the name of a user-defined type. */
+    public Name name() {
+        return isMultirange ? definition().multirange : definition().range;
+    }
+
+    @Override
+    @Nullable
+    Object identity() {
+        return definition == null ? null : name();
+    }
+
+    @Override
+    public String shortName() {
+        return definition == null ? super.shortName() : name().name;
+    }
+
+    @Override
+    public String toString() {
+        return definition == null ? super.toString() : printName(name().schema, name().name);
+    }
+
+    /** Returns the built-in range types, without the multirange types. */
     public static List<RangeType> all() {
         List<RangeType> types = new ArrayList<>();
         for (TypeKind kind : TypeKind.values()) {
-            if (kind.category() == 'R' && of(kind) instanceof RangeType type && !type.isMultirange()) {
+            if (kind.category() == 'R'
+                    && kind != TypeKind.RANGE
+                    && of(kind) instanceof RangeType type
+                    && !type.isMultirange()) {
                 types.add(type);
             }
         }
@@ -42,17 +102,17 @@ public final class RangeType extends SqlType {
     }
 
     public boolean isMultirange() {
-        return kind() == multirange;
+        return isMultirange;
     }
 
     /** Returns the range type with the same subtype. */
     public SqlType rangeType() {
-        return of(range);
+        return definition == null ? of(range) : definition.type(false);
     }
 
     /** Returns the multirange type with the same subtype. */
     public SqlType multirangeType() {
-        return of(multirange);
+        return definition == null ? of(multirange) : definition.type(true);
     }
 
     public Multirange empty() {
@@ -81,7 +141,7 @@ public final class RangeType extends SqlType {
 
     /** Replaces the position after an integer or a finite date by the position before its successor. */
     private Cut canonical(Cut cut) {
-        if (!cut.after() || !(cut.value() instanceof Long value)) {
+        if (definition != null || !cut.after() || !(cut.value() instanceof Long value)) {
             return cut;
         }
         if (subtype.kind() == TypeKind.DATE && DateTimes.isFiniteDate(value)) {
@@ -154,14 +214,18 @@ public final class RangeType extends SqlType {
         StringBuilder text = new StringBuilder();
         for (int i = 0; i < cuts.size(); i++) {
             Cut cut = cuts.get(i);
-            String bound = cut.value() == null ? "" : subtype.format(cut.value(), zone, style);
+            String bound = cut.value() == null ? "" : quote(subtype.format(cut.value(), zone, style));
             text.append(i == 0 ? "" : ",");
             text.append(i % 2 == 1 ? "" : cut.value() == null || cut.after() ? "(" : "[");
-            // A space is the only special character that the subtypes print.
-            ResultSize.append(text, bound.contains(" ") ? '"' + bound + '"' : bound);
+            ResultSize.append(text, bound);
             text.append(i % 2 == 0 ? "" : cut.value() != null && cut.after() ? "]" : ")");
         }
         return isMultirange() ? "{" + text + "}" : cuts.isEmpty() ? EMPTY : text.toString();
+    }
+
+    private static String quote(String bound) {
+        boolean isPlain = !bound.isEmpty() && bound.chars().allMatch(c -> "\"\\()[], \t\n\r\f\013".indexOf(c) < 0);
+        return isPlain ? bound : '"' + bound.replace("\\", "\\\\").replace("\"", "\"\"") + '"';
     }
 
     @Override
@@ -171,7 +235,12 @@ public final class RangeType extends SqlType {
 
     @Override
     boolean canConvert(SqlType from) {
-        return from.kind() == kind() || from.kind() == range;
+        return equals(from) || rangeType().equals(from);
+    }
+
+    @Override
+    boolean includes(SqlType other) {
+        return equals(other);
     }
 
     @Override

@@ -98,7 +98,9 @@ public abstract class SqlType {
             @Stored(6) boolean vector,
             @Stored(value = 7, nullable = true) @Nullable CompositeDef compositeDef,
             @Stored(value = 8, nullable = true) ExtensionType.@Nullable Name extension,
-            @Stored(value = 35, nullable = true) @Nullable Collation collation)
+            @Stored(value = 35, nullable = true) @Nullable Collation collation,
+            @Stored(value = 40, nullable = true) RangeType.@Nullable Definition range,
+            @Stored(41) boolean multirange)
             implements Supplier<SqlType> {
         StoredType(SqlType type) {
             this(
@@ -110,7 +112,9 @@ public abstract class SqlType {
                     type.isVector(),
                     type.compositeDef(),
                     type instanceof ExtensionType added ? added.name() : null,
-                    type.identity() instanceof Collation other ? other : null);
+                    type.identity() instanceof Collation other ? other : null,
+                    type.kind == TypeKind.RANGE ? ((RangeType) type).definition() : null,
+                    type.kind == TypeKind.RANGE && ((RangeType) type).isMultirange());
         }
 
         @Override
@@ -123,6 +127,9 @@ public abstract class SqlType {
             }
             if (extension != null) {
                 return ExtensionType.of(extension);
+            }
+            if (range != null) {
+                return range.type(multirange);
             }
             if (compositeDef != null) {
                 return composite(compositeDef);
@@ -184,6 +191,7 @@ public abstract class SqlType {
                 new RangeType(kind, TypeKind.TIMESTAMP, TypeKind.TSRANGE, TypeKind.TSMULTIRANGE);
             case TSTZRANGE, TSTZMULTIRANGE ->
                 new RangeType(kind, TypeKind.TIMESTAMP_WITH_TIME_ZONE, TypeKind.TSTZRANGE, TypeKind.TSTZMULTIRANGE);
+            case POINT -> new PointType();
             case UUID -> new UuidType();
             case OID_ALIAS -> new OidAliasType(OidAlias.values()[scale]);
             case REFCURSOR, VOID -> new OpaqueTextType(kind);
@@ -194,7 +202,7 @@ public abstract class SqlType {
             case TSVECTOR -> new TsVectorType();
             case TSQUERY -> new TsQueryType();
             case REGCONFIG, REGDICTIONARY -> new RegconfigType(kind);
-            case ENUM, EXTENSION, ARRAY, ROW ->
+            case ENUM, RANGE, EXTENSION, ARRAY, ROW ->
                 throw new IllegalArgumentException(kind + " is not a built-in scalar type");
         };
     }

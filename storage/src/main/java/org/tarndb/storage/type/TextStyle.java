@@ -104,7 +104,7 @@ public record TextStyle(
                 dateFormat != DateFormat.ISO || dateOrder != DateOrder.MDY;
             case REGCONFIG, REGDICTIONARY -> quotesAll;
             case INTERVAL -> intervals != IntervalStyle.POSTGRES;
-            case REAL, DOUBLE_PRECISION -> extraFloatDigits <= 0;
+            case REAL, DOUBLE_PRECISION, POINT -> extraFloatDigits <= 0;
             default -> type.kind() == SqlType.BYTEA.kind() && bytea != ByteaOutput.HEX;
         };
     }

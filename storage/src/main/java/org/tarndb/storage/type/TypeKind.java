@@ -54,6 +54,8 @@ public enum TypeKind {
     MACADDR("macaddr", "macaddr", OBJECT, 'U', 829, 1040, 6),
     /** {@code String}: the text form. */
     MACADDR8("macaddr8", "macaddr8", OBJECT, 'U', 774, 775, 8),
+    /** {@link PointType.Point}. */
+    POINT("point", "point", OBJECT, 'G', 600, 1017, 16),
     /** {@link Multirange}, as for the following range and multirange types. */
     INT4RANGE("int4range", "int4range", OBJECT, 'R', 3904, 3905, -1),
     INT8RANGE("int8range", "int8range", OBJECT, 'R', 3926, 3927, -1),
@@ -87,6 +89,8 @@ public enum TypeKind {
     REGDICTIONARY("regdictionary", "regdictionary", OBJECT, 'N', 3769, 3770, 4),
     /** {@code Long}: one of the {@link EnumDef#keys()}. */
     ENUM("USER-DEFINED", "anyenum", LONG, 'E', 0, 0, 4),
+    /** {@link Multirange}: a value of a user-defined range or multirange type. */
+    RANGE("USER-DEFINED", "anyrange", OBJECT, 'R', 0, 0, -1),
     /** The {@linkplain DataType#javaClass class} that the type's extension defines. */
     EXTENSION("USER-DEFINED", "anyelement", OBJECT, 'U', 0, 0, -1),
     /** {@code List} of nullable elements, which is never modified. */

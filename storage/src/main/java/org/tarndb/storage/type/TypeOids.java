@@ -114,6 +114,9 @@ public final class TypeOids {
         if (base.kind() == TypeKind.ENUM) {
             return (int) ofObject(base.enumDef().id()) + (array ? 1 : 0);
         }
+        if (base.kind() == TypeKind.RANGE) {
+            return (int) ofObject(((RangeType) base).name().id()) + (array ? 1 : 0);
+        }
         if (base instanceof ExtensionType added) {
             return (int) ofObject(added.id()) + (array ? 1 : 0);
         }

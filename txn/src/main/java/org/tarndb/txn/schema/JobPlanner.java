@@ -29,6 +29,7 @@ import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.JobDef.Task;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.RangeTypeDef;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RowConversion;
@@ -285,6 +286,9 @@ final class JobPlanner {
                         .forEach(used -> addType(catalog, used, types));
             }
             types.put(id, type);
+            if (type instanceof RangeTypeDef range) { // A multirange type needs its range type.
+                addType(catalog, range.range().definition().range().id(), types);
+            }
         } else if (type != null && type.hasRowType()) {
             types.putIfAbsent(
                     id,

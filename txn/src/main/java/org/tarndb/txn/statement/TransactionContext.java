@@ -55,6 +55,9 @@ public final class TransactionContext {
     public final ExclusiveCommits exclusiveCommits;
     public final AbandonedShadows abandonedShadows = new AbandonedShadows(this);
     public final NotificationQueue notifications = new NotificationQueue();
+    /** The read snapshots that open transactions have exported, by ID. */
+    public final Map<String, ExportedSnapshot> exportedSnapshots = new ConcurrentHashMap<>();
+
     final KeyMoves keyMoves = new KeyMoves();
     final RowWaiters rowWaiters = new RowWaiters();
     private final @Nullable MaintenanceScheduler scheduler;

@@ -599,11 +599,16 @@ public final class TransactionState extends ActiveTransaction {
         if (version == null) {
             SoftReference<KeyMoves.Node> start = context.keyMoves.start();
             version = context.pipeline.confirmed();
-            snapshot = version;
+            setSnapshot(version);
             snapshotMoves = readOnly ? null : context.keyMoves.new Reader(start, version.csn());
-            reads = isolation == IsolationLevel.SERIALIZABLE && !readOnly ? new ReadSet(version) : null;
         }
         return version;
+    }
+
+    /** Sets the read snapshot. Without the key moves since then, any changed row counts as moved. */
+    public void setSnapshot(DatabaseVersion version) {
+        snapshot = version;
+        reads = isolation == IsolationLevel.SERIALIZABLE && !readOnly ? new ReadSet(version) : null;
     }
 
     /** Returns the confirmed version, or the prepared version that the changes are based on if that is newer. */

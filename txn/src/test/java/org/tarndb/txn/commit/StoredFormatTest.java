@@ -49,6 +49,7 @@ import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 import org.tarndb.storage.type.EnumDef;
 import org.tarndb.storage.type.ExtensionType;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -266,6 +267,9 @@ class StoredFormatTest {
         return switch (kind) {
             case EXTENSION -> ExtensionType.of(new ExtensionType.Name("e", "s", "t"));
             case ENUM -> SqlType.enumOf(EnumDef.of(5, "s", "e", List.of("a", "b")));
+            case RANGE ->
+                new RangeType.Definition(SqlType.TIME, new RangeType.Name(6, "s", "r"), new RangeType.Name(7, "s", "m"))
+                        .type(random.nextBoolean());
             case ARRAY -> random.nextBoolean() ? SqlType.INT2VECTOR : SqlType.array(SqlType.varchar(3));
             case ROW -> randomTable(random).rowType();
             default -> SqlType.of(kind);

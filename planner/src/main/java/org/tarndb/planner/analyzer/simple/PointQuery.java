@@ -99,8 +99,8 @@ public final class PointQuery implements QueryPlan {
     }
 
     @Override
-    public List<String> explain(Explainer explainer) {
-        return fallback.explain(explainer);
+    public Explainer.@Nullable Node explain() {
+        return fallback.explain();
     }
 
     /** An encoder for a lookup key that consists of constants and parameters. Immutable and thread-safe. */

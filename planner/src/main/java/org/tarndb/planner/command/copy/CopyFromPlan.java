@@ -70,8 +70,8 @@ record CopyFromPlan(
     }
 
     @Override
-    public List<String> explain(Explainer explainer) {
-        return List.of("Copy " + target.table().name());
+    public Explainer.Node explain() {
+        return Explainer.Node.heading("Copy " + target.table().name());
     }
 
     /** The state of one execution of COPY FROM. */

@@ -89,9 +89,11 @@ public class CreateTableAsPlan implements CommandPlan {
     }
 
     @Override
-    public List<String> explain(Explainer explainer) {
+    public Explainer.Node explain() {
         Plan query = operators();
-        return query == null ? List.of(name()) : explainer.format(name(), query);
+        return query == null
+                ? Explainer.Node.heading(name())
+                : Explainer.Node.heading(name(), Explainer.Node.of(query));
     }
 
     @Override

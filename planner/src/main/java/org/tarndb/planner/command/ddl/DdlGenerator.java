@@ -33,6 +33,7 @@ import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PublicationDef;
+import org.tarndb.storage.catalog.RangeTypeDef;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
@@ -129,6 +130,9 @@ public final class DdlGenerator {
         if (type instanceof ExtensionType added) {
             return (added.name().schema().isEmpty() ? "" : quote(added.name().schema()) + ".")
                     + quote(added.shortName());
+        }
+        if (type.kind() == TypeKind.RANGE) {
+            return name(new RangeTypeDef(type));
         }
         CompositeDef row = type.compositeDef();
         if (row != null) {

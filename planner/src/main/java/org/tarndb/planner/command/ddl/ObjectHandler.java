@@ -31,7 +31,8 @@ abstract class ObjectHandler<T extends SchemaObject> {
     @SuppressWarnings("unchecked") // The filter checks the class.
     static <T extends SchemaObject> ObjectHandler<T> of(T object) {
         return (ObjectHandler<T>) Stream.concat(
-                        Stream.of(ObjectType.values()).map(ObjectHandler::find), Stream.of(new CompositeTypeHandler()))
+                        Stream.of(ObjectType.values()).map(ObjectHandler::find),
+                        Stream.of(new CompositeTypeHandler(), new RangeTypeHandler()))
                 .filter(handler -> handler != null && handler.definition.isInstance(object))
                 .findFirst()
                 .orElseThrow();

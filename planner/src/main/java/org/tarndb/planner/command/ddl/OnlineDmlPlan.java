@@ -49,8 +49,8 @@ public record OnlineDmlPlan(OnlineDml node, DmlPlan dml) implements CommandPlan 
     }
 
     @Override
-    public List<String> explain(Explainer explainer) {
-        return dml.explain(explainer);
+    public Explainer.@Nullable Node explain() {
+        return dml.explain();
     }
 
     /** Returns the line of EXPLAIN output that says whether the job can run. */

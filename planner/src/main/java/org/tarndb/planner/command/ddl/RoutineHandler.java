@@ -211,6 +211,9 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
 
     @Override
     void dump(RoutineDef routine, DdlScript script) {
+        if (routine.isRangeConstructor()) {
+            return;
+        }
         Predicate<ColumnDef> hasCyclicDefault =
                 value -> value.expression() != null && script.mayCloseCycle(routine, value.expression());
         if (routine.isAggregate()

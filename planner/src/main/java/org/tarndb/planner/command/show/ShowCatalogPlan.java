@@ -44,8 +44,8 @@ public record ShowCatalogPlan(ShowCatalog node, SearchPath path, Database databa
     }
 
     @Override
-    public List<String> explain(Explainer explainer) {
-        return List.of(node.kind().sql());
+    public Explainer.Node explain() {
+        return Explainer.Node.heading(node.kind().sql());
     }
 
     @Override

@@ -197,9 +197,11 @@ public record TableModify(
     }
 
     @Override
-    public List<String> explain(Explainer explainer) {
-        return operators == null
-                ? List.of(describe(), "  Values (" + actions.size() + " rows)")
-                : explainer.format(describe(), operators);
+    public Explainer.Node explain() {
+        return Explainer.Node.heading(
+                describe(),
+                operators == null
+                        ? Explainer.Node.heading("Values (" + actions.size() + " rows)")
+                        : Explainer.Node.of(operators));
     }
 }

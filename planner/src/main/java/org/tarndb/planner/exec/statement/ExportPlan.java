@@ -26,7 +26,7 @@ public non-sealed interface ExportPlan extends StatementPlan {
     }
 
     @Override
-    default List<String> explain(Explainer explainer) {
-        return source().explain(explainer);
+    default Explainer.@Nullable Node explain() {
+        return source().explain();
     }
 }

@@ -44,8 +44,8 @@ public sealed interface StatementPlan permits QueryPlan, LockingPlan, DmlPlan, E
     }
 
     /** Returns the lines of EXPLAIN output. If there are none, EXPLAIN shows the name of the command. */
-    default List<String> explain(Explainer explainer) {
+    default Explainer.@Nullable Node explain() {
         Plan root = operators();
-        return root == null ? List.of() : explainer.format(root);
+        return root == null ? null : Explainer.Node.of(root);
     }
 }

@@ -112,6 +112,11 @@ final class InformationFunctions implements FunctionLibrary {
                         .filter(relation -> relation.kind() == 'S')
                         .map(PgRelation::object)
                         .map(sequence -> SystemFunctions.services(a).catalog().lastValue(sequence.id())));
+        d.scalar(
+                        "pg_export_snapshot() -> text",
+                        "ID of the read snapshot, for `SET TRANSACTION SNAPSHOT`.",
+                        a -> SystemFunctions.services(a).exportSnapshot())
+                .volatileResult();
         d.scalar("txid_current() -> bigint", "ID of the current transaction as an increasing number.", a -> {
                     TransactionId id =
                             TransactionId.parse(SystemFunctions.services(a).requireTransactionId());

@@ -25,6 +25,7 @@ import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.index.KeyQuery;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -97,6 +98,9 @@ public final class OperatorClasses {
                 }
             }
         }
+        if (type.kind() == TypeKind.POINT && (method == GIST || method == SPGIST)) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "an index on type point is not supported");
+        }
         String own = family(type) + "_ops"; // A type of an extension has this class without declaring it.
         if ((method == BTREE || method == HASH) && type.isComparable() && (name == null || name.equals(own))) {
             return new Ordered(own, Set.of(BTREE, HASH), true, family(type));
@@ -123,7 +127,7 @@ public final class OperatorClasses {
             case 'E' -> "enum";
             case 'I' -> "inet";
             case 'P' -> "record";
-            case 'R' -> type.shortName().contains("multi") ? "multirange" : "range";
+            case 'R' -> ((RangeType) type).isMultirange() ? "multirange" : "range";
             default -> type.kind() == TypeKind.VARCHAR ? "text" : type.shortName();
         };
     }

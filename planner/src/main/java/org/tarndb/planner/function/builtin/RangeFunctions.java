@@ -3,6 +3,8 @@ package org.tarndb.planner.function.builtin;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
@@ -10,6 +12,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Multirange;
 import org.tarndb.storage.type.RangeType;
+import org.tarndb.storage.type.SqlType;
 
 /** The functions and operators on ranges and multiranges. */
 final class RangeFunctions implements FunctionLibrary {
@@ -77,9 +80,29 @@ final class RangeFunctions implements FunctionLibrary {
         d.scalar(
                         ranges.substring(2),
                         "Creates a range. A NULL bound is infinite. `bounds` is `[)` by default, `[]`, `(]` or `()`.",
-                        RangeFunctions::construct)
+                        a -> construct(a, 0))
                 .neverNull();
-        d.scalar(multiranges.substring(2), "Creates the union of ranges.", RangeFunctions::union)
+        d.scalar(
+                        multiranges.substring(2),
+                        "Creates the union of ranges.",
+                        a -> union(a, IntStream.range(0, a.count()).mapToObj(a::get)))
+                .neverNull();
+        d.scalar(
+                        "_pg_range(anyrange, anyelement, anyelement, text) -> anyrange",
+                        "Implements the constructors of a user-defined range type.",
+                        a -> construct(a, 1))
+                .neverNull();
+        d.scalar(
+                        "_pg_multirange(anymultirange, any) -> anymultirange",
+                        "Implements the constructor of a user-defined multirange type.",
+                        a -> {
+                            if (a.isNull(1)
+                                    || !a.type(1).equals(SqlType.array(((RangeType) a.resultType()).rangeType()))) {
+                                throw new TarnException(
+                                        ErrorCode.DATATYPE_MISMATCH, "argument must be an array of ranges");
+                            }
+                            return union(a, SqlType.elements(a.value(1)).stream());
+                        })
                 .neverNull();
         d.scalar("multirange(anyrange) -> anymultirange", "Converts a range.", a -> a.value(0));
     }
@@ -130,27 +153,29 @@ final class RangeFunctions implements FunctionLibrary {
         return (Multirange) a.value(index);
     }
 
-    private static Multirange construct(Arguments a) {
-        if (a.count() > 2 && a.isNull(2)) {
+    private static Multirange construct(Arguments a, int first) {
+        int flags = first + 2;
+        if (a.count() > flags && a.isNull(flags)) {
             throw new TarnException(ErrorCode.DATA_EXCEPTION, "range constructor flags argument must not be null");
         }
-        String bounds = a.count() > 2 ? a.text(2) : "[)";
+        String bounds = a.count() > flags ? a.text(flags) : "[)";
         if (bounds.length() != 2 || "[(".indexOf(bounds.charAt(0)) < 0 || "])".indexOf(bounds.charAt(1)) < 0) {
             throw new TarnException(ErrorCode.SYNTAX_ERROR, "invalid range bound flags")
                     .withHint("Use \"[)\", \"[]\", \"(]\" or \"()\".");
         }
-        return ((RangeType) a.resultType()).range(a.get(0), bounds.startsWith("["), a.get(1), bounds.endsWith("]"));
+        return ((RangeType) a.resultType())
+                .range(a.get(first), bounds.startsWith("["), a.get(first + 1), bounds.endsWith("]"));
     }
 
-    private static Multirange union(Arguments a) {
+    private static Multirange union(Arguments a, Stream<@Nullable Object> ranges) {
         Multirange.Union union = new Multirange.Union(((RangeType) a.resultType()).subtype());
-        for (int i = 0; i < a.count(); i++) {
-            if (a.isNull(i)) {
+        ranges.forEach(range -> {
+            if (range == null) {
                 throw new TarnException(
                         ErrorCode.NULL_VALUE_NOT_ALLOWED, "multirange values cannot contain null members");
             }
-            union.add(range(a, i));
-        }
+            union.add((Multirange) range);
+        });
         return union.result();
     }
 
