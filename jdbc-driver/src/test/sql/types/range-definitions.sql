@@ -42,7 +42,8 @@ SELECT s.span(1, 2) UNION SELECT floatrange(1, 2);
 CREATE TABLE shift (id int PRIMARY KEY, hours timerange DEFAULT timerange('00:00', '01:00') CHECK (hours <@ '[00:00,20:00)'),
     breaks timemultirange, history timerange[], EXCLUDE USING gist (hours WITH &&));
 CREATE INDEX ON shift (upper(hours)) WHERE hours <> 'empty'::timerange;
-CREATE TABLE opening (a time, z time, EXCLUDE USING gist (timerange(a, z) WITH &&));
+CREATE EXTENSION btree_gist;
+CREATE TABLE opening (a time, z time, shop text DEFAULT 'x', EXCLUDE USING gist (timerange(a, z) WITH &&, upper(shop) WITH =));
 CREATE VIEW morning AS SELECT id, hours * timerange(NULL, '12:00') AS part FROM shift;
 INSERT INTO shift VALUES (1, '[08:00,13:00)', '{[10:00,10:15)}', '{"[07:00,08:00)",empty}'), (2, DEFAULT, NULL, NULL);
 --> COUNT 2
@@ -66,7 +67,7 @@ SELECT range_agg(hours), pg_typeof(range_agg(hours)) FROM shift;
 SELECT pg_get_constraintdef(oid) FROM pg_constraint WHERE conrelid IN ('shift'::regclass, 'opening'::regclass) AND contype IN ('c', 'x');
 --> CHECK ((hours <@ '[00:00:00,20:00:00)'::timerange))
 --> EXCLUDE USING gist (hours WITH &&)
---> EXCLUDE USING gist (timerange(a, z) WITH &&)
+--> EXCLUDE USING gist (timerange(a, z) WITH &&, upper(shop) WITH =)
 SELECT data_type, udt_name FROM information_schema.columns WHERE table_name = 'shift';
 --> ARRAY|_timerange
 --> USER-DEFINED|timemultirange

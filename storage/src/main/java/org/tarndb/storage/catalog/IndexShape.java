@@ -122,26 +122,21 @@ public record IndexShape(
     }
 
     public IndexShape withMethod(IndexMethod method, boolean inverted, List<String> parameters) {
-        return with(columns, new Using(method, inverted, parameters, operators()));
+        return with(new Using(method, inverted, parameters, operators()));
     }
 
-    /** Returns the shape of an exclusion constraint that has an operator for each of these key parts. */
+    /** Returns the shape of an exclusion constraint with these key parts and the {@linkplain Using declared} operators. */
     public IndexShape asExclusion(List<String> operators) {
-        List<IndexColumn> parts = new ArrayList<>(columns);
-        if (operators.contains(OVERLAPS)) {
-            parts.add(parts.remove(operators.indexOf(OVERLAPS)));
-        }
-        return with(parts, new Using(method(), isInverted(), parameters(), operators))
-                .withUnique(true);
+        return with(new Using(method(), isInverted(), parameters(), operators)).withUnique(true);
     }
 
-    private IndexShape with(List<IndexColumn> parts, Using declared) {
+    private IndexShape with(Using declared) {
         Using changed =
                 declared.method == IndexMethod.BTREE && declared.parameters.isEmpty() && declared.operators.isEmpty()
                         ? null
                         : declared;
         return new IndexShape(
-                parts, unique, nullsDistinct, included, condition, uses, deferral, primary, fill, changed);
+                columns, unique, nullsDistinct, included, condition, uses, deferral, primary, fill, changed);
     }
 
     public List<String> operators() {

@@ -54,15 +54,15 @@ public sealed interface TableConstraint extends Node {
             Deferrability deferrability,
             Position position)
             implements TableConstraint {
-        /** Returns the definition of an ordinary index with the same contents. */
-        public CreateIndex indexOn(Identifier table) {
+        /** Returns the definition of an ordinary index with the same contents, and the keys in a given order. */
+        public CreateIndex indexOn(Identifier table, List<CreateIndex.Key> order) {
             return new CreateIndex(
                     null,
                     false,
                     false,
                     new QualifiedName(List.of(table), position),
                     method,
-                    keys,
+                    order,
                     included,
                     true,
                     where,

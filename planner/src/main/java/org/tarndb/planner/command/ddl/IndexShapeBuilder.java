@@ -115,7 +115,11 @@ final class IndexShapeBuilder {
 
     /** Validates an exclusion constraint and returns the shape of its index. */
     IndexShape shape(TableConstraint.Exclusion node) {
-        CreateIndex index = node.indexOn(Identifiers.of(table.name().name()));
+        List<CreateIndex.Key> keys = new ArrayList<>(node.keys());
+        if (node.operators().contains(IndexShape.OVERLAPS)) {
+            keys.add(keys.remove(node.operators().indexOf(IndexShape.OVERLAPS)));
+        }
+        CreateIndex index = node.indexOn(Identifiers.of(table.name().name()), keys);
         if (node.method() != null) {
             reject(
                     node.method(),
@@ -125,14 +129,14 @@ final class IndexShapeBuilder {
         if (!IndexOptions.buildOptions(node.options()).isEmpty()) {
             throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, "build options must follow ONLINE");
         }
-        IndexShape shape = shape(index);
+        IndexShape shape = shape(index).asExclusion(node.operators());
         for (int i = 0; i < types.size(); i++) {
-            requireOperator(shape, node.operators().get(i), types.get(i));
+            requireOperator(shape, node.operators().get(i), types.get(shape.partAt(i)));
         }
         if (Collections.frequency(node.operators(), IndexShape.OVERLAPS) > 1) {
             throw StatementErrors.unsupported("an exclusion constraint with several && operators", node);
         }
-        return shape.asExclusion(node.operators()).withDeferral(ConstraintSpecs.deferral(node.deferrability()), false);
+        return shape.withDeferral(ConstraintSpecs.deferral(node.deferrability()), false);
     }
 
     /** Checks that the order of an index puts the keys that an operator relates next to each other. */

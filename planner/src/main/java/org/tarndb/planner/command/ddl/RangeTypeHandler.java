@@ -92,7 +92,7 @@ public final class RangeTypeHandler extends ObjectHandler<RangeTypeDef> {
                 || type instanceof RangeType) {
             throw StatementErrors.unsupported("a range over a type that is not a built-in scalar type", name);
         }
-        if (!Collation.of(value.type()).sortsByCodePoint()) {
+        if (!Collation.of(ddl.catalog().collation().passTo(value.type())).sortsByCodePoint()) {
             throw StatementErrors.unsupported("a range over strings with an ICU collation", name);
         }
         OperatorClasses.find(OperatorClasses.of(List.of()), IndexMethod.BTREE, null, type); // It must have an order.
