@@ -1,5 +1,7 @@
 CREATE SCHEMA other
 CREATE ROLE lock_owner
+CREATE COLLATION bytewise FROM "C"
+CREATE TABLE collated (s text COLLATE bytewise)
 CREATE DOMAIN positive AS int CONSTRAINT above CHECK (VALUE > 0)
 CREATE DOMAIN small AS positive
 CREATE TYPE mood AS ENUM ('sad', 'happy')
