@@ -164,6 +164,17 @@ public class CollationTest {
     }
 
     @Test
+    void rejectsRangeOverStringsOfDatabaseWithLocale() throws SQLException {
+        try (Connection db = DriverManager.getConnection("jdbc:tarn:mem:;icu_locale=en-US")) {
+            run(db, "CREATE TYPE numbers AS RANGE (subtype = float8)");
+            assertEquals(
+                    "0A000",
+                    assertThrows(SQLException.class, () -> run(db, "CREATE TYPE words AS RANGE (subtype = text)"))
+                            .getSQLState());
+        }
+    }
+
+    @Test
     void publishesChangesOfTableWithCollatedKey() throws SQLException {
         try (Connection db = open("db")) {
             run(db, "CREATE TABLE t (x text COLLATE unicode PRIMARY KEY)");
