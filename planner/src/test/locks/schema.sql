@@ -40,3 +40,6 @@ CREATE MATERIALIZED VIEW m AS SELECT id FROM parent
 CREATE UNIQUE INDEX m_id ON m (id)
 CREATE TABLE guarded (a int)
 CREATE POLICY own ON guarded USING (a IN (SELECT a FROM indexed))
+CREATE TABLE split (a int, b int) PARTITION BY LIST (a)
+CREATE TABLE split_1 PARTITION OF split FOR VALUES IN (1)
+CREATE TABLE loose (a int, b int)

@@ -2,8 +2,34 @@
 parser grammar Ddl;
 
 createTable
-    : CREATE (temporary | UNLOGGED)? TABLE ifNotExists? qualifiedName LPAREN (tableElement (COMMA tableElement)*)? RPAREN
+    : CREATE (temporary | UNLOGGED)? TABLE ifNotExists? qualifiedName
+        (LPAREN (tableElement (COMMA tableElement)*)? RPAREN | partitionOf) partitionBy?
         (WITH optionList | WITHOUT OIDS)? onCommit? tablespace?
+    ;
+
+partitionOf
+    : PARTITION OF qualifiedName (LPAREN partitionElement (COMMA partitionElement)* RPAREN)? partitionBound
+    ;
+
+// The second identifier is OPTIONS.
+partitionElement
+    : tableConstraint
+    | identifier (WITH identifier)? columnOption*
+    ;
+
+partitionBy
+    : PARTITION BY identifier LPAREN indexKey (COMMA indexKey)* RPAREN
+    ;
+
+partitionBound
+    : DEFAULT
+    | FOR VALUES IN LPAREN expressionList RPAREN
+    | FOR VALUES FROM LPAREN expressionList RPAREN TO LPAREN expressionList RPAREN
+    | FOR VALUES WITH LPAREN identifier EXACT_NUMBER COMMA identifier EXACT_NUMBER RPAREN
+    ;
+
+tableOrOnly
+    : ONLY? qualifiedName
     ;
 
 createTableAs
@@ -277,6 +303,8 @@ alterTableAction
     | ALTER COLUMN? identifier SET EXPRESSION AS expression       # setExpression
     | ALTER COLUMN? identifier columnTuning                       # tuneColumn
     | VALIDATE CONSTRAINT identifier                              # validateConstraint
+    | ATTACH PARTITION qualifiedName partitionBound               # attachPartition
+    | DETACH PARTITION qualifiedName CONCURRENTLY?                # detachPartition
     | ALTER CONSTRAINT identifier deferrability? ENFORCED?        # alterConstraint
     | ((ENABLE | DISABLE) TRIGGER (identifier | ALL | USER)
         | ENABLE (REPLICA | ALWAYS) TRIGGER identifier)           # setTriggerMode
@@ -362,8 +390,9 @@ option
     ;
 
 alterIndex
-    : ALTER INDEX ifExists? qualifiedName
-        (SET optionList | RESET identifierList | ALTER COLUMN? EXACT_NUMBER columnTuning)
+    : ALTER INDEX ifExists? name=qualifiedName
+        (SET optionList | RESET identifierList | ALTER COLUMN? EXACT_NUMBER columnTuning
+        | ATTACH PARTITION partition=qualifiedName)
     ;
 
 alterJob
@@ -412,7 +441,7 @@ createSchema
     ;
 
 truncate
-    : TRUNCATE TABLE? ONLY? qualifiedName (COMMA ONLY? qualifiedName)* ((RESTART | CONTINUE) IDENTITY)? dropBehavior?
+    : TRUNCATE TABLE? tableOrOnly (COMMA tableOrOnly)* ((RESTART | CONTINUE) IDENTITY)? dropBehavior?
     ;
 
 doBlock
@@ -420,7 +449,7 @@ doBlock
     ;
 
 lockTables
-    : LOCK TABLE? ONLY? qualifiedName (COMMA ONLY? qualifiedName)* (IN tableLockMode MODE)? NOWAIT?
+    : LOCK TABLE? tableOrOnly (COMMA tableOrOnly)* (IN tableLockMode MODE)? NOWAIT?
     ;
 
 tableLockMode

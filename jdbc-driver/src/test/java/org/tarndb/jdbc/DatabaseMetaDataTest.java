@@ -117,6 +117,7 @@ class DatabaseMetaDataTest {
         assertEquals(
                 List.of(
                         "MATERIALIZED VIEW",
+                        "PARTITIONED TABLE",
                         "SEQUENCE",
                         "TABLE",
                         "TEMPORARY SEQUENCE",

@@ -50,7 +50,7 @@ final class UnsupportedFeatures {
             new Feature("CONSTRAINT \\S+ INHERIT|ALTER TABLE \\S+ \\*", "table inheritance"),
             new Feature("TABLE (IF (NOT )?EXISTS )?\\S+ (\\. \\S+ )?(NOT )?OF", "a typed table"),
             new Feature("(SET WITHOUT (?:OIDS|CLUSTER))", "$1"),
-            new Feature("PARTITION (BY (RANGE|LIST|HASH)|OF)|(ATTACH|DETACH) PARTITION", "table partitioning"),
+            new Feature("DETACH PARTITION (\\S+ )+FINALIZE", "FINALIZE"),
             new Feature("WITH \\( (FILLFACTOR|AUTOVACUUM_\\w+)", "storage parameter $1 in this clause"),
             new Feature("(NOT ENFORCED|USING HEAP|USING INDEX|AUTHORIZATION)", "$1"),
             new Feature("(SET (?:LOGGED|UNLOGGED)|RECURSIVE VIEW)", "$1"),

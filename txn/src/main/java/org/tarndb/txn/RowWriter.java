@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
@@ -18,6 +20,7 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
 import org.tarndb.storage.catalog.JobDef;
+import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TypeDef;
@@ -99,6 +102,9 @@ public final class RowWriter {
 
     private byte @Nullable [] insertedKey;
 
+    /** The partitions that {@link #route} has locked, by ID. */
+    private @Nullable Map<Long, TableDef> lockedPartitions;
+
     /** Null until the statement runs a nested statement. */
     private @Nullable NestedChanges nested;
 
@@ -116,6 +122,65 @@ public final class RowWriter {
     /** Reads any column of a row that the statement has read or locked, in internal form. */
     public @Nullable Object read(TableDef table, byte[] row, int ordinal) {
         return statement.values().get(table, row, ordinal);
+    }
+
+    /** Reads a column like {@link #read}, but also of a partitioned table, whose key identifies the partition. */
+    public @Nullable Object read(TableDef table, byte[] key, byte[] row, int ordinal) {
+        TableDef stored = table.isPartitioned() ? partition(Partitions.partitionId(key)) : table;
+        return read(stored, row, stored.ordinalOf(table, ordinal));
+    }
+
+    /** Returns the definition of a partition in the statement's view. */
+    public TableDef partition(long id) {
+        return Objects.requireNonNull(view.catalog().table(id));
+    }
+
+    /** Returns whether the rows of a table go to its partitions. A stage keeps them in a private copy of the table. */
+    public boolean routes(TableDef table) {
+        return table.isPartitioned() && !transaction.isInSandbox();
+    }
+
+    /**
+     * Finds and locks the leaf partition for a new row of a locked table.
+     *
+     * @throws TarnException CHECK_VIOLATION if no partition accepts the row
+     */
+    public TableDef route(TableDef table, Partitions.Row row) {
+        TableDef level = table;
+        for (Catalog catalog = view.catalog(); level.isPartitioned(); catalog = statement.catalog()) {
+            Partitions partitions = catalog.partitions(level);
+            long id = partitions.find(table, row);
+            if (id == Partitions.NONE) {
+                throw partitions.noPartitionError(table, row);
+            }
+            lockedPartitions = lockedPartitions == null ? new HashMap<>(2) : lockedPartitions;
+            level = lockedPartitions.get(id);
+            if (level == null) {
+                // A snapshot that lacks the partition would not show the row.
+                level = statement.lockToInsert(
+                        Objects.requireNonNullElse(view.catalog().table(id), catalog.table(id)));
+                lockedPartitions.put(id, level);
+            }
+        }
+        return level;
+    }
+
+    /** Returns whether a row of a table is within its partition bounds. */
+    public boolean isInBounds(TableDef table, Partitions.Row row) {
+        return table.partitionBound() == null || statement.catalog().isInBounds(table, row);
+    }
+
+    /** Replaces the newest version of a locked row with a row of another partition, which {@link #route} has found. */
+    public void move(TableDef planned, byte[] key, byte[] oldRow, TableDef into, byte[] newRow) {
+        TableDef table = statement.currentTable(planned);
+        statement.lockKey(table, LockKey.row(table.id(), key), LockMode.KEY_WRITE);
+        if (hasForeignKeys(table)) {
+            foreignKeys().beforeMove(table, key, statement.values().attachKeys(table, oldRow), into, newRow);
+        }
+        remove(table, key, oldRow);
+        recordMove(table, key, KeyMoves.OTHER_PARTITION);
+        count(table, Counter.ROWS_DELETED);
+        insert(into, newRow);
     }
 
     /** Returns the key of the last {@link #insert}, or null. */
@@ -261,7 +326,7 @@ public final class RowWriter {
     /** Keeps the first entry for a key, which describes the row that concurrent statements have read. */
     private void recordMove(TableDef table, byte[] key, byte[] newKey) {
         // A row ID is never reused.
-        if (table.hasPrimaryKey()) {
+        if (table.hasPrimaryKey() || newKey == KeyMoves.OTHER_PARTITION) {
             if (newKeys == null) {
                 newKeys = new HashMap<>();
             }
@@ -435,6 +500,11 @@ public final class RowWriter {
      *     LOCK_NOT_AVAILABLE
      */
     public LockedRow lockRow(TableDef planned, byte[] key, byte[] row, LockMode mode, LockWait wait) {
+        if (planned.isPartitioned()) {
+            long id = Partitions.partitionId(key);
+            LockedRow locked = lockRow(partition(id), Partitions.rowKey(key), row, mode, wait);
+            return new LockedRow(Partitions.qualify(locked.key, id), locked.row);
+        }
         TableDef table = lockTable(planned);
         int lockCount = transaction.owner().heldCount();
         if (transaction.skipsRow(key) || !statement.lockRow(table, LockKey.row(table.id(), key), mode, wait)) {
@@ -517,6 +587,11 @@ public final class RowWriter {
         while (true) {
             DatabaseVersion tip = statement.tip();
             byte[] newKey = moves.follow(LockKey.row(table.id(), key));
+            if (newKey == KeyMoves.OTHER_PARTITION) {
+                throw new TarnException(
+                        ErrorCode.SERIALIZATION_FAILURE,
+                        "tuple to be locked was already moved to another partition due to concurrent update");
+            }
             if (newKey == null && isModified(table, key)) {
                 return skipModified(table, key, mode);
             }
@@ -598,6 +673,20 @@ public final class RowWriter {
         }
         if (rowCheck != RowCheck.NONE) {
             rowCheck.check(key, statement.values().attach(table, row, rowCheck::reads));
+        }
+        if (table.partitionBound() != null) {
+            requireInBounds(table, row);
+        }
+    }
+
+    private void requireInBounds(TableDef table, byte[] row) {
+        if (!isInBounds(table, ordinal -> read(table, row, ordinal))) {
+            throw new TarnException(
+                            ErrorCode.CHECK_VIOLATION,
+                            "new row for " + table.describeRelation() + " violates partition constraint")
+                    .withSubject(new TarnException.Subject(
+                            table.name().schema(), table.name().name(), null, null))
+                    .withDetail(table.describeFailingRow(table.layout().decodeInline(row)));
         }
     }
 
@@ -877,8 +966,25 @@ public final class RowWriter {
         }
 
         @Override
-        public void update(TableDef table, byte[] key, byte[] row, byte[] newRow) {
-            upgradeAndUpdate(table, key, row, newRow);
+        public byte @Nullable [] update(TableDef root, TableDef table, byte[] key, byte[] row, byte[] newRow) {
+            Partitions.Row values = ordinal -> read(table, newRow, ordinal);
+            if (root.id() == table.id() || isInBounds(table, values)) {
+                upgradeAndUpdate(table, key, row, newRow);
+                return null;
+            }
+            TableDef into =
+                    route(statement.lockToInsert(root), ordinal -> values.apply(table.ordinalOf(root, ordinal)));
+            if (!table.triggers().isEmpty() || !into.triggers().isEmpty()) {
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "a referential action cannot move a row between partitions that have triggers");
+            }
+            @Nullable
+            Object[] moved = IntStream.range(0, into.columns().size())
+                    .mapToObj(i -> values.apply(table.ordinalOf(into, i)))
+                    .toArray();
+            move(table, key, row, into, transaction.evaluator().generate(statement.catalog(), into, List.of(), moved));
+            return Partitions.qualify(Objects.requireNonNull(insertedKey), into.id());
         }
 
         @Override

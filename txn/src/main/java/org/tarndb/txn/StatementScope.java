@@ -70,6 +70,23 @@ public final class StatementScope {
         requireNotHidden(relation, path);
     }
 
+    /**
+     * Locks a partition that the statement is about to scan as it has locked the parent, and may restart it.
+     *
+     * @param withPartitions whether to lock the lower levels too, because their scans may follow side effects
+     */
+    public void lockPartition(TableDef parent, long id, boolean withPartitions) {
+        TableDef partition = rows.partition(id);
+        if (statement.writesTo(parent.id())) {
+            statement.lockForWriting(partition);
+        } else {
+            statement.lockForReading(partition);
+        }
+        if (withPartitions && partition.isPartitioned()) {
+            view.catalog().partitions(partition).ids().forEach(below -> lockPartition(partition, below, true));
+        }
+    }
+
     /** Opens a view or routine for DDL that may start a migration. Restarts like {@link #lockSource}. */
     public void openDefinition(SchemaObject object) {
         MigrationGuard migration = statement.transaction().migration();

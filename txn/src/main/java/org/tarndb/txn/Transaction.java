@@ -1,5 +1,6 @@
 package org.tarndb.txn;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -349,29 +350,34 @@ public final class Transaction {
     /**
      * Does the work of a job at its pace, and cuts over. The commit then also completes the job.
      *
-     * @param backfill calls {@link #executeBackfill}, and returns its result
+     * @param backfill calls {@link #executeBackfill} or {@link #executeProvisional}, and returns the affected rows
      */
     public void executeJob(StatementJob job, Cancellation cancellation, LongSupplier backfill) {
         online().setStatementJob(job);
         job.setAbortSignal(state.abortSignal());
+        if (job.request().isDdl()) { // A table with a job rejects DDL.
+            state.setChanges(state.changes().with(job.completion()));
+        }
         job.afterScan(backfill.getAsLong());
         cutOver(cancellation);
-        state.setChanges(state.changes().with(job.completion()));
+        if (!job.request().isDdl()) {
+            state.setChanges(state.changes().with(job.completion()));
+        }
     }
 
     /** Returns why {@link #executeBackfill} would need its locks at once, or null. Takes no lock and reads no rows. */
     public @Nullable String explainBackfill(
-            String description, Cancellation cancellation, StatementBody<DataStatement> planner) {
-        return explain(
-                        description,
-                        cancellation,
-                        false,
-                        false,
-                        scope -> online().backfills()
+            String description, Cancellation cancellation, StatementBody<List<DataStatement>> planner) {
+        return explain(description, cancellation, false, false, scope -> {
+                    for (DataStatement data : planner.run(scope)) {
+                        online().backfills()
                                 .run(
                                         scope.statement(),
                                         Objects.requireNonNull(scope.statement().recorder()),
-                                        planner.run(scope)))
+                                        data);
+                    }
+                    return true;
+                })
                 .blockingReason();
     }
 
@@ -426,6 +432,9 @@ public final class Transaction {
     public void open(TableDef table, Cancellation cancellation) {
         try {
             state.migration().lockToRead(table, cancellation);
+            if (table.isPartitioned() && state.migration().isActive()) {
+                view().catalog().partitionsOf(table).forEach(partition -> open(partition, cancellation));
+            }
         } catch (TarnException e) {
             throw rollBackIfFatal(e);
         }

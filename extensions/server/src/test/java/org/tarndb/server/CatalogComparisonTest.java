@@ -61,9 +61,10 @@ class CatalogComparisonTest {
     private static final Pattern IGNORED = Pattern.compile(
             "rel(filenode|pages|tuples|all(visible|frozen)|toastrelid|frozenxid|minmxid)|ev_(qual|action)|(rol)?passw(or)?d");
 
-    /** The known differences: redundant dependencies. */
+    /** The known differences: redundant dependencies, and repeated rows for the foreign keys of partitions. */
     private static final Pattern KNOWN = Pattern.compile(
-            "pg_catalog.pg_depend: pg_(attrdef.*type small|type.type small.*positive|class.computed.0.pg_class.parent.1)");
+            "information_schema.(constraint_table_usage|referential_constraints): .*sale_region_fkey|"
+                    + "pg_catalog.pg_depend: pg_(attrdef.*type small|type.type small.*positive|class.computed.0.pg_class.parent.1)");
 
     /** The relations that PostgreSQL fills with descriptions of its implementation, and that are empty in Tarn. */
     private static final Pattern INTERNAL =

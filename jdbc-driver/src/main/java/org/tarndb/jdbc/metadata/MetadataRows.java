@@ -33,6 +33,7 @@ public final class MetadataRows {
 
     private static final List<String> TABLE_TYPES = List.of(
             "MATERIALIZED VIEW",
+            "PARTITIONED TABLE",
             "SEQUENCE",
             "TABLE",
             "TEMPORARY SEQUENCE",

@@ -1,8 +1,13 @@
 package org.tarndb.parser.build;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.AlterCompositeType;
 import org.tarndb.parser.ast.statement.AlterTable;
 import org.tarndb.parser.ast.statement.AlterTableAction;
@@ -10,6 +15,7 @@ import org.tarndb.parser.ast.statement.AlterTableAction.SetTriggerMode.Mode;
 import org.tarndb.parser.ast.statement.ColumnTuning;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.Option;
+import org.tarndb.parser.ast.statement.Partitioning;
 import org.tarndb.parser.grammar.TarnParser;
 import org.tarndb.parser.grammar.TarnParser.AlterTableContext;
 import org.tarndb.parser.grammar.TarnParser.IdentifierContext;
@@ -32,6 +38,7 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
                         ? ObjectType.MATERIALIZED_VIEW
                         : context.VIEW() == null ? ObjectType.TABLE : ObjectType.VIEW,
                 builders.names.qualified(context.qualifiedName()),
+                context.ONLY() != null,
                 context.ifExists() != null,
                 context.alterTableAction().stream().map(this::visit).toList(),
                 builders.statements.online(context.onlineClause()),
@@ -150,6 +157,59 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
                 name(context.identifier()),
                 builders.expressions.expression(context.expression()),
                 source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitAttachPartition(TarnParser.AttachPartitionContext context) {
+        return new AlterTableAction.AttachPartition(
+                builders.names.qualified(context.qualifiedName()),
+                bound(context.partitionBound()),
+                source.position(context));
+    }
+
+    @Override
+    public AlterTableAction visitDetachPartition(TarnParser.DetachPartitionContext context) {
+        return new AlterTableAction.DetachPartition(
+                builders.names.qualified(context.qualifiedName()),
+                context.CONCURRENTLY() != null,
+                source.position(context));
+    }
+
+    Partitioning.Of partitionOf(TarnParser.PartitionOfContext context) {
+        List<AlterTableAction> actions = new ArrayList<>();
+        for (TarnParser.PartitionElementContext element : context.partitionElement()) {
+            if (element.tableConstraint() == null) {
+                ColumnBuilder.addActions(builders, element, actions);
+            } else {
+                actions.add(new AlterTableAction.AddConstraint(
+                        builders.constraints.ofTable(element.tableConstraint()), false, source.position(element)));
+            }
+        }
+        return new Partitioning.Of(
+                builders.names.qualified(context.qualifiedName()),
+                List.copyOf(actions),
+                bound(context.partitionBound()),
+                source.position(context));
+    }
+
+    private Partitioning.Bound bound(TarnParser.PartitionBoundContext context) {
+        Map<String, Integer> hash = new HashMap<>();
+        for (int i = 0; i < context.identifier().size(); i++) {
+            hash.put(name(context.identifier(i)).text(), builders.types.integer(context.EXACT_NUMBER(i)));
+        }
+        if (context.WITH() != null && !hash.keySet().equals(Set.of("modulus", "remainder"))) {
+            throw source.error(context, "a hash partition needs MODULUS and REMAINDER", null);
+        }
+        return new Partitioning.Bound(
+                values(context.expressionList(0)),
+                values(context.expressionList(1)),
+                hash.getOrDefault("modulus", -1),
+                hash.getOrDefault("remainder", 0),
+                source.position(context));
+    }
+
+    private List<Expression> values(TarnParser.@Nullable ExpressionListContext context) {
+        return context == null ? List.of() : AstBuilder.each(context.expression(), builders.expressions::expression);
     }
 
     @Override

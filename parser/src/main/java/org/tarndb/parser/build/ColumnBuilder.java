@@ -5,7 +5,9 @@ import java.util.List;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
+import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.parser.ast.statement.AlterTableAction;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.ColumnDefinition.Identity;
 import org.tarndb.parser.ast.statement.ColumnDefinition.Nullability;
@@ -66,6 +68,28 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
                 column.constraints,
                 tuning,
                 builders.source.position(context));
+    }
+
+    /** Adds the actions that give a column of a new partition its options. */
+    static void addActions(
+            AstBuilder builders, TarnParser.PartitionElementContext context, List<AlterTableAction> actions) {
+        ColumnBuilder column = new ColumnBuilder(builders, builders.names.identifier(context.identifier(0)));
+        context.columnOption().forEach(column::visit);
+        Position at = builders.source.position(context);
+        if (column.identity != null) {
+            throw builders.source.unsupported(context, "an identity column on a partition");
+        }
+        if (column.defaultValue != null) {
+            actions.add(new AlterTableAction.SetDefault(column.name, column.defaultValue, at));
+        }
+        if (column.generatedAs != null) {
+            actions.add(new AlterTableAction.SetExpression(column.name, column.generatedAs, at));
+        }
+        column.constraints.forEach(
+                constraint -> actions.add(new AlterTableAction.AddConstraint(constraint, false, at)));
+        if (column.nullability == Nullability.NOT_NULL) {
+            actions.add(new AlterTableAction.SetNotNull(column.name, at));
+        }
     }
 
     static ColumnDefinition attribute(AstBuilder builders, TarnParser.AttributeContext context) {

@@ -51,6 +51,7 @@ import org.tarndb.parser.ast.statement.LockTables;
 import org.tarndb.parser.ast.statement.ObjectType;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.Option;
+import org.tarndb.parser.ast.statement.Partitioning;
 import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.parser.ast.statement.RefreshCollation;
 import org.tarndb.parser.ast.statement.Rename;
@@ -100,6 +101,13 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 columns,
                 constraints,
                 tableOptions(context.optionList(), context.UNLOGGED()),
+                context.partitionOf() == null ? null : builders.alterTable().partitionOf(context.partitionOf()),
+                context.partitionBy() == null
+                        ? null
+                        : new Partitioning.By(
+                                builders.names.identifier(context.partitionBy().identifier()),
+                                AstBuilder.each(context.partitionBy().indexKey(), this::indexKey),
+                                source.position(context.partitionBy())),
                 source.position(context));
     }
 
@@ -427,6 +435,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.UNIQUE() != null,
                 context.ifNotExists() != null,
                 name(context.table),
+                context.ONLY() != null,
                 builders.names.optional(context.method),
                 context.indexKey().stream().map(this::indexKey).toList(),
                 builders.names.list(context.identifierList()),
@@ -644,12 +653,13 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
             throw source.error(context.columnTuning(), "only SET STATISTICS applies to a column of an index", null);
         }
         return new AlterIndex(
-                name(context.qualifiedName()),
+                name(context.name),
                 context.ifExists() != null,
                 builders.statements.options(context.optionList()),
                 context.RESET() == null ? List.of() : builders.names.list(context.identifierList()),
                 tuning == null ? 0 : builders.types.integer(context.EXACT_NUMBER()),
                 tuning,
+                context.partition == null ? null : name(context.partition),
                 source.position(context));
     }
 
@@ -691,16 +701,25 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                         .map(word -> word.getText().toUpperCase(Locale.ROOT))
                         .collect(Collectors.joining("_")));
         return new LockTables(
-                builders.names.qualified(context.qualifiedName()),
+                tables(context.tableOrOnly(), false),
+                tables(context.tableOrOnly(), true),
                 mode,
                 context.NOWAIT() != null,
                 source.position(context));
     }
 
+    private List<QualifiedName> tables(List<TarnParser.TableOrOnlyContext> contexts, boolean needsOnly) {
+        return contexts.stream()
+                .filter(table -> !needsOnly || table.ONLY() != null)
+                .map(table -> name(table.qualifiedName()))
+                .toList();
+    }
+
     @Override
     public Statement visitTruncate(TarnParser.TruncateContext context) {
         return new Truncate(
-                builders.names.qualified(context.qualifiedName()),
+                tables(context.tableOrOnly(), false),
+                tables(context.tableOrOnly(), true),
                 context.RESTART() != null,
                 StatementBuilder.behavior(context.dropBehavior()),
                 source.position(context));

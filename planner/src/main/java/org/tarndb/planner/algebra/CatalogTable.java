@@ -8,21 +8,38 @@ import org.apache.calcite.schema.impl.AbstractTable;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.TableColumns;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /** An adapter that exposes a base table to Calcite. Its columns are followed by the encoded key and the encoded row. */
 public final class CatalogTable extends AbstractTable {
     private final TableDef table;
+    private final Catalog catalog;
     private final @Nullable AsOfVersion asOf;
 
-    public CatalogTable(TableDef table, @Nullable AsOfVersion asOf) {
+    /** Creates an adapter. The catalog contains the table's partitions. */
+    public CatalogTable(TableDef table, Catalog catalog, @Nullable AsOfVersion asOf) {
+        this.catalog = asOf == null ? catalog : asOf.view().catalog();
         this.table = table;
         this.asOf = asOf;
     }
 
     public TableDef table() {
         return table;
+    }
+
+    public Catalog catalog() {
+        return catalog;
+    }
+
+    /** Returns whether the unique keys hold. One that has been created ON ONLY a partitioned table may not. */
+    public boolean hasValidKeys() {
+        return !table.isPartitioned()
+                || ((!table.hasPrimaryKey() || catalog.isOnAllPartitions(table, ForeignKeyDef.PRIMARY_KEY))
+                        && table.indexes().stream()
+                                .allMatch(index -> !index.unique() || catalog.isOnAllPartitions(table, index.id())));
     }
 
     /** Wraps a plan so that it reads the table's AS OF version, if there is one. */

@@ -31,6 +31,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.PartitionValue;
 import org.tarndb.planner.expr.RowAddress;
 import org.tarndb.planner.expr.RowValue;
 import org.tarndb.planner.function.Intrinsic;
@@ -440,7 +441,11 @@ public final class RowScope implements Scope {
             return table == null
                     ? null
                     : tableColumn(
-                            "ctid", new RowAddress(table.layout(), item.hidden.get(0), item.hidden.get(1)), origin);
+                            "ctid",
+                            table.isPartitioned()
+                                    ? new PartitionValue(PartitionValue.Kind.CTID, item.hidden)
+                                    : new RowAddress(table.layout(), item.hidden.get(0), item.hidden.get(1)),
+                            origin);
         }
         if (name.last().text().equals("xmin")) {
             return catalog == null || catalog.oid() >= SystemRelation.FIRST_VIEW_OID
@@ -449,6 +454,10 @@ public final class RowScope implements Scope {
         }
         if (table == null && catalog == null) {
             return null;
+        }
+        if (table != null && table.isPartitioned()) {
+            return tableColumn(
+                    "tableoid", new PartitionValue(PartitionValue.Kind.TABLEOID, item.hidden.subList(0, 1)), origin);
         }
         Expr oid = new Literal(
                 SqlType.OID,

@@ -64,4 +64,11 @@ public final class StatementErrors {
             throw locate(node, e);
         }
     }
+
+    /** Throws an error at a node unless a condition holds. */
+    public static void require(boolean condition, Node node, ErrorCode code, String message) {
+        if (!condition) {
+            throw errorAt(node, code, message);
+        }
+    }
 }

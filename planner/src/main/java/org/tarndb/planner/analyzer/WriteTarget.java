@@ -137,8 +137,15 @@ public record WriteTarget(
         Expr where = select.where() == null
                 ? Literal.TRUE
                 : planner.binder(row, "WHERE").bindCondition(select.where());
+        boolean isEmpty = ((NamedTable) select.from().get(0)).only() && base == null && table.isPartitioned();
         return new WriteTarget(
-                view, table, this, outputs, where, planner.context().tree().reads(), policies);
+                view,
+                table,
+                this,
+                outputs,
+                isEmpty ? Literal.FALSE : where,
+                planner.context().tree().reads(),
+                policies);
     }
 
     private static RowScope scope(NamedTable item, SchemaObject relation, List<OutputColumn> columns) {

@@ -2,6 +2,7 @@ package org.tarndb.planner.catalog;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -13,6 +14,7 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SystemDomains;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.TypeKind;
@@ -25,7 +27,15 @@ import org.tarndb.storage.type.TypeOids;
 public final class PgExpressions {
     private static final Pattern TREE = Pattern.compile("(?s)\\{(\\d+) ([-\\d,:]+)} (.*)");
 
+    /** The text that stands for the bound of the owner. */
+    private static final String BOUND = "FOR VALUES";
+
     private PgExpressions() {}
+
+    /** Returns the tree of a partition's bound, or null if a table has none. */
+    public static @Nullable String bound(TableDef table) {
+        return table.partitionBound() == null ? null : tree(table, List.of(BOUND));
+    }
 
     /** Returns the tree of a list of expressions, or null if it is empty. */
     public static @Nullable String tree(@Nullable SchemaObject owner, List<String> texts) {
@@ -64,6 +74,13 @@ public final class PgExpressions {
                 : SystemDomains.withOid(oid);
         if (owner == null && oid != 0) {
             return null;
+        }
+        if (parts.group(3).equals(BOUND)) {
+            TableDef parent = objects.catalog().parentOf(owner);
+            return parent == null
+                    ? null
+                    : new PgPartitions(objects.catalog(), parent, definitions)
+                            .bound((TableDef) Objects.requireNonNull(owner));
         }
         String[] types = parts.group(2).split(",", -1);
         List<String> texts = types.length == 1

@@ -13,13 +13,16 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.JsonExpression;
 import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PartitionBound;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
@@ -117,6 +120,43 @@ public record PgRelation(
     }
 
     /** Returns {@code pg_class.relkind}. */
+    public char relkind() {
+        return !isPartitioned() ? kind() : index == null ? 'p' : 'I';
+    }
+
+    /** Returns whether this is a partitioned table or one of its indexes. */
+    public boolean isPartitioned() {
+        return object instanceof TableDef table && table.isPartitioned();
+    }
+
+    /** Returns the partitioned table or index of which this is a partition, or null. */
+    public @Nullable PgRelation parent(Catalog catalog) {
+        TableDef parent = catalog.parentOf(object);
+        if (parent == null || index == null) {
+            return parent == null ? null : of(parent);
+        }
+        ObjectAddress source = catalog.inheritedFrom(ObjectAddress.index(index));
+        return source == null ? null : of(parent, indexOf(parent, source.part()));
+    }
+
+    /** Returns the direct partitions of a table or index. */
+    public List<PgRelation> partitions(Catalog catalog) {
+        return !isPartitioned()
+                ? List.of()
+                : catalog.partitionsOf(table()).stream()
+                        .filter(partition ->
+                                index == null || partition.inheritedPart(index.id()) != PartitionBound.NO_PART)
+                        .map(partition -> index == null
+                                ? of(partition)
+                                : of(partition, indexOf(partition, partition.inheritedPart(index.id()))))
+                        .toList();
+    }
+
+    private static IndexDef indexOf(TableDef table, long id) {
+        return Objects.requireNonNullElseGet(table.index(id), table::primaryKeyIndex);
+    }
+
+    /** Returns the {@link #relkind} that the relation would have without partitions. */
     public char kind() {
         return index != null
                 ? 'i'
@@ -181,7 +221,8 @@ public record PgRelation(
     /** Returns the CREATE INDEX statement in PostgreSQL's format, from which psql extracts the part after USING. */
     public String indexDefinition(PgNames names, Definitions definitions, boolean pretty) {
         IndexShape shape = requireIndex().shape();
-        return "CREATE " + (shape.isKey() ? "UNIQUE " : "") + "INDEX " + definitions.quote(name.name()) + " ON "
+        return "CREATE " + (shape.isKey() ? "UNIQUE " : "") + "INDEX " + definitions.quote(name.name())
+                + (isPartitioned() ? " ON ONLY " : " ON ")
                 + (pretty
                         ? names.printRelation(table().name())
                         : table().name().schema().equals(names.path().temporarySchema())

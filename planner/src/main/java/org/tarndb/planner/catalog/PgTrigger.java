@@ -64,10 +64,14 @@ public record PgTrigger(
                     : Stream.of(internal(constraint, 0, UNIQUE_FUNCTION, Event.INSERT, Event.UPDATE));
         }
         return Stream.of(
-                internal(constraint, 0, actionFunction(key.onDelete()) + "_del", Event.DELETE),
-                internal(constraint, 1, actionFunction(key.onUpdate()) + "_upd", Event.UPDATE),
-                internal(constraint, 2, KEY_FUNCTIONS.get(0), Event.INSERT),
-                internal(constraint, 3, KEY_FUNCTIONS.get(1), Event.UPDATE));
+                        internal(constraint, 0, actionFunction(key.onDelete()) + "_del", Event.DELETE),
+                        internal(constraint, 1, actionFunction(key.onUpdate()) + "_upd", Event.UPDATE),
+                        internal(constraint, 2, KEY_FUNCTIONS.get(0), Event.INSERT),
+                        internal(constraint, 3, KEY_FUNCTIONS.get(1), Event.UPDATE))
+                .skip(
+                        constraint.table().parentPart(key.id()) == null
+                                ? 0
+                                : 2); // A partition shares the actions of its parent.
     }
 
     private static String actionFunction(ReferentialAction action) {
@@ -112,6 +116,15 @@ public record PgTrigger(
 
     public long oid() {
         return internal != null ? internal.oid : TypeOids.ofObject(trigger.id());
+    }
+
+    /** Returns the trigger of the partitioned table of which this one is a copy, or 0. */
+    public long parentOid() {
+        ForeignKeyDef key = internal == null ? null : internal.constraint.foreignKey();
+        long id = key == null ? trigger.id() : key.id();
+        Long parent =
+                relation instanceof TableDef table && (internal == null || key != null) ? table.parentPart(id) : null;
+        return parent == null ? 0 : oid() - TypeOids.ofObject(id) + TypeOids.ofObject(parent);
     }
 
     public long constraintOid() {

@@ -25,6 +25,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.Deferral;
 import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.check.CheckResult;
@@ -51,26 +52,34 @@ public final class CommandPlanner {
     public static CommandPlan checkTable(CheckTable node) {
         return Command.reading(CHECK_TABLE_COLUMNS, session -> {
             DatabaseVersion version = session.database().confirmedVersion();
-            TableDef table =
+            TableDef named =
                     new NameResolver(version.usableCatalog(), session.searchPath()).requireStored(node.table());
-            if (session.authorizer().policiesOf(table) != null) {
-                throw Authorizer.denied(table).withDetail("CHECK TABLE reads the rows that row-level security hides.");
+            if (version.usableCatalog().withPartitions(named).stream()
+                    .anyMatch(level -> session.authorizer().policiesOf(level) != null
+                            || !session.authorizer().owns(ObjectAddress.of(level)))) {
+                throw Authorizer.denied(named)
+                        .withDetail(
+                                "CHECK TABLE reads all rows, despite row-level security and the privileges on partitions.");
             }
             List<@Nullable Object[]> rows = new ArrayList<>();
-            for (CheckResult result : TableCheck.check(version, table, session.cancellation())) {
-                rows.add(new @Nullable Object[] {result.status(), result.object(), result.entries(), result.detail()});
-            }
-            for (CheckDef check : table.checks()) {
-                if (check.validated() && !check.notNull()) {
-                    // The owner's functions must not run with the privileges of an administrator who checks the table.
-                    session.runAs(
-                            version.catalog()
-                                    .access()
-                                    .acl(ObjectAddress.of(table))
-                                    .owner(),
-                            Map.of(),
-                            session.cancellation(),
-                            context -> rows.add(verifyCheckConstraint(version, table, check, context)));
+            for (TableDef table : version.usableCatalog().leavesOf(named)) {
+                for (CheckResult result : TableCheck.check(version, table, session.cancellation())) {
+                    rows.add(new @Nullable Object[] {result.status(), result.object(), result.entries(), result.detail()
+                    });
+                }
+                for (CheckDef check : table.checks()) {
+                    if (check.validated() && !check.notNull()) {
+                        // The owner's functions must not run with the privileges of an administrator who checks the
+                        // table.
+                        session.runAs(
+                                version.catalog()
+                                        .access()
+                                        .acl(ObjectAddress.of(table))
+                                        .owner(),
+                                Map.of(),
+                                session.cancellation(),
+                                context -> rows.add(verifyCheckConstraint(version, table, check, context)));
+                    }
                 }
             }
             return new ListRows(CHECK_TABLE_COLUMNS, rows);
@@ -152,7 +161,11 @@ public final class CommandPlanner {
                         .part();
                 Deferral.Constraint found = table.deferralOf(id);
                 if (found != null && found.deferral().isDeferrable()) {
-                    keys.add(found);
+                    for (ObjectAddress copy :
+                            names.catalog().withCopies(ObjectAddress.of(ObjectKind.CONSTRAINT, table.id(), id))) {
+                        keys.add(Objects.requireNonNull(
+                                names.catalog().requireTable(copy.id()).deferralOf(copy.part())));
+                    }
                 } else if (node.deferred()) {
                     throw errorAt(
                             name,

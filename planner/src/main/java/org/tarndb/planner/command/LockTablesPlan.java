@@ -17,6 +17,7 @@ import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SequenceDef;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.SessionLocks;
@@ -33,7 +34,7 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
             do { // The name can refer to another object after a wait.
                 locks.releaseTransactionLocksAfter(lockCount);
                 relation = resolve(session, name);
-                lock(session, relation, session.authorizer());
+                lock(session, relation, session.authorizer(), node.only().contains(name));
             } while (resolve(session, name).id() != relation.id());
         }
         return null;
@@ -52,16 +53,23 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
         return relation;
     }
 
-    private void lock(SessionControl session, SchemaObject relation, Authorizer user) {
+    private void lock(SessionControl session, SchemaObject relation, Authorizer user, boolean only) {
         user.requireAny(relation, sufficientPrivileges());
-        session.lock(relation.id(), LockMode.valueOf(node.mode().name()), node.nowait());
+        lock(session, relation, only);
         if (relation instanceof ViewDef view) {
             view.query().uses().stream().map(ObjectAddress::id).distinct().forEach(id -> {
                 SchemaObject used = catalog(session).object(id);
                 if (used != null && (used instanceof ViewDef || used.kind() == ObjectKind.TABLE)) {
-                    lock(session, used, view.isSecurityInvoker() ? session.authorizer() : user.asOwnerOf(view));
+                    lock(session, used, view.isSecurityInvoker() ? session.authorizer() : user.asOwnerOf(view), false);
                 }
             });
+        }
+    }
+
+    private void lock(SessionControl session, SchemaObject relation, boolean only) {
+        session.lock(relation.id(), LockMode.valueOf(node.mode().name()), node.nowait());
+        if (!only && relation instanceof TableDef table) {
+            catalog(session).partitionsOf(table).forEach(partition -> lock(session, partition, false));
         }
     }
 

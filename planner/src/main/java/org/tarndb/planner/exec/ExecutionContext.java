@@ -149,7 +149,20 @@ public final class ExecutionContext implements PooledContext {
      * @throws TarnException SCHEMA_CHANGED if the row layout or the indexes differ from those used for planning
      */
     public TableView table(TableDef table) {
+        if (table.isPartitioned()) {
+            throw TarnException.internal(table.describe() + " has no rows of its own");
+        }
         return table(view, table);
+    }
+
+    /** Prepares to read some partitions of a table. A statement that has locked the table also locks them. */
+    public void openPartitions(TableDef table, List<Long> ids) {
+        table(view, table); // A serializable transaction has now read the set of partitions.
+        if (bindings.scope != null && current == this) {
+            for (int i = 0; i < ids.size(); i++) {
+                bindings.scope.lockPartition(table, ids.get(i), ids.size() > 1);
+            }
+        }
     }
 
     /** Opens a table of a plan in a view. Throws SCHEMA_CHANGED if the plan is outdated. */

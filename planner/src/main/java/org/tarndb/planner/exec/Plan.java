@@ -17,6 +17,12 @@ public interface Plan {
 
     double estimatedRows();
 
+    /** Returns whether a table has changed its size eightfold, and is or was so large that the plan matters. */
+    static boolean isOutgrown(long plannedRows, long rows) {
+        long larger = Math.max(rows, plannedRows);
+        return larger > 256 && larger / 8 > Math.min(rows, plannedRows);
+    }
+
     /** Starts executing this node. The caller must close the operator, even after an error. */
     default Operator open(ExecutionContext context) {
         if (context.isOnDemand() && this instanceof Blocking) {

@@ -14,6 +14,7 @@ public sealed interface CompositeExpr extends Expr
                 Let,
                 Let.Variable,
                 PartAssignment,
+                PartitionValue,
                 RowAddress,
                 RowAddress.Bound,
                 RowField,

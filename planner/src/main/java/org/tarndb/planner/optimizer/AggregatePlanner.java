@@ -190,7 +190,7 @@ final class AggregatePlanner {
         }
         TableDef def = table.table();
         boolean countsEachRow = call.distinct()
-                ? def.primaryKey().equals(List.of(column))
+                ? def.primaryKey().equals(List.of(column)) && table.hasValidKeys()
                 : countsConstant
                         || (column >= 0
                                 && column < def.columns().size()

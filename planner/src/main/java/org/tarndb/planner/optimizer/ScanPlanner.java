@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rex.RexNode;
@@ -131,8 +132,8 @@ final class ScanPlanner {
     }
 
     /** The inputs shared by all access paths for one scan. */
-    private record Request(
-            TableScan scan,
+    record Request(
+            ToDoubleFunction<List<Expr>> selectivity,
             CatalogTable source,
             List<Expr> conjuncts,
             List<Integer> fields,
@@ -174,14 +175,21 @@ final class ScanPlanner {
             List<Integer> fields,
             ImmutableBitSet used,
             RequiredProperties required) {
-        Request request = new Request(scan, table, Rexes.toExpr(conjuncts), fields, used, required);
+        ToDoubleFunction<List<Expr>> selectivity = conditions -> estimator.selectivity(scan, table.table(), conditions);
+        return plan(new Request(selectivity, table, Rexes.toExpr(conjuncts), fields, used, required));
+    }
+
+    Candidate plan(Request request) {
+        if (request.table().isPartitioned()) {
+            return PartitionPlanner.plan(request, statistics, allowedPaths);
+        }
         List<Candidate> paths = new ArrayList<>(List.of(search(request)));
-        for (int i = 0; i < conjuncts.size() && paths.get(0).cost() > CHEAP; i++) {
+        for (int i = 0; i < request.conjuncts.size() && paths.get(0).cost() > CHEAP; i++) {
             if (Lists.noneMatch(request.conjuncts, Exprs::isVolatile)) {
-                addUnions(request, i, branches(request.conjuncts.get(i), terms(table)), paths);
+                addUnions(request, i, branches(request.conjuncts.get(i), terms(request.source)), paths);
             }
         }
-        return JoinPlanner.cheapest(paths, required);
+        return JoinPlanner.cheapest(paths, request.required);
     }
 
     /** Returns the cheapest search of one key. */
@@ -189,9 +197,7 @@ final class ScanPlanner {
         // Costs tie when the table is empty. The first path is then taken, which is the most selective.
         List<KeyAccess> searches = statistics.searches(request.table(), request.conjuncts);
         double resultRows = statistics.rows(request.table())
-                * (request.conjuncts.isEmpty()
-                        ? 1
-                        : estimator.selectivity(request.scan, request.table(), request.conjuncts));
+                * (request.conjuncts.isEmpty() ? 1 : request.selectivity.applyAsDouble(request.conjuncts));
         List<Path> paths = new ArrayList<>(searches.size());
         BitSet fixed = fixedTerms(request);
         for (KeyAccess access : searches) {
@@ -493,7 +499,7 @@ final class ScanPlanner {
                             branches.subList(0, i),
                             earlier -> Call.of(Intrinsic.IS_NOT_TRUE, SqlType.BOOLEAN, earlier)));
             Function<RequiredProperties, Candidate> branch = properties -> search(new Request(
-                    request.scan,
+                    request.selectivity,
                     request.source,
                     conjuncts,
                     request.fields,

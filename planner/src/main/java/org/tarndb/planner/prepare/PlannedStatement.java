@@ -15,6 +15,7 @@ import org.tarndb.planner.exec.scan.AsOf;
 import org.tarndb.planner.exec.scan.CountRows;
 import org.tarndb.planner.exec.scan.InvertedScan;
 import org.tarndb.planner.exec.scan.KeyLookup;
+import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.scan.SnapshotScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.CommandPlan;
@@ -61,10 +62,6 @@ public record PlannedStatement(
         List<SnapshotSource> snapshotSources,
         List<PlanGuards.Guard> guards,
         PlanVariants variants) {
-    /** A statement is replanned when a table grows or shrinks by this factor. */
-    private static final long REPLAN_FACTOR = 8;
-    /** Up to this row count, the choice of plan does not matter. */
-    private static final long SMALL_TABLE_ROWS = 256;
 
     public static PlannedStatement of(
             StatementPlan plan,
@@ -130,7 +127,7 @@ public record PlannedStatement(
             if (table != null) {
                 sizes.add(new TableSize(table, view.estimateRows(table)));
             }
-            List<Plan> inputs = node.inputs();
+            List<Plan> inputs = node instanceof PartitionScan ? List.of() : node.inputs(); // It checks them itself.
             for (int i = 0; i < inputs.size(); i++) {
                 collectAssumptions(inputs.get(i), view);
             }
@@ -170,9 +167,7 @@ public record PlannedStatement(
         }
         for (int i = 0; i < sizes.size(); i++) {
             TableSize size = sizes.get(i);
-            long rows = view.estimateRows(size.table);
-            long larger = Math.max(rows, size.rows);
-            if (larger > SMALL_TABLE_ROWS && larger / REPLAN_FACTOR > Math.min(rows, size.rows)) {
+            if (Plan.isOutgrown(size.rows, view.estimateRows(size.table))) {
                 return false;
             }
         }
@@ -218,6 +213,9 @@ public record PlannedStatement(
         }
         if (plan instanceof KeyLookup lookup) {
             return lookup.table();
+        }
+        if (plan instanceof PartitionScan scan) {
+            return scan.table();
         }
         return plan instanceof CountRows count ? count.table() : null;
     }

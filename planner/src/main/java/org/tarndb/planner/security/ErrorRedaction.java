@@ -22,6 +22,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -122,9 +123,11 @@ public final class ErrorRedaction {
 
     private static void addWithReferencing(
             SchemaObject table, Catalog catalog, Predicate<ForeignKeyDef> follows, Set<SchemaObject> tables) {
-        if (tables.add(table)) {
-            catalog.referencesTo(table.id()).stream()
-                    .filter(reference -> follows.test(reference.key()))
+        if (tables.add(table) && table instanceof TableDef stored) {
+            catalog.withPartitions(stored).stream()
+                    .flatMap(level -> catalog.referencesToRowsOf(level).stream())
+                    .filter(reference -> follows.test(reference.key())
+                            && reference.table().parentPart(reference.key().id()) == null)
                     .forEach(reference -> addWithReferencing(reference.table(), catalog, follows, tables));
         }
     }

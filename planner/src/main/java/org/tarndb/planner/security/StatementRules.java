@@ -33,6 +33,7 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.job.Job;
@@ -123,9 +124,18 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
     }
 
     public void createTrigger(CreateTrigger node) {
-        Stream.concat(find(node.table()), Stream.ofNullable(node.referenced()).flatMap(this::find))
+        Stream.concat(
+                        find(node.table())
+                                .flatMap(table -> node.forEachRow() ? withPartitions(table) : Stream.of(table)),
+                        Stream.ofNullable(node.referenced()).flatMap(this::find))
                 .filter(object -> object.kind().hasRows())
                 .forEach(table -> user.require(table, Privilege.TRIGGER));
+    }
+
+    private Stream<? extends SchemaObject> withPartitions(SchemaObject relation) {
+        return relation instanceof TableDef table
+                ? names.catalog().withPartitions(table).stream()
+                : Stream.of(relation);
     }
 
     public void truncate(Truncate node) {
@@ -138,7 +148,9 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         }
         tables.forEach(table -> user.require(table, Privilege.TRUNCATE));
         if (node.restartIdentity()) {
-            tables.forEach(table -> names.catalog().sequencesOf(table).forEach(user::requireOwner));
+            tables.stream()
+                    .flatMap(this::withPartitions)
+                    .forEach(table -> names.catalog().sequencesOf(table).forEach(user::requireOwner));
         }
     }
 

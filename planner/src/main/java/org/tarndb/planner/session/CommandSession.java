@@ -36,6 +36,7 @@ import org.tarndb.txn.Database;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Transaction;
+import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
@@ -181,6 +182,17 @@ final class CommandSession implements SessionControl {
         TransactionCall<Boolean, Optional<Job>> start = (transaction, sql, cancellation, attempt) ->
                 Optional.ofNullable(transaction.startJob(sql, cancellation, settings, attempt));
         return write(true, ddl, start).orElse(null);
+    }
+
+    @Override
+    public Job startDdl(TableDef table, String indexName, JobSettings settings) {
+        if (session.executor().isNested() || table.name().isTemporary()) {
+            throw new BlockingRequiredException("The job of a partitioned table needs a session of its own.");
+        }
+        return database()
+                .jobs()
+                .startStatement(
+                        table, StatementJobs.request(prepared, context, false, indexName), settings, cancellation());
     }
 
     @Override

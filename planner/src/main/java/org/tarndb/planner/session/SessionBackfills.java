@@ -22,9 +22,11 @@ import org.tarndb.planner.command.ddl.CreateTableAsPlan.Fill;
 import org.tarndb.planner.command.ddl.DdlCommand;
 import org.tarndb.planner.command.ddl.OnlineDmlPlan;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.prepare.BackfillPlanner;
 import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.session.DefaultSessionCatalog.Draw;
@@ -102,7 +104,7 @@ final class SessionBackfills {
         }
         try {
             if (needsStage(prepared.planned())) {
-                return Result.ofCount(stage(Analysis.of(prepared.parsed().statement()), prepared, context));
+                return Result.ofCount(stage(prepared.parsed().statement(), prepared, context));
             }
         } catch (BlockingRequiredException e) {
             if (isRequired() && transaction.isMigration()) {
@@ -212,7 +214,9 @@ final class SessionBackfills {
         if (node instanceof TableScan scan) {
             return BackfillPlanner.expectedRows(scan, stages::sharedRows) > BackfillPlanner.SMALL_ROWS;
         }
-        return node != null && node.inputs().stream().anyMatch(this::readsMany);
+        return node != null
+                && ((node instanceof PartitionScan && node.estimatedRows() > BackfillPlanner.SMALL_ROWS)
+                        || node.inputs().stream().anyMatch(this::readsMany));
     }
 
     /** Returns whether the ordinary form of a statement would block additional writers. */
@@ -232,8 +236,11 @@ final class SessionBackfills {
 
     private static Stream<TableDef> tablesOf(PlannedStatement planned) {
         return Stream.concat(
-                planned.targets().stream(),
-                planned.sources().stream().filter(TableDef.class::isInstance).map(TableDef.class::cast));
+                        planned.targets().stream(),
+                        planned.sources().stream()
+                                .filter(TableDef.class::isInstance)
+                                .map(TableDef.class::cast))
+                .flatMap(table -> planned.catalog().withPartitions(table).stream());
     }
 
     /** Returns the tables of a statement, and those on the other side of its target's foreign keys. */
@@ -243,7 +250,7 @@ final class SessionBackfills {
                 planned.targets().stream()
                         .flatMap(table -> Stream.concat(
                                 table.foreignKeys().stream().map(ForeignKeyDef::referencedTableId),
-                                planned.catalog().referencesTo(table.id()).stream()
+                                planned.catalog().referencesToRowsOf(table).stream()
                                         .map(reference -> reference.table().id()))));
     }
 
@@ -267,7 +274,7 @@ final class SessionBackfills {
             Result result = plan.resultOf(
                     fill == null
                             ? CreateTableAsPlan.NOT_FILLED
-                            : fill.run(command, () -> stage(fill::plan, prepared, context)));
+                            : fill.run(command, () -> stage(List.of(fill::plan), prepared, context)));
             done = true;
             return result;
         } catch (BlockingRequiredException e) {
@@ -295,26 +302,66 @@ final class SessionBackfills {
         return tablesOf(prepared.planned()).map(TableDef::id).toList();
     }
 
-    private long stage(Analysis statement, DefaultPreparedSql prepared, StatementContext context) {
+    private long stage(Statement statement, DefaultPreparedSql prepared, StatementContext context) {
+        List<Analysis> parts =
+                stages.split(statement, prepared.planned(), transaction.view().catalog());
+        if (stages.partitionedTarget(statement, transaction.view().catalog()) == null) {
+            return stage(parts, prepared, context);
+        }
+        requireStages(parts, prepared, context);
+        transaction.beginNested(context);
+        Transaction current = transaction.current();
+        Savepoint start = current.savepoint();
+        try {
+            current.executeProvisional(
+                    prepared.sql(), context.cancellation(), JobSettings.DEFAULT, status -> {}, scope -> {
+                        TableDef table =
+                                stages.partitionedTarget(statement, scope.view().catalog());
+                        scope.schema()
+                                .runDdl(() -> Stream.ofNullable(table).forEach(scope.schema()::reservePartitions));
+                        return true;
+                    });
+            return stage(
+                    stages.split(
+                            statement, prepared.planned(), transaction.view().catalog()),
+                    prepared,
+                    context);
+        } catch (RuntimeException e) {
+            if (current.isActive()) {
+                current.rollbackTo(start);
+            }
+            throw e;
+        }
+    }
+
+    private long stage(List<Analysis> parts, DefaultPreparedSql prepared, StatementContext context) {
+        requireStages(parts, prepared, context);
+        Parameters parameters = context.parameters().copy();
+        transaction.beginNested(context);
+        Transaction current = transaction.current();
+        transaction.countEffect();
+        long count = 0;
+        for (Analysis part : parts) {
+            count += current.executeBackfill(
+                    prepared.sql(),
+                    context.cancellation(),
+                    isRequired(),
+                    scope -> stages.plan(part, prepared, parameters, scope.view(), context, true));
+        }
+        transaction.migrationRules().requireNoWaitingWriter(current);
+        return count;
+    }
+
+    /** Throws if a statement cannot run as stages. An ordinary statement must not open a transaction or start a migration. */
+    private void requireStages(List<Analysis> parts, DefaultPreparedSql prepared, StatementContext context) {
         if (!isRepeatable()) {
             throw new BlockingRequiredException(
                     "A trigger, an exception handler, FOUND or ROW_COUNT depends on its outcome.");
         }
-        Parameters parameters = context.parameters().copy();
         try (Pin pin = session.engine().database().stores().pin()) {
-            // An ordinary statement must not open a transaction or start a migration.
-            stages.plan(statement, prepared, parameters, transaction.view(), context, false);
+            parts.forEach(
+                    part -> stages.plan(part, prepared, context.parameters(), transaction.view(), context, false));
         }
-        transaction.beginNested(context);
-        Transaction current = transaction.current();
-        transaction.countEffect();
-        long count = current.executeBackfill(
-                prepared.sql(),
-                context.cancellation(),
-                isRequired(),
-                scope -> stages.plan(statement, prepared, parameters, scope.view(), context, true));
-        transaction.migrationRules().requireNoWaitingWriter(current);
-        return count;
     }
 
     /** Runs the statement of a job as a stage, whatever the size of its table, and cuts over. */
@@ -326,9 +373,7 @@ final class SessionBackfills {
             transaction
                     .current()
                     .executeJob(
-                            job,
-                            context.cancellation(),
-                            () -> stage(Analysis.of(plan.node().body()), prepared, context));
+                            job, context.cancellation(), () -> stage(plan.node().body(), prepared, context));
         } catch (BlockingRequiredException e) {
             throw OnlineDmlPlan.cannotRun(e.reason());
         }
@@ -345,7 +390,12 @@ final class SessionBackfills {
         String reason = prepared.planned().plan() instanceof ExplainPlan explain
                         && explain.explained() instanceof CreateTableAsPlan copy
                 ? blockingReason(copy, prepared, context)
-                : blockingReason(scope -> Analysis.of(statement), false, prepared, context);
+                : blockingReason(
+                        scope -> stages.split(
+                                statement, prepared.planned(), scope.view().catalog()),
+                        false,
+                        prepared,
+                        context);
         return reason == null ? "  Writers: do not wait" : "  Writers: wait until the transaction ends. " + reason;
     }
 
@@ -355,7 +405,14 @@ final class SessionBackfills {
         return prepared.privileges().requirements().stream()
                         .anyMatch(used -> used.object().name().isTemporary())
                 ? "It uses a temporary object, which the session of a job cannot access."
-                : blockingReason(scope -> Analysis.of(statement.body()), true, prepared, context);
+                : blockingReason(
+                        scope -> stages.split(
+                                statement.body(),
+                                prepared.planned(),
+                                scope.view().catalog()),
+                        true,
+                        prepared,
+                        context);
     }
 
     private @Nullable String blockingReason(
@@ -376,7 +433,7 @@ final class SessionBackfills {
                         throw new BlockingRequiredException("There is nothing to plan.");
                     }
                     prepared.followSearchPath(context.cancellation());
-                    return fill::plan;
+                    return List.of(fill::plan);
                 },
                 false,
                 prepared,
@@ -386,9 +443,13 @@ final class SessionBackfills {
 
     /** Returns why a data statement cannot be a stage, or null. The effects of {@code statement} are undone. */
     private @Nullable String blockingReason(
-            StatementBody<Analysis> statement, boolean alone, DefaultPreparedSql prepared, StatementContext context) {
-        StatementBody<DataStatement> planner = scope ->
-                stages.plan(statement.run(scope), prepared, context.parameters(), scope.currentView(), context, false);
+            StatementBody<List<Analysis>> statement,
+            boolean alone,
+            DefaultPreparedSql prepared,
+            StatementContext context) {
+        StatementBody<List<DataStatement>> planner = scope -> Lists.map(
+                statement.run(scope),
+                part -> stages.plan(part, prepared, context.parameters(), scope.currentView(), context, false));
         try {
             return executor.inTransaction(
                             null,

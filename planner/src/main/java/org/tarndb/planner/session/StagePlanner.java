@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -14,7 +15,13 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.Identifiers;
+import org.tarndb.parser.ast.statement.Delete;
+import org.tarndb.parser.ast.statement.DmlStatement;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.parser.ast.statement.Update;
+import org.tarndb.parser.ast.statement.WithStatement;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.PrivilegeCollector;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RequiredPrivileges;
@@ -24,6 +31,7 @@ import org.tarndb.planner.analyzer.query.TableLinks;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.statistics.PlanGuards;
 import org.tarndb.planner.prepare.BackfillPlanner;
 import org.tarndb.planner.prepare.PlanVariants;
@@ -31,6 +39,8 @@ import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.planner.prepare.QueryPlanners;
 import org.tarndb.planner.session.DefaultSessionCatalog.Draw;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.PartitionKey;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
@@ -55,10 +65,6 @@ final class StagePlanner {
     @FunctionalInterface
     interface Analysis {
         TableModify plan(QueryPlanner planner);
-
-        static Analysis of(Statement statement) {
-            return planner -> DmlPlanner.plan(statement, planner);
-        }
     }
 
     private final DefaultSession session;
@@ -69,6 +75,70 @@ final class StagePlanner {
         this.session = session;
         this.transaction = session.transaction();
         this.executor = executor;
+    }
+
+    /** Returns the partitioned table that a statement updates or deletes from, or null. */
+    @Nullable
+    TableDef partitionedTarget(Statement statement, Catalog catalog) {
+        return bodyOf(statement) instanceof DmlStatement node
+                        && (node instanceof Update || node instanceof Delete)
+                        && !node.only()
+                        && new NameResolver(catalog, session.searchPath()).find(node.table()) instanceof TableDef table
+                        && table.isPartitioned()
+                ? table
+                : null;
+    }
+
+    private static Statement bodyOf(Statement statement) {
+        return statement instanceof WithStatement with ? with.body() : statement;
+    }
+
+    /**
+     * Returns the stages of a statement. An UPDATE or DELETE of a partitioned table has one for each partition.
+     *
+     * @throws BlockingRequiredException if these would not have the effect of the statement
+     */
+    List<Analysis> split(Statement statement, PlannedStatement planned, Catalog catalog) {
+        TableDef table = partitionedTarget(statement, catalog);
+        if (table == null) {
+            return List.of(planner -> DmlPlanner.plan(statement, planner));
+        }
+        List<String> assigned = bodyOf(statement) instanceof Update update
+                ? update.assignments().stream()
+                        .flatMap(set -> set.columns().stream())
+                        .map(target -> target.column().text())
+                        .toList()
+                : List.of();
+        for (TableDef level : catalog.withPartitions(table)) {
+            PartitionKey key = level.partitionKey();
+            for (String name : assigned) {
+                int ordinal = NameResolver.requireColumn(level, Identifiers.of(name));
+                blockIf(key != null && key.inputs(level).contains(ordinal), "It may move rows between partitions.");
+                blockIf(
+                        !Objects.equals(
+                                level.columns().get(ordinal).defaultSql(),
+                                table.columns().get(table.ordinalOf(name)).defaultSql()),
+                        "The partitions have different defaults for column \"" + name + "\".");
+            }
+            blockIf(level != table && planned.usesTable(level.id()), "It also reads one of the partitions.");
+            blockIf(
+                    key == null && !catalog.referencesTo(level.id()).isEmpty(),
+                    "A foreign key references one of the partitions.");
+            blockIf(
+                    !level.triggers().stream().allMatch(TriggerDef::forEachRow) || level.rowSecurity() != null,
+                    "The table or a partition has a statement trigger or row-level security.");
+            blockIf(
+                    !session.identity().authorizer().owns(ObjectAddress.of(level)),
+                    "The user does not own all partitions.");
+        }
+        return Lists.map(
+                catalog.leavesOf(table), leaf -> planner -> DmlPlanner.planInPartition(statement, leaf.id(), planner));
+    }
+
+    private static void blockIf(boolean condition, String reason) {
+        if (condition) {
+            throw new BlockingRequiredException(reason);
+        }
     }
 
     /** Returns the number of committed rows, or -1 if other transactions cannot affect the table. */
@@ -85,7 +155,12 @@ final class StagePlanner {
     @Nullable
     String blockingReason(DefaultPreparedSql prepared, Parameters parameters, StatementContext context) {
         try (Pin pin = session.engine().database().stores().pin()) {
-            plan(Analysis.of(prepared.parsed().statement()), prepared, parameters, transaction.view(), context, false);
+            for (Analysis part : split(
+                    prepared.parsed().statement(),
+                    prepared.planned(),
+                    transaction.view().catalog())) {
+                plan(part, prepared, parameters, transaction.view(), context, false);
+            }
             return null;
         } catch (BlockingRequiredException e) {
             return e.reason();
@@ -211,6 +286,11 @@ final class StagePlanner {
                 || !planned.snapshotScans().isEmpty()) {
             throw new BlockingRequiredException(
                     "It writes through a trigger of a view, locks or writes further rows, or reads another version.");
+        }
+        if (plan.table().isPartitioned()
+                && (plan.operation() != TableModify.Operation.INSERT || plan.onConflict() != null)) {
+            throw new BlockingRequiredException(
+                    "It matches the rows of a partitioned table. Use a statement for each partition.");
         }
         Catalog catalog = planned.catalog();
         Set<RoutineDef> seen = new HashSet<>();

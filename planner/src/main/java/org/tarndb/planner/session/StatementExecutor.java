@@ -592,6 +592,13 @@ final class StatementExecutor {
             backfills().runJob(job, online, prepared, context);
             return Result.ofCount(0);
         }
+        if (job != null && plan instanceof DdlCommand ddl && context.isOutermost()) {
+            transaction.current().executeJob(job, context.cancellation(), () -> {
+                ddl.runInJob(new CommandSession(session, prepared, context), job.tableId());
+                return 0;
+            });
+            return Result.ofCount(0);
+        }
         if (plan instanceof CreateTableAsPlan copy && mayBeStage(plan)) {
             Result staged = backfills().createTableAs(prepared, context, copy);
             if (staged != null) {

@@ -22,7 +22,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.job.StatementJob;
 
-/** The transfer of an {@code UPDATE ... ONLINE} or {@code DELETE ... ONLINE} from its session to that of its job. */
+/** The transfer of an online UPDATE, DELETE or change of a partitioned table from its session to that of its job. */
 final class StatementJobs {
     private StatementJobs() {}
 
@@ -38,6 +38,13 @@ final class StatementJobs {
         if (reason != null) {
             throw OnlineDmlPlan.cannotRun(reason);
         }
+        return request(prepared, context, OnlineDmlPlan.deletes(statement), null);
+    }
+
+    /** @param indexName null for a data statement, and otherwise the {@link Request#indexName} */
+    static Request request(
+            DefaultPreparedSql prepared, StatementContext context, boolean deletes, @Nullable String indexName) {
+        DefaultSession session = prepared.session();
         Parameters values = context.parameters();
         List<Argument> arguments = new ArrayList<>();
         for (SqlType type : prepared.parameterTypes()) {
@@ -51,11 +58,13 @@ final class StatementJobs {
         }
         return new Request(
                 prepared.sql(),
-                OnlineDmlPlan.deletes(statement),
+                deletes,
                 arguments,
                 session.identity().userIds(),
                 session.settings().changedValues(),
-                DateTimes.toMicros(context.statementTime()));
+                DateTimes.toMicros(context.statementTime()),
+                indexName != null,
+                Objects.requireNonNullElse(indexName, ""));
     }
 
     /** Executes and commits a job's statement in a new session. */

@@ -40,7 +40,10 @@ final class TableDescriptions {
     }
 
     private static String typeOf(SchemaObject object) {
-        return (object.name().isTemporary() ? "TEMPORARY " : "") + object.kind();
+        return (object.name().isTemporary()
+                        ? "TEMPORARY "
+                        : object instanceof TableDef table && table.isPartitioned() ? "PARTITIONED " : "")
+                + object.kind();
     }
 
     static TableInfo describe(ReadView view, SchemaObject object) {

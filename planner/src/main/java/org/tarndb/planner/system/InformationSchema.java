@@ -443,7 +443,12 @@ public final class InformationSchema {
             return IntStream.range(0, columns.size()).mapToObj(i -> {
                 ColumnDef column = columns.get(i);
                 return new TableColumn(
-                        table, i, column, column.isIdentity() ? scan.catalog().sequenceOf(table, column.name()) : null);
+                        table,
+                        i,
+                        column,
+                        column.isIdentity() && scan.catalog().parentOf(table) == null
+                                ? scan.catalog().sequenceOf(table, column.name())
+                                : null);
             });
         });
     }

@@ -19,12 +19,14 @@ import org.tarndb.planner.catalog.PgType;
 import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.planner.function.builtin.PgOperators;
 import org.tarndb.planner.system.ViewBuilder.Key;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.DomainDef;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ReferentialAction;
@@ -36,7 +38,11 @@ import org.tarndb.storage.type.TypeOids;
 
 /** The views of {@code pg_catalog} that describe indexes, constraints and dependencies. */
 final class PgConstraintViews {
-    private record Edge(Location dependent, Location referenced, Dependency.Type type) {}
+    private record Edge(Location dependent, Location referenced, char type) {
+        Edge(Location dependent, Location referenced, Dependency.Type type) {
+            this(dependent, referenced, Character.toLowerCase(type.name().charAt(0)));
+        }
+    }
 
     private PgConstraintViews() {}
 
@@ -45,7 +51,7 @@ final class PgConstraintViews {
     }
 
     /** Returns the numbers of columns, with 0 for an index expression. */
-    private static List<Long> numbers(TableDef table, List<Integer> ordinals) {
+    static List<Long> numbers(TableDef table, List<Integer> ordinals) {
         return ordinals.stream()
                 .map(ordinal -> (long) table.columnNumber(ordinal))
                 .toList();
@@ -62,7 +68,12 @@ final class PgConstraintViews {
                 .column("indnullsnotdistinct", i -> !i.requireIndex().shape().nullsDistinct())
                 .column("indisprimary", PgRelation::isPrimaryKey)
                 .column("indimmediate", i -> !i.requireIndex().deferral().isDeferrable())
-                .column("indisvalid", i -> i.requireIndex().isActive())
+                .column(
+                        "indisvalid",
+                        (i, scan) -> i.requireIndex().isActive()
+                                && scan.catalog()
+                                        .isOnAllPartitions(
+                                                i.table(), i.requireIndex().id()))
                 .column("indisready", i -> i.requireIndex().isActive())
                 .column("indkey", i -> numbers(i.table(), PgRelation.ordinals(i.requireIndex())))
                 .column("indcollation", i -> ofKeyParts(i, PgConstraintViews::collation))
@@ -89,7 +100,7 @@ final class PgConstraintViews {
                 : part.collation().oid();
     }
 
-    private static List<Long> ofKeyParts(PgRelation index, BiFunction<IndexColumn, SqlType, Long> property) {
+    static List<Long> ofKeyParts(PgRelation index, BiFunction<IndexColumn, SqlType, Long> property) {
         List<ColumnDef> columns = index.columns();
         List<IndexColumn> parts = index.parts();
         return IntStream.range(0, parts.size())
@@ -103,7 +114,7 @@ final class PgConstraintViews {
                 .toList();
     }
 
-    private static @Nullable String expressions(PgRelation index) {
+    static @Nullable String expressions(PgRelation index) {
         List<String> texts = index.parts().stream()
                 .flatMap(part -> Stream.ofNullable(part.expression()))
                 .toList();
@@ -174,7 +185,14 @@ final class PgConstraintViews {
                 .column("confupdtype", ofForeignKey(key -> letter(key.onUpdate()), ' '))
                 .column("confdeltype", ofForeignKey(key -> letter(key.onDelete()), ' '))
                 .column("confmatchtype", ofForeignKey(key -> key.matchFull() ? 'f' : 's', ' '))
-                .column("connoinherit", c -> c.check() == null)
+                .column("conparentid", (c, scan) -> c.check() == null ? parentOid(c, scan) : 0)
+                .column("conislocal", (c, scan) -> parentOid(c, scan) == 0)
+                .column("coninhcount", (c, scan) -> parentOid(c, scan) == 0 ? 0 : 1)
+                .column(
+                        "connoinherit",
+                        (c, scan) -> c.check() == null
+                                && parentOid(c, scan) == 0
+                                && !(c.foreignKey() != null && c.table().isPartitioned()))
                 .column("conkey", c -> c.onDomain() || c.columns().isEmpty() ? null : numbers(c.table(), c.columns()))
                 .column(
                         "confkey",
@@ -204,6 +222,18 @@ final class PgConstraintViews {
                 .key(Key.OPTIONAL_OID, "conrelid")
                 .key(Key.REFERENCED_OID, "confrelid", "conindid")
                 .key(Key.OPTIONAL_OID, "contypid");
+    }
+
+    /** Returns the constraint from which a partition has inherited one, or 0. */
+    private static long parentOid(PgConstraint constraint, ViewBuilder.Scan scan) {
+        ObjectAddress own = constraint.table().partitionBound() == null || constraint.trigger() != null
+                ? null
+                : scan.catalog().findPart(constraint.table().id(), Namespace.CONSTRAINT, constraint.name());
+        ObjectAddress source = own == null ? null : scan.catalog().inheritedFrom(own);
+        Location parent = source == null || !scan.catalog().contains(source.as(ObjectKind.CONSTRAINT))
+                ? null
+                : scan.objects().locate(source.as(ObjectKind.CONSTRAINT));
+        return parent == null ? 0 : parent.oid();
     }
 
     private static ViewBuilder.Property<PgConstraint> ofForeignKey(
@@ -243,9 +273,7 @@ final class PgConstraintViews {
                 .column("refclassid", edge -> edge.referenced.classOid())
                 .column("refobjid", edge -> edge.referenced.oid())
                 .column("refobjsubid", edge -> edge.referenced.column())
-                .column(
-                        "deptype",
-                        edge -> Character.toLowerCase(edge.type.name().charAt(0)))
+                .column("deptype", Edge::type)
                 .key(Key.OPTIONAL_OID, "objid")
                 .key(Key.REFERENCED_OID, "refobjid");
     }
@@ -302,6 +330,16 @@ final class PgConstraintViews {
         for (Dependency dependency : dependencies) {
             ObjectAddress source = dependency.dependent();
             ObjectAddress target = dependency.referenced();
+            if (dependency.type() == Dependency.Type.PARTITION) {
+                addInherited(source, target, own, objects, edges);
+                continue;
+            }
+            if (source.kind() == ObjectKind.TABLE
+                    && target.kind() == ObjectKind.COLUMN
+                    && target.id() == source.id()) { // A partition key
+                edges.add(new Edge(Objects.requireNonNull(objects.locate(target)), own, Dependency.Type.INTERNAL));
+                continue;
+            }
             boolean isRule = object.query() != null && !source.kind().isPart();
             Location from =
                     isRule && !target.equals(ObjectAddress.schema(object.name().schema()))
@@ -348,6 +386,23 @@ final class PgConstraintViews {
             }
         }
         return edges;
+    }
+
+    /** Adds the edges from an inherited part, and from the constraint of an index, to the original and to the partition. */
+    private static void addInherited(
+            ObjectAddress part, ObjectAddress original, Location partition, PgObjects objects, List<Edge> edges) {
+        Catalog catalog = objects.catalog();
+        if (catalog.requireTable(part.id()).checks().stream().noneMatch(check -> check.id() == part.part())) {
+            for (ObjectKind kind : part.kind() == ObjectKind.INDEX
+                    ? List.of(ObjectKind.INDEX, ObjectKind.CONSTRAINT)
+                    : List.of(part.kind())) {
+                if (catalog.contains(original.as(kind))) {
+                    Location from = Objects.requireNonNull(objects.locate(part.as(kind)));
+                    edges.add(new Edge(from, Objects.requireNonNull(objects.locate(original.as(kind))), 'P'));
+                    edges.add(new Edge(from, partition, 'S'));
+                }
+            }
+        }
     }
 
     private static boolean isNotNull(Location location, PgObjects objects) {

@@ -13,6 +13,7 @@ import org.tarndb.parser.ast.statement.ColumnTuning.Kind;
 import org.tarndb.planner.catalog.IndexKeyTypes;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgPartitions;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.planner.catalog.PgType;
@@ -28,6 +29,8 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.PartitionKey;
+import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.catalog.RowSecurity;
@@ -119,6 +122,10 @@ final class PgRelationViews {
                     : null;
         }
 
+        boolean isInherited() {
+            return relation.isStored() && relation.table().partitionBound() != null && number > 0;
+        }
+
         boolean hasDefault() {
             return column.defaultSql() != null && !column.isIdentity();
         }
@@ -130,6 +137,8 @@ final class PgRelationViews {
         return List.of(
                 statistics(),
                 classes(),
+                inherits(),
+                partitionedTables(),
                 attributes(),
                 defaults(),
                 tables(),
@@ -149,18 +158,23 @@ final class PgRelationViews {
                 .column("reltablespace", r -> isShared(r) ? GLOBAL_TABLESPACE_OID : 0)
                 .column("relowner", (r, scan) -> scan.ownerOid(r.object()))
                 .column("relam", r -> switch (r.kind()) {
-                    case 'r', 'm' -> HEAP.oid();
+                    case 'r', 'm' -> r.isPartitioned() ? 0 : HEAP.oid();
                     case 'i' -> (long) r.requireIndex().shape().method().oid();
                     default -> 0L;
                 })
-                .column("relfilenode", r -> r.kind() == 'v' || r.kind() == 'c' ? 0 : r.oid())
-                .column("relfrozenxid", r -> r.kind() == 'r' || r.kind() == 'm' ? "3" : "0")
-                .column("relminmxid", r -> r.kind() == 'r' || r.kind() == 'm' ? "1" : "0")
+                .column("relfilenode", r -> r.kind() == 'v' || r.kind() == 'c' || r.isPartitioned() ? 0 : r.oid())
+                .column("relfrozenxid", r -> r.relkind() == 'r' || r.kind() == 'm' ? "3" : "0")
+                .column("relminmxid", r -> r.relkind() == 'r' || r.kind() == 'm' ? "1" : "0")
                 .column("relhasrules", r -> r.kind() == 'v' || r.kind() == 'm')
                 .column("reltuples", PgRelationViews::rowCount)
                 .column("relhasindex", PgRelationViews::hasIndex)
                 .column("relpersistence", r -> r.name().isTemporary() ? 't' : isUnlogged(r) ? 'u' : 'p')
-                .column("relkind", PgRelation::kind)
+                .column("relkind", PgRelation::relkind)
+                .column(
+                        "relhassubclass",
+                        (r, scan) -> !r.partitions(scan.catalog()).isEmpty())
+                .column("relispartition", (r, scan) -> r.parent(scan.catalog()) != null)
+                .column("relpartbound", r -> r.isStored() ? PgExpressions.bound(r.table()) : null)
                 .column(
                         "relnatts",
                         r -> r.columns().size() + r.droppedColumnNumbers().size())
@@ -189,6 +203,60 @@ final class PgRelationViews {
                 .key(Key.NAME, "relname");
     }
 
+    private static ViewBuilder<?> inherits() {
+        return view("pg_inherits", scan -> scan.selected().relations().filter(r -> r.parent(scan.catalog()) != null))
+                .column("inhrelid", PgRelation::oid)
+                .column(
+                        "inhparent",
+                        (r, scan) ->
+                                Objects.requireNonNull(r.parent(scan.catalog())).oid())
+                .column("inhseqno", r -> 1)
+                .column("inhdetachpending", r -> false)
+                .key(Key.OID, "inhrelid");
+    }
+
+    private static ViewBuilder<?> partitionedTables() {
+        return view(
+                        "pg_partitioned_table",
+                        scan -> scan.selected(TableDef.class)
+                                .filter(TableDef::isPartitioned)
+                                .map(table -> PgPartitions.keyOf(scan.catalog(), table)))
+                .column("partrelid", key -> TypeOids.ofObject(key.table().id()))
+                .column(
+                        "partstrat",
+                        (key, scan) ->
+                                Character.toLowerCase(strategy(key, scan).name().charAt(0)))
+                .column("partnatts", key -> key.parts().size())
+                .column("partdefid", (key, scan) -> {
+                    long id = scan.catalog()
+                            .partitions(scan.catalog().requireTable(key.table().id()))
+                            .defaultId();
+                    return id == Partitions.NONE ? 0 : TypeOids.ofObject(id);
+                })
+                .column(
+                        "partattrs",
+                        key -> PgConstraintViews.numbers(key.table(), PgRelation.ordinals(key.requireIndex())))
+                .column(
+                        "partclass",
+                        (key, scan) -> PgConstraintViews.ofKeyParts(
+                                key,
+                                (part, type) -> OperatorViews.classOid(
+                                        strategy(key, scan) == PartitionKey.Strategy.HASH
+                                                ? IndexMethod.HASH
+                                                : IndexMethod.BTREE,
+                                        part.operatorClass(),
+                                        type)))
+                .column("partcollation", key -> PgConstraintViews.ofKeyParts(key, PgConstraintViews::collation))
+                .column("partexprs", PgConstraintViews::expressions)
+                .key(Key.OID, "partrelid");
+    }
+
+    private static PartitionKey.Strategy strategy(PgRelation key, Scan scan) {
+        return Objects.requireNonNull(
+                        scan.catalog().requireTable(key.table().id()).partitionKey())
+                .strategy();
+    }
+
     private static long rowType(PgRelation relation, Scan scan) {
         SchemaObject object = relation.object();
         if (object == null) {
@@ -214,7 +282,10 @@ final class PgRelationViews {
 
     private static double rowCount(PgRelation relation, Scan scan) {
         return relation.object() instanceof TableDef table
-                ? (float) scan.context().view().statistics(table).estimate(KeyRange.all())
+                ? (float) scan.catalog().leavesOf(table).stream()
+                        .mapToDouble(
+                                leaf -> scan.context().view().statistics(leaf).estimate(KeyRange.all()))
+                        .sum()
                 : -1;
     }
 
@@ -271,7 +342,8 @@ final class PgRelationViews {
         SchemaObject object = relation.index() == null ? relation.object() : null;
         return object != null
                 && (scan.objects().triggersOf(object).findAny().isPresent()
-                        || !scan.catalog().referencesTo(object.id()).isEmpty());
+                        || !(object instanceof TableDef table ? scan.catalog().referencesToRowsOf(table) : List.of())
+                                .isEmpty());
     }
 
     private static boolean isUnlogged(PgRelation relation) {
@@ -376,6 +448,8 @@ final class PgRelationViews {
                     case VIRTUAL -> "v";
                     default -> "";
                 })
+                .column("attislocal", a -> !a.isInherited())
+                .column("attinhcount", a -> a.isInherited() ? 1 : 0)
                 .column("attisdropped", Attribute::dropped)
                 .column(
                         "attacl",

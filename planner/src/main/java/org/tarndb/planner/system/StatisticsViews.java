@@ -125,7 +125,7 @@ final class StatisticsViews {
     }
 
     private static ViewBuilder<?> indexes() {
-        return view("pg_stat_all_indexes", scan -> scan.selected().relations().filter(r -> r.index() != null))
+        return view("pg_stat_all_indexes", scan -> scan.selected().relations().filter(r -> r.relkind() == 'i'))
                 .column("relid", r -> TypeOids.ofObject(r.table().id()))
                 .column("indexrelid", PgRelation::oid)
                 .column("schemaname", r -> r.name().schema())

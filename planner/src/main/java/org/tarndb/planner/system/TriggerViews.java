@@ -37,6 +37,7 @@ final class TriggerViews {
         return view("pg_trigger", scan -> scan.selected().objects().flatMap(scan.objects()::triggersOf))
                 .column("oid", PgTrigger::oid)
                 .column("tgrelid", t -> TypeOids.ofObject(t.relation().id()))
+                .column("tgparentid", PgTrigger::parentOid)
                 .column("tgname", t -> t.trigger().name())
                 .column("tgfoid", PgTrigger::functionOid)
                 .column("tgtype", PgTrigger::type)

@@ -48,8 +48,14 @@ class DataMigrationCrashTest {
         sweep(Sweep.count(1, 4), Kind.FULL_DISK);
     }
 
+    @Test
+    void recoversPartitions() {
+        sweep(Sweep.count(1, 4), Kind.PARTITIONS);
+    }
+
     private enum Kind {
         MIXED,
+        PARTITIONS,
         BACKFILLS,
         /** Backfills on a disk that is full for a few writes, and loses power only at the end. */
         FULL_DISK
@@ -80,7 +86,9 @@ class DataMigrationCrashTest {
             Random random = new Random(seed);
             workload = kind == Kind.MIXED
                     ? new DataMigrationWorkload(random, true, random.nextBoolean())
-                    : DataMigrationWorkload.ofBackfills(random);
+                    : kind == Kind.PARTITIONS
+                            ? DataMigrationWorkload.ofPartitions(random, DataMigrationWorkload.partitionedSetup(false))
+                            : DataMigrationWorkload.ofBackfills(random);
             try (DeterministicScheduler scheduler = new DeterministicScheduler(seed)) {
                 List<Client> clients = new ArrayList<>();
                 Call<?> setup = scheduler.actor("setup").submit(() -> {

@@ -56,6 +56,42 @@ class DataMigrationOracleTest {
     }
 
     @Test
+    @Tag("both-tiers")
+    void partitionsEqualSerialReplay() {
+        runWithPartitions(Sweep.count(6, 60), false, MigrationSchedule::replaySerially);
+        runWithPartitions(Sweep.count(3, 30), true, MigrationSchedule::replaySerially);
+    }
+
+    @Test
+    @Tag("interop")
+    void partitionsEqualSerialReplayOnPostgres() throws SQLException {
+        try (PostgresConnections postgres = new PostgresConnections()) {
+            runWithPartitions(
+                    60 * Sweep.BUDGET, false, replayOn(postgres, DataMigrationWorkload.partitionedSetup(false)));
+        }
+    }
+
+    private static void runWithPartitions(int count, boolean users, Consumer<MigrationSchedule> replay) {
+        long first = Long.getLong("seed", 0);
+        for (long seed = first; seed < first + Integer.getInteger("schedules", count); seed++) {
+            Random random = new Random(new Random(seed).nextLong());
+            MigrationSchedule schedule = new MigrationSchedule(
+                    seed,
+                    random,
+                    TestStorage.forSeed(seed),
+                    seed % 4 != 0,
+                    seed % 5 == 0 ? "require" : "prefer",
+                    DataMigrationWorkload.ofPartitions(random, DataMigrationWorkload.partitionedSetup(users)));
+            try {
+                schedule.run();
+                replay.accept(schedule);
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("seed " + seed + "\n" + String.join("\n", schedule.log), e);
+            }
+        }
+    }
+
+    @Test
     @Tag("interop")
     void equalsSerialReplayOnPostgres(TestReporter reporter) throws SQLException {
         try (PostgresConnections postgres = new PostgresConnections()) {
@@ -65,8 +101,11 @@ class DataMigrationOracleTest {
 
     /** Replays each schedule in one transaction that it rolls back, which is much faster than repeating the setup. */
     static Consumer<MigrationSchedule> replayOn(PostgresConnections postgres) {
-        DataMigrationWorkload.SETUP.forEach(
-                sql -> assertFalse(postgres.outcome(sql).startsWith(Client.ERROR), sql));
+        return replayOn(postgres, DataMigrationWorkload.SETUP);
+    }
+
+    private static Consumer<MigrationSchedule> replayOn(PostgresConnections postgres, List<String> setup) {
+        setup.forEach(sql -> assertFalse(postgres.outcome(sql).startsWith(Client.ERROR), sql));
         Runnable restoreSequences = MigrationSchedule.saveSequences(postgres::outcome);
         return schedule -> {
             assertEquals("0", postgres.outcome("BEGIN"));

@@ -120,6 +120,32 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
             "UPDATE notes SET body = body || 'y' | SAVEPOINT s | SELECT count(*) FROM notes | ROLLBACK TO s",
             "UPDATE orders SET amount = amount + 1 | $read((SELECT sum(amount) FROM large))");
 
+    /** The steps that change the partitions of {@link #partitionedSetup}. */
+    private static final List<String> PARTITIONS = List.of(
+            "CREATE TABLE notes_$v PARTITION OF notes FOR VALUES FROM (200) TO (300)",
+            "ALTER TABLE notes DETACH PARTITION notes_low",
+            "DROP TABLE notes_low",
+            "ALTER TABLE notes DETACH PARTITION notes_mid | UPDATE notes_mid SET body = 'detached'"
+                    + " | ALTER TABLE notes ATTACH PARTITION notes_mid FOR VALUES FROM (11) TO (100)",
+            "ALTER TABLE notes DETACH PARTITION notes_rest | ALTER TABLE notes ATTACH PARTITION notes_rest FOR VALUES FROM (100) TO (180)",
+            "CREATE TABLE old$v (body text, id int NOT NULL) | INSERT INTO old$v SELECT body, id + 5000 FROM drafts"
+                    + " | ALTER TABLE notes ATTACH PARTITION old$v FOR VALUES FROM (5000) TO (6000)",
+            "CREATE TABLE split$v (id int PRIMARY KEY, body text) PARTITION BY RANGE (id)"
+                    + " | CREATE TABLE low$v PARTITION OF split$v FOR VALUES FROM (MINVALUE) TO (100)"
+                    + " | CREATE TABLE high$v PARTITION OF split$v DEFAULT | INSERT INTO split$v SELECT id, body FROM drafts"
+                    + " | DROP TABLE drafts | ALTER TABLE split$v RENAME TO drafts",
+            "CREATE TABLE by_score$v (score int, name text) PARTITION BY LIST (score)"
+                    + " | CREATE TABLE one$v PARTITION OF by_score$v FOR VALUES IN (1, NULL)"
+                    + " | CREATE TABLE other$v PARTITION OF by_score$v DEFAULT | INSERT INTO by_score$v SELECT score, name FROM users",
+            "INSERT INTO notes (id, body) SELECT id, body FROM drafts",
+            "INSERT INTO orders (id, user_id, amount) SELECT id + 1000 * $v, id, score FROM users",
+            "ALTER TABLE notes ADD c$v text | UPDATE notes SET c$v = id || body | CREATE UNIQUE INDEX ON notes (c$v, id)",
+            "UPDATE notes SET id = id + 1000 * $v WHERE id > 100",
+            "CREATE INDEX ON notes_odd (id, body) | UPDATE notes SET body = 'all'",
+            "UPDATE notes_odd SET body = 'odd' | $read((SELECT count(*) FROM notes WHERE body = 'odd'))",
+            "TRUNCATE notes_mid | $read(note_count())",
+            "ALTER TABLE notes ADD CHECK (length(body) < 3)");
+
     /** A step that directs the trigger to a copy of its table. */
     private static final String REDIRECT = "CREATE TABLE audit$v AS SELECT * FROM audit"
             + " | CREATE OR REPLACE FUNCTION audit() RETURNS trigger LANGUAGE plpgsql AS"
@@ -141,10 +167,41 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
     private boolean replacesSequence;
     private boolean redirects;
     private final boolean backfills;
+    private final List<String> setup;
+
+    /** Returns the {@link #SETUP} with partitions for the notes and orders, and optionally for the users. */
+    static List<String> partitionedSetup(boolean users) {
+        List<String> statements = new ArrayList<>();
+        for (String sql : SETUP) {
+            String table = sql.startsWith("CREATE TABLE") ? sql.split(" ", -1)[2] : "";
+            if (table.equals("notes")) {
+                statements.addAll(List.of(
+                        sql + " PARTITION BY RANGE (id)",
+                        "CREATE TABLE notes_low PARTITION OF notes FOR VALUES FROM (MINVALUE) TO (11)",
+                        "CREATE TABLE notes_mid PARTITION OF notes FOR VALUES FROM (11) TO (100) PARTITION BY HASH (id)",
+                        "CREATE TABLE notes_even PARTITION OF notes_mid FOR VALUES WITH (MODULUS 2, REMAINDER 0)",
+                        "CREATE TABLE notes_odd (body text, id int NOT NULL)",
+                        "ALTER TABLE notes_mid ATTACH PARTITION notes_odd FOR VALUES WITH (MODULUS 2, REMAINDER 1)",
+                        "CREATE TABLE notes_rest PARTITION OF notes DEFAULT"));
+            } else if (table.equals("orders") || (users && table.equals("users"))) {
+                statements.addAll(List.of(
+                        sql.replace(" UNIQUE", "") + " PARTITION BY LIST (id)",
+                        "CREATE TABLE " + table + "_first PARTITION OF " + table + " FOR VALUES IN (10, 12)",
+                        "CREATE TABLE " + table + "_rest PARTITION OF " + table + " DEFAULT"));
+            } else {
+                statements.add(sql);
+            }
+        }
+        return statements;
+    }
+
+    static DataMigrationWorkload ofPartitions(Random random, List<String> setup) {
+        return new DataMigrationWorkload(random, true, false, random.nextBoolean(), setup);
+    }
 
     /** Returns a workload whose migrations consist mostly of stages. */
     static DataMigrationWorkload ofBackfills(Random random) {
-        return new DataMigrationWorkload(random, true, false, true);
+        return new DataMigrationWorkload(random, true, false, true, SETUP);
     }
 
     /**
@@ -152,10 +209,12 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
      * @param redirects whether the first migration ends by replacing the trigger function
      */
     DataMigrationWorkload(Random random, boolean online, boolean redirects) {
-        this(random, online, redirects, false);
+        this(random, online, redirects, false, SETUP);
     }
 
-    private DataMigrationWorkload(Random random, boolean online, boolean redirects, boolean backfills) {
+    private DataMigrationWorkload(
+            Random random, boolean online, boolean redirects, boolean backfills, List<String> setup) {
+        this.setup = setup;
         this.backfills = backfills;
         this.redirects = redirects;
         this.random = random;
@@ -175,7 +234,7 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
 
     @Override
     public List<String> setup() {
-        return SETUP;
+        return setup;
     }
 
     @Override
@@ -209,6 +268,10 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
         return false;
     }
 
+    private boolean isPartitioned() {
+        return !setup.equals(SETUP);
+    }
+
     private IntStream repeat(int atMost) {
         return IntStream.rangeClosed(0, random.nextInt(atMost));
     }
@@ -232,9 +295,11 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
         }
         repeat(4)
                 .forEach(i -> statements.addAll(step(
-                        backfills && random.nextInt(5) > 0
-                                ? BACKFILLS
-                                : online && random.nextInt(3) == 0 ? UNLOCKED : LOCKED)));
+                        isPartitioned() && random.nextBoolean()
+                                ? PARTITIONS
+                                : backfills && random.nextInt(5) > 0
+                                        ? BACKFILLS
+                                        : online && random.nextInt(3) == 0 ? UNLOCKED : LOCKED)));
         if (redirects) {
             redirects = false;
             statements.addAll(step(List.of(online ? REDIRECT : "ALTER TABLE users ADD c$v int | " + REDIRECT)));
@@ -286,6 +351,9 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
 
     private String write(int owner) {
         int value = ++lastValue;
+        if (isPartitioned() && random.nextInt(8) == 0) {
+            return "UPDATE notes SET id = " + value + owner + " WHERE id = 1" + owner;
+        }
         return pick(
                         "INSERT INTO users (id, name, score) VALUES ($new, 'u$value', 1)",
                         "INSERT INTO users (id, name) VALUES ($new, '$name') ON CONFLICT DO NOTHING",

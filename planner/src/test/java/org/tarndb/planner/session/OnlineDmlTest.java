@@ -4,95 +4,27 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.testkit.Actor;
-import org.tarndb.storage.testkit.Call;
-import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.Sweep;
-import org.tarndb.txn.Database;
-import org.tarndb.txn.TestStorage;
 
 /** Tests of {@code UPDATE ... ONLINE} and {@code DELETE ... ONLINE}, on a deterministic scheduler and a virtual clock. */
 @Tag("both-tiers")
 class OnlineDmlTest {
-    private static final Path DIRECTORY = Path.of("/db").toAbsolutePath();
     private static final String INCREMENT = "UPDATE t SET n = n + 1 ONLINE";
     private static final String SLOWLY = " NOWAIT WITH (max_rows_per_second = 1000)";
     private static final String FULL_SPEED = "ALTER JOB t SET (max_rows_per_second = DEFAULT)";
     private static final String WAIT = "ALTER JOB t WAIT";
     private static final String JOBS = "SELECT kind, phase, wait_reason FROM information_schema.tarn_jobs";
     private static final String VALUES = "SELECT n, count(*) FROM t GROUP BY n ORDER BY n";
-
-    /** One life of a database process. */
-    private static final class Node implements AutoCloseable {
-        final DeterministicScheduler scheduler = new DeterministicScheduler(1);
-        final Actor actor = scheduler.actor("client");
-        final SimulatedFileSystem files;
-        final SqlEngine engine;
-        final Client client;
-
-        Node(SimulatedFileSystem files, int seed) {
-            this.files = files;
-            this.engine = call(() -> new SqlEngine(
-                    Database.open(
-                            DIRECTORY,
-                            InMemoryDatabase.env(scheduler).withFiles(files),
-                            TestStorage.forSeed(seed).options()),
-                    () -> {}));
-            this.client = new Client(engine);
-        }
-
-        static Node withRows(int rows, int seed) {
-            Node node = new Node(new SimulatedFileSystem(), seed);
-            node.run(
-                    "CREATE TABLE t (id int PRIMARY KEY, n int, v text)",
-                    "CREATE INDEX ON t (n)",
-                    "INSERT INTO t SELECT id, 0 FROM generate_series(1, " + rows + ") id");
-            return node;
-        }
-
-        /** Runs an action, and advances the clock for as long as it waits. */
-        <T> T call(Callable<T> action) {
-            Call<T> call = actor.submit(action);
-            scheduler.runUntilIdle();
-            for (int i = 0; !call.isDone() && i < 10_000; i++) {
-                pass(10);
-            }
-            return call.result();
-        }
-
-        void pass(long millis) {
-            for (long i = 0; i < millis; i += 10) {
-                scheduler.advance(TimeUnit.MILLISECONDS.toNanos(10));
-                scheduler.runUntilIdle();
-            }
-        }
-
-        void run(String... statements) {
-            List.of(statements).forEach(sql -> call(() -> client.run(sql)));
-        }
-
-        void expect(String outcome, String sql) {
-            assertEquals(outcome, call(() -> client.outcome(sql)), sql);
-        }
-
-        @Override
-        public void close() {
-            scheduler.close();
-        }
-    }
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1})

@@ -384,6 +384,14 @@ public final class Catalog implements NameSource {
                 && schemasAt(schemaLiteral(address.name())).equals(List.of(address.name()))) {
             graph.dependents().get(schemaLiteral(address.name())).forEach(found::addAll);
         }
+        TableDef parent = address.equals(ObjectAddress.table(address.id())) ? parentOf(object(address.id())) : null;
+        for (ForeignKeyReference key : parent == null ? List.<ForeignKeyReference>of() : referencesToRowsOf(parent)) {
+            if (key.table().parentPart(key.key().id()) == null) {
+                ObjectAddress constraint = ObjectAddress.of(
+                        ObjectKind.CONSTRAINT, key.table().id(), key.key().id());
+                found.add(new Dependency(constraint, address, Dependency.Type.NORMAL));
+            }
+        }
         for (PublicationDef publication : publications.values()) {
             // A publication depends on the table itself, and not on the uses of its row type.
             if (address.kind() == ObjectKind.TABLE
@@ -440,9 +448,12 @@ public final class Catalog implements NameSource {
                 .map(dependent -> (SequenceDef) containerOf(dependent));
     }
 
-    /** Returns the first sequence that a column owns, or null. */
+    /** Returns the first sequence that a column owns, or null. An identity column of a partition shares its parent's. */
     public @Nullable SequenceDef sequenceOf(SchemaObject table, String column) {
-        return sequencesOf(ObjectAddress.column(table, column)).findFirst().orElse(null);
+        TableDef parent = parentOf(table);
+        return parent != null && table.columns().get(table.ordinalOf(column)).isIdentity()
+                ? sequenceOf(parent, column)
+                : sequencesOf(ObjectAddress.column(table, column)).findFirst().orElse(null);
     }
 
     public @Nullable String comment(ObjectAddress address) {
@@ -523,6 +534,16 @@ public final class Catalog implements NameSource {
     /** Returns the foreign keys that reference a table, including self-references. */
     public List<ForeignKeyReference> referencesTo(long tableId) {
         return graph.referencesTo(tableId);
+    }
+
+    /** Returns the foreign keys that reference the rows of a table, either directly or through an ancestor. */
+    public List<ForeignKeyReference> referencesToRowsOf(TableDef table) {
+        List<ForeignKeyReference> own = referencesTo(table.id());
+        TableDef parent = parentOf(table);
+        List<ForeignKeyReference> above = parent == null ? List.of() : referencesToRowsOf(parent);
+        return above.isEmpty()
+                ? own
+                : Stream.concat(own.stream(), above.stream()).toList();
     }
 
     /** Returns the highest object ID assigned so far. IDs are never reused. */
@@ -681,8 +702,113 @@ public final class Catalog implements NameSource {
 
     private Catalog with(long id, @Nullable SchemaObject object) {
         long highestId = object == null ? lastObjectId : Math.max(lastObjectId, object.highestId());
-        return new Catalog(schemas, graph.with(id, object), highestId, properties, publications, comments, access)
-                .pruned(id);
+        ObjectGraph changed = graph.with(id, object);
+        TableDef oldParent = parentOf(object(id));
+        TableDef newParent = parentOf(object);
+        TableDef parent = oldParent == null ? newParent : newParent == null ? oldParent : null;
+        if (parent != null) { // The set of partitions is part of the parent's definition.
+            PartitionKey key = Objects.requireNonNull(parent.partitionKey()).nextRevision();
+            changed = changed.with(
+                    parent.id(), parent.toBuilder().partitionKey(key).build());
+        }
+        return new Catalog(schemas, changed, highestId, properties, publications, comments, access).pruned(id);
+    }
+
+    /** Returns the table of which an object is a partition, or null. */
+    public @Nullable TableDef parentOf(@Nullable SchemaObject object) {
+        return object instanceof TableDef table && table.partitionBound() != null
+                ? table(table.partitionBound().parentId())
+                : null;
+    }
+
+    /** Returns a table followed by its parent and the parent's ancestors. */
+    public List<TableDef> withAncestors(TableDef table) {
+        return Stream.iterate(table, Objects::nonNull, this::parentOf).toList();
+    }
+
+    /** Returns the partitions of a partitioned table of this catalog. */
+    public Partitions partitions(TableDef table) {
+        Partitions partitions = table.partitions;
+        if (partitions == null) {
+            partitions = new Partitions(table, partitionsOf(table));
+            if (Objects.equals(table.partitionKey(), requireTable(table.id()).partitionKey())) {
+                table.partitions = partitions;
+            }
+        }
+        return partitions;
+    }
+
+    /** Returns the direct partitions of any table, in creation order. */
+    public List<TableDef> partitionsOf(TableDef table) {
+        List<TableDef> found = new ArrayList<>(0);
+        if (table.isPartitioned()) {
+            for (List<Dependency> edges : graph.dependents().get(ObjectAddress.of(table))) {
+                TableDef other = table(edges.get(0).dependent().id());
+                if (other != null
+                        && other.partitionBound() != null
+                        && other.partitionBound().parentId() == table.id()) {
+                    found.add(other);
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Returns a table and its partitions at all levels, each before its own partitions. */
+    public List<TableDef> withPartitions(TableDef table) {
+        List<TableDef> found = new ArrayList<>(List.of(table));
+        partitionsOf(table).forEach(partition -> found.addAll(withPartitions(partition)));
+        return found;
+    }
+
+    /** Returns the tables that store the rows of a table, which is the table itself unless it is partitioned. */
+    public List<TableDef> leavesOf(TableDef table) {
+        List<TableDef> leaves = withPartitions(table);
+        leaves.removeIf(TableDef::isPartitioned);
+        return leaves;
+    }
+
+    /** Returns whether a row of a table is within its bound and those of its ancestors. */
+    public boolean isInBounds(TableDef table, Partitions.Row row) {
+        for (TableDef level = table, parent; (parent = parentOf(level)) != null; level = parent) {
+            if (partitions(parent).find(table, row) != level.id()) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Returns the part of a parent that an index, constraint or trigger of a partition is a copy of, or null. */
+    public @Nullable ObjectAddress inheritedFrom(ObjectAddress part) {
+        boolean hasId = part.kind().isPart() && part.kind() != ObjectKind.COLUMN && part.kind() != ObjectKind.DEFAULT;
+        TableDef table = hasId ? table(part.id()) : null;
+        Long id = table == null ? null : table.parentPart(part.part());
+        TableDef parent = parentOf(table);
+        return id == null || parent == null ? null : parent.addressOfPart(id);
+    }
+
+    /** Returns the address of a part, followed by those of its copies in the partitions at all levels. */
+    public List<ObjectAddress> withCopies(ObjectAddress part) {
+        List<ObjectAddress> found = new ArrayList<>(List.of(part));
+        for (TableDef partition :
+                object(part.id()) instanceof TableDef table ? partitionsOf(table) : List.<TableDef>of()) {
+            long id = partition.inheritedPart(part.part());
+            if (id != PartitionBound.NO_PART) {
+                found.addAll(withCopies(ObjectAddress.of(part.kind(), partition.id(), id)));
+            }
+        }
+        return found;
+    }
+
+    /** Returns whether every leaf partition has a copy of an index or the primary key. This is true of a leaf. */
+    public boolean isOnAllPartitions(TableDef table, long indexId) {
+        for (TableDef partition : partitionsOf(table)) {
+            long id = partition.inheritedPart(indexId);
+            if (id == PartitionBound.NO_PART || !isOnAllPartitions(partition, id)) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Removes the comments and privileges of the addresses with an ID that no longer exist. */
@@ -742,7 +868,8 @@ public final class Catalog implements NameSource {
         return table == null ? ObjectAddress.table(id) : ObjectAddress.of(table);
     }
 
-    private TableDef requireTable(long tableId) {
+    /** Returns a table that must exist. */
+    public TableDef requireTable(long tableId) {
         TableDef table = table(tableId);
         if (table == null) {
             throw new IllegalArgumentException("unknown table ID " + tableId);

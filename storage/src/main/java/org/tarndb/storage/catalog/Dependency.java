@@ -12,6 +12,9 @@ public record Dependency(ObjectAddress dependent, ObjectAddress referenced, Type
         AUTOMATIC,
         /** Like {@link #AUTOMATIC}, but the dependent object cannot be dropped by itself. */
         INTERNAL,
+
+        /** Like {@link #INTERNAL}, but the dependent part is also dropped with its own table, which is a partition. */
+        PARTITION,
         /** The membership of a type or function in an extension. Only {@code pg_depend} has such edges. */
         EXTENSION
     }

@@ -32,7 +32,14 @@ public final class DropSet {
         this.targets = targets.stream().filter(catalog::contains).distinct().toList();
         this.targets.forEach(target -> visit(target, null));
         for (ObjectAddress target : this.targets) {
-            ObjectAddress owner = catalog.ownerOf(target);
+            ObjectAddress inherited = catalog.inheritedFrom(target);
+            if (inherited != null && target.kind() == ObjectKind.CONSTRAINT && !dropped.contains(inherited)) {
+                throw new TarnException(
+                        ErrorCode.INVALID_TABLE_DEFINITION,
+                        "cannot drop inherited constraint \"" + catalog.nameOf(target) + "\" of "
+                                + catalog.containerOf(target).describeRelation());
+            }
+            ObjectAddress owner = inherited != null ? inherited : catalog.ownerOf(target);
             if (owner != null && !dropped.contains(owner)) {
                 throw new TarnException(
                                 ErrorCode.DEPENDENT_OBJECTS,

@@ -148,6 +148,20 @@ final class Outline {
         }
     }
 
+    /** Declares that a partition and its inherited parts are dropped with the parent and its parts. */
+    void addPartition(TableDef table, PartitionBound bound) {
+        depend(ObjectAddress.of(table), Dependency.Type.AUTOMATIC, List.of(ObjectAddress.table(bound.parentId())));
+        bound.inherited().forEach((id, parentPart) -> {
+            ObjectAddress part = table.addressOfPart(id);
+            if (part != null) {
+                depend(
+                        part,
+                        Dependency.Type.PARTITION,
+                        List.of(ObjectAddress.of(part.kind(), bound.parentId(), parentPart)));
+            }
+        });
+    }
+
     /** Declares a check constraint, which is dropped with any column that it reads. */
     void addCheck(CheckDef check) {
         ObjectAddress address = add(ObjectKind.CONSTRAINT, check.id(), check.name(), Namespace.CONSTRAINT);
@@ -182,7 +196,7 @@ final class Outline {
     }
 
     /** Returns either the columns of this object or all other addresses. */
-    private List<ObjectAddress> select(List<ObjectAddress> addresses, boolean columns) {
+    List<ObjectAddress> select(List<ObjectAddress> addresses, boolean columns) {
         List<ObjectAddress> selected = new ArrayList<>(0);
         for (int i = 0; i < addresses.size(); i++) {
             ObjectAddress address = addresses.get(i);

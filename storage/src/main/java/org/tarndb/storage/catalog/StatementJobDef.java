@@ -10,8 +10,8 @@ import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * An {@code UPDATE ... ONLINE} or {@code DELETE ... ONLINE} that has not taken effect yet, with everything that any node
- * needs to run it. See docs/internals/online-jobs.md.
+ * An online {@code UPDATE}, {@code DELETE} or change of a partitioned table that has not taken effect yet, with everything
+ * that any node needs to run it. See docs/internals/online-jobs.md.
  *
  * @param id an object ID
  * @param options the job's settings, keyed like {@link IndexDef#options}
@@ -30,6 +30,7 @@ public record StatementJobDef(
      * @param userIds the authenticated user, the session user and the current role
      * @param settings the configuration parameters that differ from their defaults
      * @param nowMicros the value of {@code now()}
+     * @param indexName the index that DDL creates, or an empty string
      */
     public record Request(
             @Stored(1) String sql,
@@ -37,7 +38,9 @@ public record StatementJobDef(
             @Stored(3) List<Argument> arguments,
             @Stored(4) List<Long> userIds,
             @Stored(5) SortedMap<String, String> settings,
-            @Stored(6) long nowMicros) {
+            @Stored(6) long nowMicros,
+            @Stored(7) boolean isDdl,
+            @Stored(8) String indexName) {
         public Request {
             arguments = List.copyOf(arguments);
             userIds = List.copyOf(userIds);

@@ -43,7 +43,13 @@ public final class TableAlterations {
     public static TableDef withoutColumn(TableDef table, int ordinal) {
         List<ColumnDef> columns = new ArrayList<>(table.columns());
         columns.remove(ordinal);
+        PartitionKey partitioning = table.partitionKey();
         return table.toBuilder()
+                .partitionKey(
+                        partitioning == null
+                                ? null
+                                : partitioning.withShape(
+                                        partitioning.shape().withOrdinals(other -> renumber(ordinal, other))))
                 .columns(columns)
                 .primaryKey(renumber(ordinal, table.primaryKey()), table.primaryKeyName())
                 .keyIncluded(renumber(ordinal, table.primaryKeyIndex().shape().included()))
@@ -201,6 +207,10 @@ public final class TableAlterations {
         if (!table.hasPrimaryKey() && !primaryKey.isEmpty()) {
             builder.lastIndexBeforeKey(
                     table.indexes().stream().map(IndexDef::id).reduce(0L, Math::max));
+        }
+        if (primaryKey.isEmpty() && table.partitionBound() != null) { // Unlike other IDs, that of the key is reused.
+            builder.partitionBound(
+                    table.partitionBound().withInherited(ForeignKeyDef.PRIMARY_KEY, PartitionBound.NO_PART));
         }
         return builder.columns(columns)
                 .primaryKey(primaryKey, primaryKeyName)

@@ -67,6 +67,11 @@ public final class TableDef implements SchemaObject {
     private final long completedStatementId;
     private final @Nullable Materialization materialization;
     private final @Nullable String icuLocale;
+    private final @Nullable PartitionKey partitionKey;
+    private final @Nullable PartitionBound partitionBound;
+
+    /** The result of {@link Catalog#partitions}, once computed. The key's revision ties it to this definition. */
+    volatile @Nullable Partitions partitions;
     /** The result of {@link #primaryKeyIndex()}, once computed. */
     private volatile @Nullable IndexDef primaryKeyIndex;
 
@@ -132,6 +137,8 @@ public final class TableDef implements SchemaObject {
         this.completedStatementId = builder.completedStatementId;
         this.materialization = builder.materialization;
         this.icuLocale = builder.icuLocale;
+        this.partitionKey = builder.partitionKey;
+        this.partitionBound = builder.partitionBound;
         List<IndexEntries> mappings = new ArrayList<>();
         boolean computedUnique = false;
         for (IndexDef index : indexes) {
@@ -174,6 +181,8 @@ public final class TableDef implements SchemaObject {
                 .statementJob(statementJob, completedStatementId)
                 .materialization(materialization)
                 .icuLocale(icuLocale)
+                .partitionKey(partitionKey)
+                .partitionBound(partitionBound)
                 .schemas(schemas);
     }
 
@@ -214,6 +223,59 @@ public final class TableDef implements SchemaObject {
     /** Returns false for a materialized view that cannot be read until it is refreshed. */
     public boolean isPopulated() {
         return materialization == null || materialization.populated;
+    }
+
+    /** Returns whether the table stores no rows itself, but divides them among partitions. */
+    public boolean isPartitioned() {
+        return partitionKey != null;
+    }
+
+    public @Nullable PartitionKey partitionKey() {
+        return partitionKey;
+    }
+
+    /** Returns null unless the table is a partition. */
+    public @Nullable PartitionBound partitionBound() {
+        return partitionBound;
+    }
+
+    /** Returns the ID of this partition's copy of a part of its parent, or {@link PartitionBound#NO_PART}. */
+    public long inheritedPart(long parentPartId) {
+        long id = partitionBound == null ? PartitionBound.NO_PART : partitionBound.partOf(parentPartId);
+        return id == PartitionBound.NO_PART || addressOfPart(id) == null ? PartitionBound.NO_PART : id;
+    }
+
+    /** Returns the ID of the parent's part from which a part is inherited, or null. */
+    public @Nullable Long parentPart(long partId) {
+        return partitionBound == null ? null : partitionBound.inherited().get(partId);
+    }
+
+    /** Returns the address of an index, a trigger, a check or a foreign key, or null if it does not exist. */
+    public @Nullable ObjectAddress addressOfPart(long partId) {
+        if (partId == ForeignKeyDef.PRIMARY_KEY ? hasPrimaryKey() : index(partId) != null) {
+            return ObjectAddress.of(ObjectKind.INDEX, id, partId);
+        }
+        return trigger(partId) != null
+                ? ObjectAddress.of(ObjectKind.TRIGGER, id, partId)
+                : foreignKey(partId) != null || checks.stream().anyMatch(check -> check.id() == partId)
+                        ? ObjectAddress.of(ObjectKind.CONSTRAINT, id, partId)
+                        : null;
+    }
+
+    /** Returns the ordinal of the column that corresponds to a column of another table in the same partition tree. */
+    public int ordinalOf(TableDef other, int ordinal) {
+        String column = other.columns.get(ordinal).name();
+        return ordinal < columns.size() && columns.get(ordinal).name().equals(column) ? ordinal : ordinalOf(column);
+    }
+
+    /** Translates an address in the stored SQL of another table in the same partition tree. */
+    public ObjectAddress addressOf(TableDef other, ObjectAddress used) {
+        return used.kind() == ObjectKind.COLUMN && (used.id() == 0 || used.id() == other.id)
+                ? ObjectAddress.of(
+                        ObjectKind.COLUMN,
+                        used.id() == 0 ? 0 : id,
+                        columnNumber(ordinalOf(other, other.ordinalOfNumber(used.part()))))
+                : used;
     }
 
     @Override
@@ -736,6 +798,16 @@ public final class TableDef implements SchemaObject {
         if (materialization != null) {
             outline.depend(ObjectAddress.of(this), Dependency.Type.NORMAL, materialization.query.uses());
         }
+        if (partitionKey != null) {
+            outline.depend(ObjectAddress.of(this), Dependency.Type.NORMAL, columnAddresses(partitionKey.inputs(this)));
+            outline.depend(
+                    ObjectAddress.of(this),
+                    Dependency.Type.NORMAL,
+                    outline.select(partitionKey.shape().uses(), false));
+        }
+        if (partitionBound != null) {
+            outline.addPartition(this, partitionBound);
+        }
         if (hasPrimaryKey()) {
             outline.addIndex(primaryKeyIndex());
         }
@@ -837,13 +909,21 @@ public final class TableDef implements SchemaObject {
                         replace(newIndexes, i, index.withShape(index.shape().resolve(names)));
             }
         }
-        return newColumns == columns && newChecks == checks && newTriggers == triggers && newIndexes == indexes
+        PartitionKey newKey = partitionKey == null
+                ? null
+                : partitionKey.withShape(partitionKey.shape().resolve(names));
+        return newKey == partitionKey
+                        && newColumns == columns
+                        && newChecks == checks
+                        && newTriggers == triggers
+                        && newIndexes == indexes
                 ? this
                 : toBuilder()
                         .columns(newColumns)
                         .checks(newChecks)
                         .triggers(newTriggers, disabledKeyIds)
                         .indexes(newIndexes)
+                        .partitionKey(newKey)
                         .build();
     }
 
@@ -887,7 +967,7 @@ public final class TableDef implements SchemaObject {
 
     /**
      * Returns whether another version of this table has the same name, row format, columns, primary key, checks,
-     * triggers and policies. These properties cannot change while another transaction writes to the table (I9).
+     * partitions, triggers and policies. These properties cannot change while another transaction writes to the table (I9).
      */
     public boolean hasSameDefinition(TableDef other) {
         return this == other
@@ -904,6 +984,8 @@ public final class TableDef implements SchemaObject {
                         && Objects.equals(query(), other.query())
                         && (columns.equals(other.columns) || untunedColumns().equals(other.untunedColumns()))
                         && primaryKey().equals(other.primaryKey())
+                        && Objects.equals(partitionKey, other.partitionKey)
+                        && PartitionBound.acceptSameRows(partitionBound, other.partitionBound)
                         && (checks() == other.checks() || conditions().equals(other.conditions())));
     }
 
@@ -1035,6 +1117,8 @@ public final class TableDef implements SchemaObject {
             @Stored(value = 30, nullable = true) @Nullable RowSecurity rowSecurity,
             @Stored(24) List<Integer> keyIncluded,
             @Stored(value = 25, nullable = true) @Nullable StatementJobDef statementJob,
+            @Stored(value = 27, nullable = true) @Nullable PartitionKey partitionKey,
+            @Stored(value = 28, nullable = true) @Nullable PartitionBound partitionBound,
             @Stored(26) long completedStatementId)
             implements Supplier<TableDef> {
         StoredTable(TableDef table) {
@@ -1064,6 +1148,8 @@ public final class TableDef implements SchemaObject {
                     table.rowSecurity,
                     table.keyIncluded,
                     table.statementJob,
+                    table.partitionKey,
+                    table.partitionBound,
                     table.completedStatementId);
             for (RowSchemas.Column column : table.schemas.columns()) {
                 Object value = column.missingValue();
@@ -1102,6 +1188,8 @@ public final class TableDef implements SchemaObject {
                     .statementJob(statementJob, completedStatementId)
                     .materialization(materialization)
                     .icuLocale(icuLocale)
+                    .partitionKey(partitionKey)
+                    .partitionBound(partitionBound)
                     .schemas(new RowSchemas(schemaId, lastColumnId, current, oldSchemas))
                     .build();
         }
@@ -1130,6 +1218,8 @@ public final class TableDef implements SchemaObject {
         private long completedStatementId;
         private @Nullable Materialization materialization;
         private @Nullable String icuLocale;
+        private @Nullable PartitionKey partitionKey;
+        private @Nullable PartitionBound partitionBound;
         private @Nullable RowSchemas schemas;
 
         private Builder(long id, ObjectName name) {
@@ -1187,6 +1277,16 @@ public final class TableDef implements SchemaObject {
 
         public Builder materialization(@Nullable Materialization changed) {
             materialization = changed;
+            return this;
+        }
+
+        public Builder partitionKey(@Nullable PartitionKey changed) {
+            partitionKey = changed;
+            return this;
+        }
+
+        public Builder partitionBound(@Nullable PartitionBound changed) {
+            partitionBound = changed;
             return this;
         }
 

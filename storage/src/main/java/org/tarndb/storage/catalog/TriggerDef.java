@@ -2,6 +2,7 @@ package org.tarndb.storage.catalog;
 
 import java.util.List;
 import java.util.Locale;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
@@ -114,6 +115,30 @@ public record TriggerDef(
 
     public TriggerDef withMode(Mode changed) {
         return with(name, condition, constraintName, changed);
+    }
+
+    /** Returns a copy for another table, given the mapping of the addresses of the columns. */
+    public TriggerDef copy(long newId, UnaryOperator<ObjectAddress> mapper) {
+        return new TriggerDef(
+                newId,
+                name,
+                timing,
+                events,
+                forEachRow,
+                columns.stream()
+                        .map(number -> (int) mapper.apply(ObjectAddress.of(ObjectKind.COLUMN, 0, number))
+                                .part())
+                        .toList(),
+                condition == null ? null : condition.withAddresses(mapper),
+                function,
+                arguments,
+                oldTable,
+                newTable,
+                constraintName,
+                deferral,
+                referencedTableId,
+                mode,
+                builtIn);
     }
 
     TriggerDef resolve(NameSource names) {

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.ReferenceCodec;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
@@ -94,7 +95,25 @@ public final class TableCheck {
                                 database, table, version.rows(table, key.columns()::contains), key, cancellation)));
             }
         }
+        if (table.partitionBound() != null) {
+            results.add(reportCorruption(table.name().toString(), "partition bound", this::checkBound));
+        }
         return results;
+    }
+
+    private CheckResult checkBound() {
+        Problems problems = new Problems();
+        long count = 0;
+        for (Cursor<byte[]> rows = version.rows().cursor(KeyRange.all()); rows.next(); ) {
+            count = countAndCheckCancellation(count);
+            byte[] row = rows.value();
+            if (table.layout().isWellFormed(row)
+                    && !database.catalog()
+                            .isInBounds(table, ordinal -> version.largeValues().get(table.layout(), row, ordinal))) {
+                problems.add("row " + table.describeKey(rows.key()) + " belongs in another partition");
+            }
+        }
+        return problems.result(table.name().toString(), count, "partition bound");
     }
 
     private static CheckResult reportCorruption(String object, String kind, Supplier<CheckResult> check) {
@@ -369,15 +388,18 @@ public final class TableCheck {
         private final ForeignKeyDef key;
         private final TableDef referenced;
         private final ReferenceCodec codec;
-        /** The referenced table's row tree, or the tree of the referenced unique index. */
-        private final SortedStore keys;
+        private final DatabaseVersion version;
 
         private ReferenceCheck(
-                TableDef table, ForeignKeyDef key, TableDef referenced, KeyCodec referencedCodec, SortedStore keys) {
+                TableDef table,
+                ForeignKeyDef key,
+                TableDef referenced,
+                KeyCodec referencedCodec,
+                DatabaseVersion version) {
             this.table = table;
             this.key = key;
             this.referenced = referenced;
-            this.keys = keys;
+            this.version = version;
             this.codec = new ReferenceCodec(table, key, referencedCodec);
         }
 
@@ -393,7 +415,7 @@ public final class TableCheck {
                 return new CheckResult("referenced table does not exist", key.name(), 0, "foreign key");
             }
             if (key.referencesPrimaryKey()) {
-                return new ReferenceCheck(table, key, referenced, referenced.keyCodec(), referencedVersion.rows())
+                return new ReferenceCheck(table, key, referenced, referenced.keyCodec(), version)
                         .run(rows, cancellation);
             }
             IndexDef index = referenced.index(key.referencedIndexId());
@@ -405,8 +427,22 @@ public final class TableCheck {
                 return new CheckResult(
                         CheckResult.OK, key.name(), 0, "foreign key, skipped while its index is being built");
             }
-            return new ReferenceCheck(table, key, referenced, referenced.indexCodec(index), entries.entries())
+            return new ReferenceCheck(table, key, referenced, referenced.indexCodec(index), version)
                     .run(rows, cancellation);
+        }
+
+        private boolean exists(byte[] referencedKey) {
+            Partitions.UniqueKey found = Partitions.UniqueKey.of(referenced, key.referencedIndexId(), referencedKey)
+                    .inPartition(id -> version.catalog());
+            TableVersion data =
+                    Objects.requireNonNull(version.table(found.table().id()));
+            IndexVersion entries = found.index() == null
+                    ? null
+                    : Objects.requireNonNull(data.index(found.index().index().id()));
+            return (entries != null && !entries.isComplete())
+                    || (entries == null ? data.rows() : entries.entries())
+                            .cursor(KeyRange.prefix(found.key()))
+                            .next();
         }
 
         private CheckResult run(SortedStore rows, Cancellation cancellation) {
@@ -421,8 +457,7 @@ public final class TableCheck {
                         && !codec.hasNull(cursor.value())) {
                     references++;
                     byte[] referencedKey = codec.keyOf(cursor.value());
-                    if (referencedKey == null
-                            || !keys.cursor(KeyRange.prefix(referencedKey)).next()) {
+                    if (referencedKey == null || !exists(referencedKey)) {
                         problems.add((referencedKey == null ? "key" : "key " + codec.describe(referencedKey))
                                 + " of row "
                                 + table.describeKey(cursor.key()) + " is not present in table \"" + referenced.name()

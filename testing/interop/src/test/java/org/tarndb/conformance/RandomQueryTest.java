@@ -15,6 +15,7 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -68,7 +69,10 @@ class RandomQueryTest {
         boolean onDisk = seed % 3 == 1;
         try (DatabasePair databases = new DatabasePair(onDisk ? directory + ";sync=interval" : "mem:")) {
             run(databases, "SET TIME ZONE 'America/New_York'");
-            generator.schema().forEach(statement -> run(databases, statement));
+            Random layout = new Random(seed);
+            generator.schema().stream()
+                    .flatMap(statement -> seed % 7 < 2 ? partition(statement, layout) : Stream.of(statement))
+                    .forEach(statement -> run(databases, statement));
             run(databases, "ANALYZE");
             if (onDisk) {
                 runOnTarn(databases, "CHECKPOINT");
@@ -98,6 +102,49 @@ class RandomQueryTest {
         Files.write(
                 Files.createDirectories(OUTPUT).resolve("counts.txt"),
                 COUNTS.entrySet().stream().map(Object::toString).toList());
+    }
+
+    /** Gives a table two levels of partitions, of which one has its columns in another order. */
+    private static Stream<String> partition(String statement, Random random) {
+        if (!statement.startsWith("CREATE TABLE")) {
+            return Stream.of(statement.replace("UNIQUE INDEX", "INDEX"));
+        }
+        String table = statement.split(" ", -1)[2];
+        String key =
+                statement.matches(".*(id INT PRIMARY KEY|KEY \\(id|UNIQUE \\().*") || random.nextBoolean() ? "id" : "i";
+        List<String> bounds = List.of(
+                        List.of(
+                                "RANGE",
+                                "FOR VALUES FROM (MINVALUE) TO (2)",
+                                "FOR VALUES FROM (2) TO (5)",
+                                "FOR VALUES FROM (6) TO (40)",
+                                "DEFAULT"),
+                        List.of(
+                                "LIST",
+                                "FOR VALUES IN (0, 1)",
+                                "FOR VALUES IN (2, NULL)",
+                                "FOR VALUES IN (3, 7)",
+                                "DEFAULT"),
+                        List.of(
+                                "HASH",
+                                "FOR VALUES WITH (MODULUS 2, REMAINDER 0)",
+                                "FOR VALUES WITH (MODULUS 4, REMAINDER 1)",
+                                "FOR VALUES WITH (MODULUS 8, REMAINDER 3)",
+                                "FOR VALUES WITH (MODULUS 8, REMAINDER 7)"))
+                .get(random.nextInt(3));
+        return Stream.of(
+                        statement.replace("u INT UNIQUE", "u INT") + " PARTITION BY " + bounds.get(0) + " (" + key
+                                + ")",
+                        "CREATE TABLE $c PARTITION OF $ " + bounds.get(3),
+                        "CREATE TABLE $a PARTITION OF $ " + bounds.get(1),
+                        "CREATE TABLE $b (LIKE $)",
+                        "ALTER TABLE $b DROP s",
+                        "ALTER TABLE $b ADD s " + (statement.contains("VARCHAR") ? "VARCHAR(40)" : "TEXT"),
+                        "ALTER TABLE $ ATTACH PARTITION $b " + bounds.get(2),
+                        "CREATE TABLE $d PARTITION OF $ " + bounds.get(4) + " PARTITION BY RANGE (id)",
+                        "CREATE TABLE $e PARTITION OF $d FOR VALUES FROM (MINVALUE) TO (100)",
+                        "CREATE TABLE $f PARTITION OF $d FOR VALUES FROM (100) TO (MAXVALUE)")
+                .map(sql -> sql.replace("$", table));
     }
 
     /** Hides some rows of each table. The views belong to an administrator, so only {@code v0} is affected. */

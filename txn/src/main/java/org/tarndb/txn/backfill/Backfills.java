@@ -131,6 +131,7 @@ public final class Backfills {
             if (table != null && transaction.deferred().covers(table.id())) {
                 for (ForeignKeyDef key : table.foreignKeys()) {
                     if (key.isValidated() && committed.foreignKey(key.id()) == null) {
+                        requireUnpartitioned(statement, Objects.requireNonNull(statement.recorder()), key);
                         add(round, new ReferenceStage(inputs, new ForeignKeyReference(table, key), null, false));
                     }
                 }
@@ -169,12 +170,30 @@ public final class Backfills {
     public long run(RunningStatement statement, DdlRecorder recorder, DataStatement data) {
         TableDef target = data.target();
         lockTarget(statement, recorder, target);
+        List<TableDef> levels = statement.catalog().withPartitions(statement.currentTable(target));
+        for (TableDef level : target.isPartitioned() ? levels : List.<TableDef>of()) {
+            lockTarget(statement, recorder, level);
+            if (!PartitionStage.acceptsRowsOf(statement.catalog(), target, level)) {
+                recorder.requireBlocking("A backfill cannot route rows to " + level.describe()
+                        + ", which has its own checks, triggers or functions.");
+            }
+        }
+        List<TableDef> leaves =
+                levels.stream().filter(level -> !level.isPartitioned()).toList();
         data.sources().forEach(source -> lockSource(statement, recorder, source.table()));
         List<ForeignKeyReference> actions = new ArrayList<>();
         List<ForeignKeyReference> checks = new ArrayList<>();
         if (!transaction.evaluator().isReplica()) {
-            findKeys(
-                    statement, recorder, statement.currentTable(target), data.kind(), data.assigned(), actions, checks);
+            for (TableDef leaf : leaves) {
+                findKeys(
+                        statement,
+                        recorder,
+                        leaf,
+                        data.kind(),
+                        ordinal -> data.assigned().test(target.ordinalOf(leaf, ordinal)),
+                        actions,
+                        checks);
+            }
         }
         if (recorder.explains()) {
             return 0;
@@ -189,6 +208,10 @@ public final class Backfills {
         Round round = roundBefore(statement, inputs);
         DataStage stage = new DataStage(inputs, data, transaction.evaluator().captureSettings(), watchedIds);
         add(round, stage);
+        if (target.isPartitioned()) {
+            PartitionStage.Routes routes = new PartitionStage.Routes(inputs.catalog(), levels.get(0), stage);
+            leaves.forEach(leaf -> add(round, new PartitionStage(inputs, leaf, routes)));
+        }
         if (stage.writtenRows() == 0
                 && !IntStream.range(0, target.columns().size()).allMatch(data.stable())) {
             transaction.migration().onStageMayUseAnySequence();
@@ -215,7 +238,13 @@ public final class Backfills {
             recorder.requireBlocking("The transaction has already written or locked " + planned.describe() + ".");
         }
         TableDef table = statement.requireUnaltered(planned);
+        for (TableDef above = table; (above = statement.catalog().parentOf(above)) != null; ) {
+            recorder.deferLock(above, LockMode.SHARE_ROW_EXCLUSIVE); // Its partitions must stay the same.
+        }
         CatalogChange.Backfill marker = new CatalogChange.Backfill(table.id());
+        if (table.isPartitioned()) {
+            return;
+        }
         if (!table.jobs().isEmpty() || marker.isBeingBuilt(statement.catalog())) {
             recorder.requireBlocking("An online job is changing " + table.describe() + ".");
         } else if (!table.deferrableKeys().isEmpty()) {
@@ -261,18 +290,23 @@ public final class Backfills {
                         statement,
                         recorder,
                         Objects.requireNonNull(statement.catalog().table(key.referencedTableId())));
+                requireUnpartitioned(statement, recorder, key);
                 checks.add(new ForeignKeyReference(table, key));
             }
         }
-        for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
+        for (ForeignKeyReference reference : statement.catalog().referencesToRowsOf(table)) {
             ForeignKeyDef key = reference.key();
             TableDef child = reference.table();
-            if (table.disabledKeyIds().contains(key.id())
+            TableDef referenced = statement.catalog().requireTable(key.referencedTableId());
+            if (child.isPartitioned()
+                    || table.disabledKeyIds().contains(key.id())
                     || (kind != Kind.DELETE
-                            && table.referencedColumns(key).stream().noneMatch(assigned::test))
+                            && referenced.referencedColumns(key).stream()
+                                    .noneMatch(ordinal -> assigned.test(table.ordinalOf(referenced, ordinal))))
                     || kind == Kind.INSERT) {
                 continue;
             }
+            requireUnpartitioned(statement, recorder, key);
             ReferentialAction action = kind == Kind.DELETE ? key.onDelete() : key.onUpdate();
             if (action == ReferentialAction.NO_ACTION || action == ReferentialAction.RESTRICT) {
                 lockSource(statement, recorder, child);
@@ -295,6 +329,13 @@ public final class Backfills {
         }
     }
 
+    private static void requireUnpartitioned(RunningStatement statement, DdlRecorder recorder, ForeignKeyDef key) {
+        if (statement.catalog().requireTable(key.referencedTableId()).isPartitioned()) {
+            recorder.requireBlocking("A backfill cannot check foreign key \"" + key.name()
+                    + "\", which references a partitioned table.");
+        }
+    }
+
     /** Returns whether an action only deletes rows or stores nulls, and evaluates no expression. */
     private static boolean canAct(ForeignKeyReference reference, Kind kind) {
         TableDef child = reference.table();
@@ -306,6 +347,7 @@ public final class Backfills {
                         .noneMatch(trigger -> trigger.events().contains(event))
                 && (action == ReferentialAction.CASCADE
                         || (action == ReferentialAction.SET_NULL
+                                && child.partitionBound() == null
                                 && child.rowChecks().isEmpty()
                                 && child.filledIndexes().isEmpty()
                                 && child.columns().stream().noneMatch(ColumnDef::isGenerated)));
@@ -328,7 +370,7 @@ public final class Backfills {
         for (long id : List.copyOf(recorder.locks().keySet())) {
             TableDef table = catalog.table(id);
             TableDef old = oldCatalog.table(id);
-            if (table == null || old == null) {
+            if (table == null || old == null || table.isPartitioned()) {
                 continue;
             }
             if (recorder.truncates(id)) {
@@ -352,6 +394,7 @@ public final class Backfills {
                     .forEach(key -> keys.add(new ForeignKeyReference(table, key)));
         }
         for (ForeignKeyReference key : keys) {
+            requireUnpartitioned(statement, recorder, key.key());
             lockSource(statement, recorder, key.table());
             lockSource(
                     statement,

@@ -27,6 +27,7 @@ import org.tarndb.txn.backfill.DataStatement.Extent;
 import org.tarndb.txn.backfill.DataStatement.Kind;
 import org.tarndb.txn.backfill.DataStatement.Source;
 import org.tarndb.txn.ddl.BlockingRequiredException;
+import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.index.DuplicateKeys;
 import org.tarndb.txn.statement.RowEvaluator;
 import org.tarndb.txn.view.WriteSet;
@@ -89,7 +90,7 @@ final class DataStage extends Stage {
 
     @Override
     public long tableId() {
-        return target.id();
+        return target.isPartitioned() ? CatalogChange.NO_TABLE : target.id();
     }
 
     @Override

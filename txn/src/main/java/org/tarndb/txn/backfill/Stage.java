@@ -8,7 +8,8 @@ import org.tarndb.txn.statement.DeferredStage;
  * <p>After {@link #advance}, the result is the one that the step would have if the migration had started at the
  * round's version. If that method throws, the stage stays at its earlier version. Not thread-safe.
  */
-abstract sealed class Stage implements DeferredStage permits DataStage, SchemaStage, ReferenceStage, TruncateStage {
+abstract sealed class Stage implements DeferredStage
+        permits DataStage, PartitionStage, SchemaStage, ReferenceStage, TruncateStage {
     final Inputs inputs;
 
     Stage(Inputs inputs) {

@@ -42,7 +42,7 @@ public final class ConcurrentRegistrations {
             for (ForeignKeyDef key : table.foreignKeys()) {
                 addIfLate(new ForeignKeyReference(table, key), before, late);
             }
-            for (ForeignKeyReference reference : now.referencesTo(table.id())) {
+            for (ForeignKeyReference reference : now.referencesToRowsOf(table)) {
                 addIfLate(reference, before, late);
             }
         }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +12,7 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ForeignKeyState;
+import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -50,7 +52,12 @@ public final class ForeignKeyEnforcer {
 
         void delete(TableDef table, byte[] key, byte[] row);
 
-        void update(TableDef table, byte[] key, byte[] row, byte[] newRow);
+        /**
+         * Updates a row, which may move to another partition of {@code root}, the table that declares the foreign key.
+         *
+         * @return the {@linkplain Partitions#qualify qualified key} of a row that has moved, or null
+         */
+        byte @Nullable [] update(TableDef root, TableDef table, byte[] key, byte[] row, byte[] newRow);
 
         /** Returns the statement's triggers, or null if it has met none and {@code create} is false. */
         @Nullable
@@ -91,7 +98,7 @@ public final class ForeignKeyEnforcer {
     /** Returns whether the table has a foreign key or is referenced by one. */
     public static boolean appliesTo(Catalog catalog, TableDef table) {
         return !table.foreignKeys().isEmpty()
-                || !catalog.referencesTo(table.id()).isEmpty();
+                || !catalog.referencesToRowsOf(table).isEmpty();
     }
 
     public void beforeInsert(TableDef table, byte[] key, byte[] row) {
@@ -99,12 +106,33 @@ public final class ForeignKeyEnforcer {
     }
 
     public void beforeUpdate(TableDef table, byte[] key, byte[] oldRow, byte[] newKey, byte[] newRow) {
-        trackKeyRemoval(table, key, oldRow, newRow);
+        trackKeyRemoval(table, key, oldRow, table, newRow);
         trackReferences(table, key, oldRow, newKey, newRow);
     }
 
     public void beforeDelete(TableDef table, byte[] key, byte[] oldRow) {
-        trackKeyRemoval(table, key, oldRow, null);
+        trackKeyRemoval(table, key, oldRow, table, null);
+    }
+
+    /** Reports that a row leaves a partition. It counts as updated for the foreign keys to a common ancestor. */
+    public void beforeMove(TableDef table, byte[] key, byte[] oldRow, TableDef into, byte[] newRow) {
+        List<ForeignKeyReference> kept = statement.catalog().referencesToRowsOf(into);
+        for (ForeignKeyReference reference : statement.catalog().referencesToRowsOf(table)) {
+            if (reference.key().referencedTableId() != table.id() && !kept.contains(reference)) {
+                throw new TarnException(
+                        ErrorCode.FEATURE_NOT_SUPPORTED,
+                        "cannot move tuple across partitions when a non-root ancestor of the source partition is directly referenced in a foreign key");
+            }
+        }
+        trackKeyRemoval(table, key, oldRow, into, newRow);
+    }
+
+    /** Returns the keys of a row of a table as a row of the referenced table, which may be one of its ancestors. */
+    private byte[] asReferenced(ForeignKeyMapping mapping, TableDef table, byte[] row) {
+        TableDef referenced = mapping.referenced();
+        return referenced.id() == table.id()
+                ? row
+                : statement.values().convert(table, row, referenced, referenced::isKeyColumn);
     }
 
     private boolean isDisabled(TableDef table, ForeignKeyDef key) {
@@ -182,8 +210,9 @@ public final class ForeignKeyEnforcer {
         }
     }
 
-    private void trackKeyRemoval(TableDef table, byte[] rowKey, byte[] oldRow, byte @Nullable [] newRow) {
-        List<ForeignKeyReference> references = statement.catalog().referencesTo(table.id());
+    private void trackKeyRemoval(
+            TableDef table, byte[] rowKey, byte[] removed, TableDef into, byte @Nullable [] added) {
+        List<ForeignKeyReference> references = statement.catalog().referencesToRowsOf(table);
         for (ForeignKeyReference reference : references) {
             if (!reference.table().triggers().isEmpty()) {
                 target.triggers(true);
@@ -191,6 +220,15 @@ public final class ForeignKeyEnforcer {
         }
         for (ForeignKeyReference reference : references) {
             ForeignKeyMapping mapping = mapping(reference);
+            byte[] oldRow = asReferenced(mapping, table, removed);
+            byte[] newRow = added == null
+                            || (into != table
+                                    && !statement
+                                            .catalog()
+                                            .referencesToRowsOf(into)
+                                            .contains(reference))
+                    ? null
+                    : asReferenced(mapping, into, added);
             byte[] key = mapping.keyOf(oldRow);
             if (key == null
                     || isDisabled(table, reference.key())
@@ -211,7 +249,10 @@ public final class ForeignKeyEnforcer {
                 continue;
             }
             if (action != ReferentialAction.NO_ACTION) {
-                scheduleAction(table, new KeyRemoval(mapping, key, originalKey(table, rowKey), newRow));
+                scheduleAction(
+                        table,
+                        new KeyRemoval(
+                                mapping, key, Partitions.qualify(originalKey(table, rowKey), table.id()), newRow));
             }
             // The default may be the removed key. PostgreSQL never defers this check.
             if (deferred && action != ReferentialAction.SET_DEFAULT) {
@@ -309,7 +350,8 @@ public final class ForeignKeyEnforcer {
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     public void checkDeferred(Predicate<ForeignKeyDef> filter) {
-        forEachWrittenSide(filter, this::collectDeferredReferences, this::collectDeferredRemovals);
+        forEachWrittenSide(
+                filter, this::collectDeferredReferences, (mapping, table) -> collectDeferredRemovals(mapping));
         check();
     }
 
@@ -356,7 +398,9 @@ public final class ForeignKeyEnforcer {
 
     /** Visits the selected foreign keys from the written tables, and those to them. */
     private void forEachWrittenSide(
-            Predicate<ForeignKeyDef> filter, Consumer<ForeignKeyMapping> from, Consumer<ForeignKeyMapping> to) {
+            Predicate<ForeignKeyDef> filter,
+            Consumer<ForeignKeyMapping> from,
+            BiConsumer<ForeignKeyMapping, TableDef> to) {
         Catalog catalog = statement.catalog();
         WriteSet writeSet = statement.changes().writeSet();
         for (int i = 0; i < writeSet.tableCount(); i++) {
@@ -369,9 +413,9 @@ public final class ForeignKeyEnforcer {
                     from.accept(mapping(new ForeignKeyReference(table, key)));
                 }
             }
-            for (ForeignKeyReference reference : catalog.referencesTo(table.id())) {
+            for (ForeignKeyReference reference : catalog.referencesToRowsOf(table)) {
                 if (filter.test(reference.key())) {
-                    to.accept(mapping(reference));
+                    to.accept(mapping(reference), table);
                 }
             }
         }
@@ -441,9 +485,9 @@ public final class ForeignKeyEnforcer {
      * Collects the referenced keys that the transaction removed. The changed rows are locked, so the tip has their old
      * values. These are decoded with the tip's table definition, because the transaction may have altered the table.
      */
-    private void collectRemovedKeys(ForeignKeyMapping mapping) {
+    private void collectRemovedKeys(ForeignKeyMapping mapping, TableDef table) {
         WriteSet writeSet = statement.changes().writeSet();
-        long tableId = mapping.referenced().id();
+        long tableId = table.id();
         DatabaseVersion tip = statement.tip();
         TableVersion before = tip.table(tableId);
         if (before == null) {
@@ -451,7 +495,8 @@ public final class ForeignKeyEnforcer {
         }
         ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableId);
         if (mappingBefore == null || writeSet.hasOwnBase(tableId)) {
-            // The foreign key is this transaction's own, or the removed keys are not in the write set.
+            // The foreign key is this transaction's own or references an ancestor, or the write set lacks the removed
+            // keys.
             statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARE);
             ForeignKeyMapping locked = lockTables(mapping);
             if (locked != null) {

@@ -12,6 +12,7 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.ReferenceCodec;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
@@ -21,12 +22,15 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.constraint.RowLookup.FoundRow;
+import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.statement.RunningStatement;
 
 /**
  * A foreign key resolved against its two tables. Translates between referencing rows and referenced keys, and creates
  * violation errors. Not thread-safe.
  */
 final class ForeignKeyMapping {
+    private final Catalog catalog;
     private final TableDef referencing;
     private final ForeignKeyDef key;
     private final TableDef referenced;
@@ -39,7 +43,8 @@ final class ForeignKeyMapping {
     /** The layout of a row with only the key columns, created on first use. */
     private @Nullable RowLayout keyLayout;
 
-    private ForeignKeyMapping(TableDef referencing, ForeignKeyDef key, TableDef referenced) {
+    private ForeignKeyMapping(Catalog catalog, TableDef referencing, ForeignKeyDef key, TableDef referenced) {
+        this.catalog = catalog;
         this.referencing = referencing;
         this.key = key;
         this.referenced = referenced;
@@ -55,7 +60,7 @@ final class ForeignKeyMapping {
         if (referenced == null) {
             throw TarnException.internal("foreign key " + reference.key().name() + " references a missing table");
         }
-        return new ForeignKeyMapping(reference.table(), reference.key(), referenced);
+        return new ForeignKeyMapping(catalog, reference.table(), reference.key(), referenced);
     }
 
     private static @Nullable IndexEntries index(TableDef table, long indexId) {
@@ -126,7 +131,23 @@ final class ForeignKeyMapping {
 
     /** Returns a lookup for the referenced row with the key. */
     RowLookup rowsWith(byte[] referencedKey) {
-        return new RowLookup(referenced, referencedIndex, referencedKey);
+        return rowsWith(referencedKey, null);
+    }
+
+    /** Returns the same lookup. If a statement is given, it locks the partition in which the row would be. */
+    RowLookup rowsWith(byte[] referencedKey, @Nullable RunningStatement statement) {
+        if (!referenced.isPartitioned()) {
+            return new RowLookup(referenced, referencedIndex, referencedKey);
+        }
+        Partitions.UniqueKey found = new Partitions.UniqueKey(referenced, referencedIndex, referencedKey)
+                .inPartition(id -> {
+                    if (statement == null || id == referenced.id()) {
+                        return catalog;
+                    }
+                    statement.lockBeforeReading(id, LockMode.ROW_SHARE);
+                    return statement.catalog();
+                });
+        return new RowLookup(found.table(), found.index(), found.key());
     }
 
     /** Returns a lookup for the rows that reference the key, or null if their column types cannot hold it. */

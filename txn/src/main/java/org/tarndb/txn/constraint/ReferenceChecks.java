@@ -36,9 +36,9 @@ final class ReferenceChecks {
      * @throws TarnException FOREIGN_KEY_VIOLATION
      */
     void requireKeyExists(ForeignKeyMapping mapping, byte[] referencedKey) {
-        RowLookup rows = mapping.rowsWith(referencedKey);
+        RowLookup rows = mapping.rowsWith(referencedKey, statement);
         rows.count(statement, 1);
-        byte[] lockedRow = mapping.key().referencesPrimaryKey() ? lockRow(rows, referencedKey) : null;
+        byte[] lockedRow = rows.index() == null ? lockRow(rows, rows.prefixes().get(0)) : null;
         while (rows.firstInWriteSet(statement) == null) {
             DatabaseVersion confirmed = statement.confirmed();
             DatabaseVersion tip = statement.tip();
@@ -71,11 +71,11 @@ final class ReferenceChecks {
      * @throws TarnException FOREIGN_KEY_VIOLATION, or SERIALIZATION_FAILURE if that row has since lost the key
      */
     void requireKeyVisible(ForeignKeyMapping mapping, byte[] referencedKey) {
-        RowLookup rows = mapping.rowsWith(referencedKey);
+        RowLookup rows = mapping.rowsWith(referencedKey, statement);
         if (statement.transaction().isolation() != IsolationLevel.READ_COMMITTED
                 && rows.firstInWriteSet(statement) == null) {
             FoundRow visible = findInSnapshot(rows);
-            if (visible == null || !keepsKey(mapping, rows, referencedKey, visible)) {
+            if (visible == null || !keepsKey(rows, visible)) {
                 FoundRow referencingRow = findOwnReference(mapping, referencedKey);
                 if (referencingRow != null && isNewerThanSnapshot(rows.table())) {
                     throw statement.concurrentAlteration(rows.table()); // A migration has replaced the table.
@@ -107,13 +107,13 @@ final class ReferenceChecks {
     }
 
     /** Locks a referenced row of the read snapshot, and returns whether its newest version still has the key. */
-    private boolean keepsKey(ForeignKeyMapping mapping, RowLookup rows, byte[] referencedKey, FoundRow visible) {
+    private boolean keepsKey(RowLookup rows, FoundRow visible) {
         lockRow(rows, visible.key());
         DatabaseVersion tip = statement.tip();
         byte[] newest = statement.keyedRowIn(tip, rows.table(), visible.key());
         boolean keepsKey = rows.table().layout().sameVersion(newest, visible.row())
                 || (newest != null
-                        && Arrays.equals(mapping.keyOf(newest), referencedKey)
+                        && rows.hasKey(newest)
                         && !statement
                                 .transaction()
                                 .mayHaveMoved(LockKey.row(rows.table().id(), visible.key())));

@@ -59,6 +59,9 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns,
             indexId = index.id();
             key = ordinalsOf(index);
         }
+        if (!catalog.isOnAllPartitions(table, indexId)) {
+            throw invalid(spec, "A partition of table \"" + table.name() + "\" lacks the referenced key.");
+        }
         List<Integer> columns = new ArrayList<>();
         for (int ordinal : key) {
             int column = spec.columns().get(referenced.indexOf(ordinal));

@@ -14,6 +14,8 @@ import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.ForeignKeyReference;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.ObjectKind;
+import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.ReferentialAction;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
@@ -129,7 +131,9 @@ final class ReferentialActions {
         ForeignKeyMapping mapping = table == removal.mapping.referencing()
                 ? removal.mapping
                 : ForeignKeyMapping.of(statement.catalog(), new ForeignKeyReference(table, key));
-        if (removal.deletesRows() && table.triggers().isEmpty()) {
+        if (removal.deletesRows()
+                && table.triggers().isEmpty()
+                && rootOf(mapping).triggers().isEmpty()) {
             run(mapping, removal); // No expression is evaluated.
         } else {
             // The owner's functions must not get the privileges of the user who changes the referenced table.
@@ -141,21 +145,45 @@ final class ReferentialActions {
 
     private void run(ForeignKeyMapping mapping, KeyRemoval removal) {
         TableDef table = mapping.referencing();
-        StatementTriggers.Operation triggers = table.triggers().isEmpty()
-                ? null
-                : Objects.requireNonNull(target.triggers(true))
-                        .begin(
-                                table,
-                                removal.deletesRows() ? TriggerDef.Event.DELETE : TriggerDef.Event.UPDATE,
-                                removal.assignedColumns(mapping.key()),
-                                true);
+        TableDef root = rootOf(mapping);
+        StatementTriggers.Operation triggers =
+                table.triggers().isEmpty() && root.triggers().isEmpty()
+                        ? null
+                        : Objects.requireNonNull(target.triggers(true))
+                                .begin(
+                                        root,
+                                        removal.deletesRows() ? TriggerDef.Event.DELETE : TriggerDef.Event.UPDATE,
+                                        removal.assignedColumns(mapping.key()).stream()
+                                                .map(ordinal -> root.ordinalOf(table, ordinal))
+                                                .toList(),
+                                        true);
         RowLookup rows = mapping.rowsReferencing(removal.key);
         if (rows != null) {
-            changeRows(mapping, removal, rows, triggers);
+            changeRows(
+                    mapping, removal, rows, triggers == null || root == table ? triggers : triggers.inPartition(table));
         }
         if (triggers != null) {
             triggers.end();
         }
+    }
+
+    /** Returns a foreign key as it was declared, from which a partition may have inherited it. */
+    private ObjectAddress declarationOf(ForeignKeyMapping mapping) {
+        ObjectAddress key = ObjectAddress.of(
+                ObjectKind.CONSTRAINT, mapping.referencing().id(), mapping.key().id());
+        for (ObjectAddress above;
+                mapping.referencing().partitionBound() != null
+                        && (above = statement.catalog().inheritedFrom(key)) != null; ) {
+            key = above;
+        }
+        return key;
+    }
+
+    private TableDef rootOf(ForeignKeyMapping mapping) {
+        long id = declarationOf(mapping).id();
+        return id == mapping.referencing().id()
+                ? mapping.referencing()
+                : statement.catalog().requireTable(id);
     }
 
     private void changeRows(
@@ -184,16 +212,25 @@ final class ReferentialActions {
     }
 
     private boolean isMatching(ForeignKeyMapping mapping, KeyRemoval removal, byte[] key, byte[] current) {
-        StoreEditor cascaded = followed.get(mapping.key().id());
-        byte[] rowId = cascaded == null ? null : cascaded.get(referenceId(mapping, removal.key, key));
+        StoreEditor cascaded = followed.get(declarationOf(mapping).part());
+        byte[] rowId = cascaded == null ? null : cascaded.get(referenceId(mapping.referencing(), removal.key, key));
         return Arrays.equals(
                         mapping.existingReference(statement.values().attachKeys(mapping.referencing(), current)),
                         removal.key)
                 && (rowId == null || Arrays.equals(rowId, removal.rowId));
     }
 
-    private byte[] referenceId(ForeignKeyMapping mapping, byte[] referencedKey, byte[] rowKey) {
-        byte[] rowId = originalKey(mapping.referencing(), rowKey);
+    /** Records that a row of a table now references the new key of a removal. */
+    private void follow(ForeignKeyMapping mapping, KeyRemoval removal, TableDef table, byte[] key) {
+        byte[] newKey = removal.newRow == null ? null : mapping.keyOf(removal.newRow);
+        if (newKey != null && removal.action() == ReferentialAction.CASCADE) {
+            long id = declarationOf(mapping).part();
+            followed.put(id, put(followed.get(id), table, referenceId(table, newKey, key), removal.rowId));
+        }
+    }
+
+    private byte[] referenceId(TableDef table, byte[] referencedKey, byte[] rowKey) {
+        byte[] rowId = Partitions.qualify(originalKey(table, rowKey), table.id());
         return ByteBuffer.allocate(referencedKey.length + rowId.length)
                 .put(referencedKey)
                 .put(rowId)
@@ -220,7 +257,14 @@ final class ReferentialActions {
         if (newRow == null) {
             target.delete(mapping.referencing(), key, current);
         } else {
-            target.update(mapping.referencing(), key, current, newRow);
+            byte[] moved = target.update(rootOf(mapping), mapping.referencing(), key, current, newRow);
+            if (moved != null) {
+                follow(
+                        mapping,
+                        removal,
+                        statement.catalog().requireTable(Partitions.partitionId(moved)),
+                        Partitions.rowKey(moved));
+            }
         }
         if (triggers != null) {
             triggers.afterRow(current, newRow);
@@ -234,11 +278,7 @@ final class ReferentialActions {
             byte[] current,
             @Nullable Object @Nullable [] decoded) {
         TableDef table = mapping.referencing();
-        byte[] newKey = removal.newRow == null ? null : mapping.keyOf(removal.newRow);
-        if (newKey != null && removal.action() == ReferentialAction.CASCADE) {
-            long id = mapping.key().id();
-            followed.put(id, put(followed.get(id), table, referenceId(mapping, newKey, key), removal.rowId));
-        }
+        follow(mapping, removal, table, key);
         List<Integer> columns = removal.assignedColumns(mapping.key());
         @Nullable Object[] references = newReferences(mapping, removal);
         @Nullable
@@ -276,7 +316,17 @@ final class ReferentialActions {
     private @Nullable Object[] newReferences(ForeignKeyMapping mapping, KeyRemoval removal) {
         List<Integer> columns = removal.assignedColumns(mapping.key());
         return switch (removal.action()) {
-            case SET_DEFAULT -> statement.transaction().evaluator().defaults(mapping.referencing(), columns);
+            case SET_DEFAULT -> {
+                TableDef root = rootOf(mapping);
+                yield statement
+                        .transaction()
+                        .evaluator()
+                        .defaults(
+                                root,
+                                columns.stream()
+                                        .map(ordinal -> root.ordinalOf(mapping.referencing(), ordinal))
+                                        .toList());
+            }
             case CASCADE -> cascadeValues(mapping, removal.newRow);
             default -> new @Nullable Object[columns.size()];
         };

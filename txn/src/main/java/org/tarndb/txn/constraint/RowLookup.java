@@ -1,6 +1,7 @@
 package org.tarndb.txn.constraint;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -35,6 +36,12 @@ record RowLookup(
         @Nullable Predicate<byte[]> filter) {
     RowLookup(TableDef table, @Nullable IndexEntries index, byte[] prefix) {
         this(table, index, List.of(prefix), null);
+    }
+
+    /** Returns whether a row has the key of a lookup of one complete key. */
+    boolean hasKey(byte[] row) {
+        return Arrays.equals(
+                (index == null ? table.keyCodec() : index.codec()).keyOf(table.layout(), row), prefixes.get(0));
     }
 
     /** Adds this lookup to the activity counters, once however often it was repeated. */

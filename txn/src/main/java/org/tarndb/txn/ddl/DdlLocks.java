@@ -1,5 +1,6 @@
 package org.tarndb.txn.ddl;
 
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +14,8 @@ import org.tarndb.txn.lock.LockMode;
  * The locks that a catalog change needs, whichever statement makes it (invariant M1).
  *
  * <p>A change to a relation needs ACCESS EXCLUSIVE, unless it is listed here with a weaker mode. A new kind of change
- * therefore locks too much rather than too little. A foreign key is part of both of its tables.
+ * therefore locks too much rather than too little. A foreign key is part of both of its tables, and a partition is part of
+ * its parent.
  */
 public final class DdlLocks {
     private DdlLocks() {}
@@ -32,6 +34,17 @@ public final class DdlLocks {
             return locks;
         }
         locks.put(change.objectId(), mode);
+        if (change instanceof CatalogChange.DropTable
+                || (change instanceof CatalogChange.AlterTable alter
+                        && alter.change() instanceof TableChange.SetBound)) {
+            Catalog after = before.after(change);
+            TableDef oldParent = before.parentOf(relation);
+            TableDef newParent =
+                    after.parentOf(after.object(Objects.requireNonNull(relation).id()));
+            if ((oldParent == null) != (newParent == null)) {
+                locks.put(Objects.requireNonNullElse(oldParent, newParent).id(), mode);
+            }
+        }
         if (change instanceof CatalogChange.AddForeignKey add) {
             locks.put(add.key().referencedTableId(), mode);
         } else if (relation instanceof TableDef table && !table.foreignKeys().isEmpty()) {

@@ -12,6 +12,8 @@ import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PartitionBound;
+import org.tarndb.storage.catalog.PartitionKey;
 import org.tarndb.storage.catalog.TableAlterations;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowSchemas;
@@ -234,6 +236,25 @@ public sealed interface TableChange {
                 throw conflict(table, "Constraint \"" + oldName + "\" was dropped.");
             }
             return renamed;
+        }
+    }
+
+    /** Attaches the table to a parent, changes its inherited parts, or detaches it if the bound is null. */
+    @Stored(91)
+    record SetBound(
+            @Stored(value = 1, nullable = true) @Nullable PartitionBound bound) implements TableChange {
+        @Override
+        public TableDef applyTo(TableDef table) {
+            return table.toBuilder().partitionBound(bound).build();
+        }
+    }
+
+    /** Makes a new, empty table partitioned. */
+    @Stored(92)
+    record SetPartitionKey(@Stored(1) PartitionKey key) implements TableChange {
+        @Override
+        public TableDef applyTo(TableDef table) {
+            return table.toBuilder().partitionKey(key).build();
         }
     }
 

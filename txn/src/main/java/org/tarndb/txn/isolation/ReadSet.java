@@ -2,6 +2,7 @@ package org.tarndb.txn.isolation;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
@@ -98,6 +99,10 @@ public final class ReadSet {
             long tableId = read.tableId();
             TableVersion from = validated.table(tableId);
             TableVersion to = version.table(tableId);
+            if (version.catalog() != validated.catalog()) {
+                requireSamePartitions(
+                        validated.catalog().table(tableId), version.catalog().table(tableId));
+            }
             if (from == to) {
                 continue;
             }
@@ -119,6 +124,16 @@ public final class ReadSet {
         }
         validated = version;
         return true;
+    }
+
+    private static void requireSamePartitions(@Nullable TableDef before, @Nullable TableDef now) {
+        if (before != null && now != null && !Objects.equals(before.partitionKey(), now.partitionKey())) {
+            throw new TarnException(
+                            ErrorCode.SERIALIZATION_FAILURE,
+                            "could not serialize access due to concurrent schema change")
+                    .withDetail("The partitions of " + now.describe() + " changed after this transaction read it.")
+                    .withHint("Retry the transaction.");
+        }
     }
 
     private static TarnException tableDroppedError(TableDef table) {

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
@@ -56,6 +57,12 @@ public final class Job {
     private final Signal ended = new Signal();
     /** One entry per thread in {@link #await}, added before it reads the status so that it misses no update. */
     private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
+
+    /** For a provisional job, the statement job whose settings it follows. */
+    private volatile @Nullable Job controller;
+
+    /** For a statement job, its latest provisional job. */
+    private volatile @Nullable Job controlled;
 
     private volatile @Nullable Runnable endAction;
     /** The last milestone at which the job thread woke the waiting threads. */
@@ -249,8 +256,11 @@ public final class Job {
     }
 
     long tableRowCount() {
-        TableVersion version = pipeline.confirmed().table(table.id());
-        return version == null ? 0 : version.rows().size();
+        DatabaseVersion version = pipeline.confirmed();
+        return version.catalog().leavesOf(table).stream()
+                .flatMap(leaf -> Stream.ofNullable(version.table(leaf.id())))
+                .mapToLong(data -> data.rows().size())
+                .sum();
     }
 
     private Instant estimatedEnd(long rows, long perSecond) {
@@ -474,8 +484,20 @@ public final class Job {
 
     /** Applies settings on this node without storing them. */
     void apply(JobSettings changed) {
-        pacer.setSettings(changed);
+        Job statement = controller;
+        pacer.setSettings(statement == null ? changed : statement.pacer.settings());
         wakeWaiters();
+        Job part = controlled;
+        if (part != null) {
+            part.apply(changed);
+        }
+    }
+
+    /** Makes a provisional job follow the settings of this job, in place of the previous one. */
+    void control(Job part) {
+        part.controller = this;
+        controlled = part;
+        part.apply(pacer.settings());
     }
 
     /** Cancels the job if its index or foreign key has been dropped from {@code confirmed}. */

@@ -12,11 +12,13 @@ public enum JobKind {
     /** New rows for a materialized view. */
     REFRESH,
     UPDATE,
-    DELETE;
+    DELETE,
+    /** A change to a partitioned table, which runs a provisional job for each partition. */
+    PARTITIONED;
 
     /** Returns whether the job's work is one SQL statement, which a session executes. */
     boolean runsStatement() {
-        return this == REFRESH || this == UPDATE || this == DELETE;
+        return this == REFRESH || this == UPDATE || this == DELETE || this == PARTITIONED;
     }
 
     /** Returns the type and name of a job's object for messages, for example {@code foreign key "f"}. */
@@ -25,7 +27,7 @@ public enum JobKind {
             case INDEX, REINDEX -> "index";
             case UNIQUE_CONSTRAINT -> "constraint";
             case FOREIGN_KEY -> "foreign key";
-            case ALTER_TABLE -> "online change";
+            case ALTER_TABLE, PARTITIONED -> "online change";
             case REFRESH -> "materialized view";
             case UPDATE, DELETE -> name() + " of table";
         };

@@ -211,12 +211,16 @@ sealed interface JobTarget {
 
         @Override
         public JobKind kind() {
-            return job.request().deletes() ? JobKind.DELETE : JobKind.UPDATE;
+            return job.request().isDdl()
+                    ? JobKind.PARTITIONED
+                    : job.request().deletes() ? JobKind.DELETE : JobKind.UPDATE;
         }
 
         @Override
         public String nameIn(TableDef table) {
-            return table.name().name();
+            return job.request().indexName().isEmpty()
+                    ? table.name().name()
+                    : job.request().indexName();
         }
 
         @Override

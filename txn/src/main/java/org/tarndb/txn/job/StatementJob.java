@@ -7,7 +7,7 @@ import org.tarndb.txn.commit.WriteDelayControl;
 import org.tarndb.txn.ddl.CatalogChange;
 
 /**
- * One attempt of the job of an UPDATE or DELETE. The SQL layer runs the statement as a migration on the job thread, and
+ * One attempt of the job of an UPDATE, a DELETE or DDL on a partitioned table. The SQL layer runs the statement as a migration on the job thread, and
  * reports its work to this object, which paces it until the cut-over has its locks. Not thread-safe.
  */
 public final class StatementJob {
@@ -74,6 +74,15 @@ public final class StatementJob {
             }
             rowsAdmitted += admitted;
         }
+    }
+
+    /** Runs a provisional job of the statement with the settings of this one, and counts its rows. */
+    public void run(Job part, Runnable await) {
+        job.control(part);
+        await.run();
+        rowsRead += part.tableRowCount();
+        rowsAdmitted = rowsRead;
+        progress.setRows(Math.min(rowsRead, rowsTotal), rowsTotal, clock.nanoTime());
     }
 
     /** Reports that the statement has computed its first result. */

@@ -2,9 +2,12 @@ package org.tarndb.txn.schema;
 
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CheckDef;
@@ -15,6 +18,8 @@ import org.tarndb.storage.catalog.ForeignKeyState;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PartitionBound;
+import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -80,10 +85,63 @@ public final class ConstraintEditor {
     public void checkRows(TableDef table, RowCheck condition) {
         schema.lockToScan(table);
         if (schema.defers(table, DdlPlan.Work.Kind.CHECK, table.name().name())) {
-            schema.recorder().requireStages("A job cannot check the constraints of a domain.");
+            schema.recorder().requireStages("A job cannot check the constraints of a domain or a partition.");
             schema.recorder().addCondition(table.id(), condition);
         } else {
             checkRows(statement.tip(), table, condition::reads, condition);
+        }
+    }
+
+    /**
+     * Checks that a table's rows fit a bound that it is about to get, and that the default partition has no such rows.
+     *
+     * @throws TarnException CHECK_VIOLATION
+     */
+    public void checkBound(TableDef table, PartitionBound bound) {
+        long defaultId = statement
+                .catalog()
+                .partitions(statement.catalog().requireTable(bound.parentId()))
+                .defaultId();
+        if (defaultId != Partitions.NONE) {
+            schema.lockToScan(
+                    statement.catalog().requireTable(defaultId)); // Its own partitions must not change either.
+        }
+        Catalog after =
+                statement.catalog().after(new CatalogChange.AlterTable(table.id(), new TableChange.SetBound(bound)));
+        checkBound(
+                after, table.id(), name -> "partition constraint of relation \"" + name + "\" is violated by some row");
+        checkBound(
+                after,
+                defaultId,
+                name -> "updated partition constraint for default partition \"" + name
+                        + "\" would be violated by some row");
+    }
+
+    private void checkBound(Catalog catalog, long tableId, UnaryOperator<String> message) {
+        for (TableDef leaf :
+                tableId == Partitions.NONE ? List.<TableDef>of() : catalog.leavesOf(catalog.requireTable(tableId))) {
+            Set<Integer> inputs = catalog.withAncestors(leaf).stream()
+                    .skip(1)
+                    .flatMap(level -> Objects.requireNonNull(level.partitionKey()).inputs(level).stream()
+                            .map(ordinal -> leaf.ordinalOf(level, ordinal)))
+                    .collect(Collectors.toSet());
+            checkRows(statement.currentTable(leaf), new RowCheck() {
+                @Override
+                public void check(byte[] key, byte[] row) {
+                    if (!catalog.isInBounds(leaf, ordinal -> leaf.layout().get(row, ordinal))) {
+                        throw new TarnException(
+                                        ErrorCode.CHECK_VIOLATION,
+                                        message.apply(leaf.name().name()))
+                                .withSubject(new TarnException.Subject(
+                                        leaf.name().schema(), leaf.name().name(), null, null));
+                    }
+                }
+
+                @Override
+                public boolean reads(int ordinal) {
+                    return inputs.contains(ordinal);
+                }
+            });
         }
     }
 
@@ -178,7 +236,7 @@ public final class ConstraintEditor {
 
     void addAndValidate(TableDef table, ForeignKeyDef key) {
         statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key));
-        if (!key.isValidated()) {
+        if (!key.isValidated() || table.isPartitioned()) {
             return;
         }
         transaction
@@ -191,6 +249,17 @@ public final class ConstraintEditor {
             schema.recorder().addValidation(key);
         } else {
             ForeignKeyEnforcer.checkTable(statement, new ForeignKeyReference(statement.currentTable(table), key));
+        }
+    }
+
+    /** Checks the rows that reference a table which has lost a partition. Throws FOREIGN_KEY_VIOLATION. */
+    public void checkReferencesTo(TableDef table) {
+        for (ForeignKeyReference reference : statement.catalog().referencesToRowsOf(table)) {
+            schema.requireLocks("A foreign key references " + table.describe() + ".");
+            schema.lockToScan(reference.table());
+            if (!schema.explains()) {
+                ForeignKeyEnforcer.checkTable(statement, reference);
+            }
         }
     }
 

@@ -69,6 +69,10 @@ record DropEditor(RunningStatement statement, SchemaEditor schema) {
         } else if (address.kind() == ObjectKind.PUBLISHED_TABLE) {
             statement.lock(CatalogLocks.ofPublication(address.name()), LockMode.EXCLUSIVE);
         } else if (object != null && !address.kind().isPart()) {
+            TableDef parent = statement.catalog().parentOf(object);
+            if (parent != null) {
+                schema.lockAltered(parent);
+            }
             schema.lock(object);
             statement.lock(
                     object.kind() == ObjectKind.EXTENSION

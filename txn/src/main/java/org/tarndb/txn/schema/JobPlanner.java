@@ -103,6 +103,7 @@ final class JobPlanner {
             TableDef target = statement.catalog().table(id);
             if (committed != null
                     && target != null
+                    && !target.isPartitioned()
                     && statement.transaction().deferred().covers(id)) {
                 Plan plan = new JobPlanner(statement, recorder, committed, target).plan();
                 if (plan != null) {
@@ -412,8 +413,10 @@ final class JobPlanner {
         List<Integer> columns = committedColumns(target, key.columns());
         if (columns == null
                 || committedParent == null
-                || statement.changes().writeSet().contains(parent.id())
-                || statement.transaction().deferred().isStaged(parent.id())
+                || !Objects.equals(parent.partitionKey(), committedParent.partitionKey())
+                || statement.catalog().leavesOf(parent).stream()
+                        .anyMatch(leaf -> statement.changes().writeSet().contains(leaf.id())
+                                || statement.transaction().deferred().isStaged(leaf.id()))
                 || !(enforced || statement.transaction().deferred().covers(parent.id()))
                 || (!key.referencesPrimaryKey() && committedParent.index(key.referencedIndexId()) == null)
                 || !committedParent

@@ -170,7 +170,12 @@ public final class OnlineChanges {
             transaction.setChanges(transaction.changes().withJob(job.tableId(), job.id()));
             Cancellation stop = transaction.abortSignal().newChild();
             try (Cancellation.Registration registration = stop.follow(statement.cancellation())) {
-                job.awaitReady(stop, listener);
+                Runnable await = () -> job.awaitReady(stop, listener);
+                if (statementJob == null) {
+                    await.run();
+                } else {
+                    statementJob.run(job, await);
+                }
             }
             // The client may stay idle for long after an abort, while the job keeps rejecting writers.
             transaction.abortSignal().onCancel(() -> job.cancel("its transaction was aborted"));

@@ -1,5 +1,6 @@
 package org.tarndb.txn.schema;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -26,6 +27,8 @@ import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
+import org.tarndb.storage.catalog.PartitionBound;
+import org.tarndb.storage.catalog.PartitionKey;
 import org.tarndb.storage.catalog.RoutineDef;
 import org.tarndb.storage.catalog.RowSecurity;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -118,6 +121,12 @@ public final class SchemaEditor {
         }
     }
 
+    /** Keeps other DDL from changing a table and its partitions, whose rows a stage will write. Restarts like {@link #lock}. */
+    public void reservePartitions(TableDef table) {
+        recorder().deferLock(table, LockMode.SHARE_ROW_EXCLUSIVE);
+        statement.catalog().partitionsOf(statement.requireUnaltered(table)).forEach(this::reservePartitions);
+    }
+
     /** Returns a new object ID. */
     public long nextId() {
         return transaction.context().nextObjectId();
@@ -207,6 +216,26 @@ public final class SchemaEditor {
         if (!table.columns().get(ordinal).tuning().equals(tuning)) {
             changeTable(table.id(), new TableChange.TuneColumn(table.layout().schemaId(), ordinal, tuning));
         }
+    }
+
+    /** Makes a table that the statement has just created partitioned. */
+    public void setPartitionKey(TableDef table, PartitionKey key) {
+        changeTable(table.id(), new TableChange.SetPartitionKey(key));
+    }
+
+    /** Attaches a table, or detaches it if the bound is null. The caller must check its rows and parts. */
+    public void setBound(TableDef table, @Nullable PartitionBound bound) {
+        changeTable(table.id(), new TableChange.SetBound(bound));
+    }
+
+    /** Locks a table and its partitions at all levels, as {@link #lock} does. Returns their newest definitions. */
+    public List<TableDef> lockWithPartitions(TableDef table, LockMode mode) {
+        lock(table, mode);
+        List<TableDef> locked = new ArrayList<>(List.of(statement.currentTable(table)));
+        for (TableDef partition : statement.catalog().partitionsOf(table)) {
+            locked.addAll(lockWithPartitions(partition, mode));
+        }
+        return locked;
     }
 
     /** Removes all rows of a view that {@link #lockToRefresh} has returned. */
@@ -628,11 +657,14 @@ public final class SchemaEditor {
         for (TableDef table : tables) {
             requireNoPendingEvents(table);
             statement.requireUnaltered(table);
-            for (ForeignKeyReference reference : statement.catalog().referencesTo(table.id())) {
+            for (ForeignKeyReference reference : statement.catalog().referencesToRowsOf(table)) {
                 if (tables.stream()
                         .noneMatch(listed -> listed.id() == reference.table().id())) {
                     throw referencedError(table, reference);
                 }
+            }
+            if (table.isPartitioned()) {
+                continue;
             }
             if (statement.defers(table.id())) {
                 recorder().addTruncation(table);
@@ -699,6 +731,7 @@ public final class SchemaEditor {
         if (tip.table(table.id()) != null) {
             statement.awaitDecided(tip);
         }
+        statement.catalog().partitionsOf(table).forEach(this::lockToScan);
     }
 
     /** Blocks writers and foreign key checks. Unlike {@link #lock}, it accepts an object that has been altered. */

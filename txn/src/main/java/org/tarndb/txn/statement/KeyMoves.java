@@ -26,6 +26,14 @@ public final class KeyMoves {
     /** The new key of a deleted row, which must not be confused with a later row that reuses its key. */
     public static final byte[] DELETED = new byte[0];
 
+    /** The new key of a row that has moved to another partition. */
+    public static final byte[] OTHER_PARTITION = new byte[0];
+
+    /** Returns whether a new key says that the row has left its table. */
+    public static boolean isGone(byte[] key) {
+        return key == DELETED || key == OTHER_PARTITION;
+    }
+
     /** A position in the log. Its fields describe the next simultaneous moves, and are set before {@code next}. */
     static final class Node {
         private long csn;
@@ -57,7 +65,7 @@ public final class KeyMoves {
     synchronized void append(List<Map<LockKey, byte[]>> batches, PendingCommit commit) {
         for (Map<LockKey, byte[]> newKeys : batches) {
             for (byte[] newKey : newKeys.values()) {
-                if (newKey != DELETED) {
+                if (!isGone(newKey)) {
                     lastMoveCsn = Math.max(lastMoveCsn, commit.csn());
                     break;
                 }

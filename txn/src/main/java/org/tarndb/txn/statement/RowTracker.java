@@ -76,7 +76,7 @@ public final class RowTracker {
         int first = Math.min(
                 firstBatches.getOrDefault(LockKey.row(table.id(), key), indexedEnd),
                 firstBatches.getOrDefault(whole, indexedEnd));
-        for (int i = first; i < indexedEnd && key != KeyMoves.DELETED; i++) {
+        for (int i = first; i < indexedEnd && !KeyMoves.isGone(key); i++) {
             byte[] newKey = ownMoves.get(i).get(LockKey.row(table.id(), key));
             if (newKey == null
                     && isIncomplete(ownMoves.get(i))
@@ -88,7 +88,7 @@ public final class RowTracker {
             }
             key = newKey == null ? key : newKey;
         }
-        return key == KeyMoves.DELETED ? null : key;
+        return KeyMoves.isGone(key) ? null : key;
     }
 
     private byte[] followCommits(KeyMoves.Reader log, TableDef table, byte[] readKey, ReadView view) {
@@ -105,7 +105,7 @@ public final class RowTracker {
         }
         byte[] key = readKey;
         for (byte[] next;
-                key != KeyMoves.DELETED && (next = chain.follow(LockKey.row(table.id(), key), view.csn())) != null; ) {
+                !KeyMoves.isGone(key) && (next = chain.follow(LockKey.row(table.id(), key), view.csn())) != null; ) {
             key = next;
         }
         return key;

@@ -194,6 +194,17 @@ public final class RunningStatement {
         return current;
     }
 
+    /**
+     * Locks a partition that is about to receive a row, and returns its newest definition. The insert reads none of its
+     * rows from the read version, so the statement need not restart at READ COMMITTED.
+     */
+    public TableDef lockToInsert(TableDef planned) {
+        transaction.checkSandbox(planned, true);
+        lockBeforeReading(planned.id(), LockMode.ROW_EXCLUSIVE);
+        return lockForWriting(
+                transaction.isolation() == IsolationLevel.READ_COMMITTED ? currentTable(planned) : planned);
+    }
+
     private boolean isLocked(TableDef planned) {
         for (TableDef locked : lockedTables) {
             if (locked == planned) {
@@ -637,7 +648,7 @@ public final class RunningStatement {
         if (confirmed().hasIncompleteIndexes()) {
             awaitIndexes((table, index) -> index.unique()
                     && (!table.foreignKeys().isEmpty()
-                            || !catalog().referencesTo(table.id()).isEmpty()));
+                            || !catalog().referencesToRowsOf(table).isEmpty()));
         }
     }
 

@@ -47,6 +47,15 @@ public final class StatementValues {
         return value == null ? layout.get(row, ordinal) : load(table, value).decode(layout.type(ordinal));
     }
 
+    /** Returns a row as one of another table in the same partition tree, with values in only the selected columns. */
+    public byte[] convert(TableDef table, byte[] row, TableDef other, IntPredicate ordinals) {
+        @Nullable Object[] values = new @Nullable Object[other.columns().size()];
+        for (int i = 0; i < values.length; i++) {
+            values[i] = ordinals.test(i) ? get(table, row, table.ordinalOf(other, i)) : null;
+        }
+        return other.layout().encode(values);
+    }
+
     /** Returns a row with the values of the selected column ordinals attached. */
     public byte[] attach(TableDef table, byte[] row, IntPredicate ordinals) {
         return LargeValue.isReferencedBy(row)

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -71,7 +72,7 @@ public final class StatementTriggers {
     public Operation begin(SchemaObject relation, Event event, Collection<Integer> assigned, boolean isAction) {
         Operation operation = operations.computeIfAbsent(
                 List.of(relation.id(), event, assigned, isAction),
-                key -> new Operation(relation, event, Set.copyOf(assigned), isAction));
+                key -> new Operation(relation, event, Set.copyOf(assigned), isAction, null));
 
         operation.begin();
         return operation;
@@ -158,7 +159,14 @@ public final class StatementTriggers {
         private boolean capturesNew;
         private Batch batch = new Batch();
 
-        private Operation(SchemaObject relation, Event event, Set<Integer> assigned, boolean isAction) {
+        /** For a partition, the change to the table that the statement names. */
+        private final @Nullable Operation root;
+
+        private final Map<List<?>, Operation> inPartitions = new HashMap<>(0);
+
+        private Operation(
+                SchemaObject relation, Event event, Set<Integer> assigned, boolean isAction, @Nullable Operation root) {
+            this.root = root;
             this.relation = relation;
             this.event = event;
             this.assigned = assigned;
@@ -171,7 +179,10 @@ public final class StatementTriggers {
                     : null;
             boolean replica = statement.transaction().evaluator().isReplica();
             for (TriggerDef trigger : relation.triggers()) {
-                if (trigger.events().contains(event) && trigger.isEnabled(replica) && isAffected(trigger, assigned)) {
+                if ((root == null || trigger.forEachRow())
+                        && trigger.events().contains(event)
+                        && trigger.isEnabled(replica)
+                        && isAffected(trigger, assigned)) {
                     (trigger.timing() == Timing.AFTER
                                     ? trigger.forEachRow() ? afterRow : afterStatement
                                     : trigger.forEachRow() ? beforeRow : beforeStatement)
@@ -217,6 +228,42 @@ public final class StatementTriggers {
                     }
                 }
             }
+        }
+
+        /** Returns the row triggers of a partition. Its changes go to the transition tables of this operation. */
+        public Operation inPartition(TableDef partition) {
+            return inPartition(partition, event);
+        }
+
+        /** Returns the row triggers of a partition for an event. An update that moves a row fires DELETE and INSERT. */
+        public Operation inPartition(TableDef partition, Event rowEvent) {
+            return inPartitions.computeIfAbsent(
+                    List.of(partition, rowEvent),
+                    key -> new Operation(
+                            partition,
+                            rowEvent,
+                            assigned.stream()
+                                    .map(ordinal -> partition.ordinalOf((TableDef) relation, ordinal))
+                                    .collect(Collectors.toSet()),
+                            userId != null,
+                            this));
+        }
+
+        /** Adds a change to the transition tables. Each row belongs to the given table, which may be a partition. */
+        public void capture(TableDef from, byte @Nullable [] oldRow, TableDef into, byte @Nullable [] newRow) {
+            if (capturesOld || capturesNew) {
+                add(
+                        batch.rows,
+                        batch,
+                        capturesOld ? asOwnRow(from, oldRow) : null,
+                        capturesNew ? asOwnRow(into, newRow) : null);
+            }
+        }
+
+        private byte @Nullable [] asOwnRow(TableDef table, byte @Nullable [] row) {
+            return row == null || table == relation
+                    ? row
+                    : statement.values().convert(table, row, (TableDef) relation, ordinal -> true);
         }
 
         public boolean hasBeforeRow() {
@@ -275,8 +322,9 @@ public final class StatementTriggers {
 
         /** Queues the AFTER ROW triggers. Must directly follow each write to a table. */
         public void afterRow(byte @Nullable [] oldRow, byte @Nullable [] newRow) {
-            if (capturesOld || capturesNew) {
-                add(batch.rows, batch, capturesOld ? oldRow : null, capturesNew ? newRow : null);
+            if (root == null || root.event == event) {
+                Objects.requireNonNullElse(root, this)
+                        .capture((TableDef) relation, oldRow, (TableDef) relation, newRow);
             }
             int width = relation.columns().size();
             for (TriggerDef trigger : afterRow) {

@@ -127,6 +127,10 @@ public final class VersionReadView implements ReadView {
 
     @Override
     public long estimateRows(TableDef table) {
+        if (table.isPartitioned()) {
+            return catalog.partitions(table)
+                    .estimateRows(id -> catalog.object(id) instanceof TableDef partition ? estimateRows(partition) : 0);
+        }
         return copies.isEmpty()
                 ? writeSet.baseIn(version, table.id()).rows().size()
                 : ReadView.super.estimateRows(table);

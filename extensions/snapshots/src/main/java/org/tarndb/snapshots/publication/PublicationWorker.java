@@ -344,7 +344,10 @@ final class PublicationWorker {
         if (previous == null) {
             return false;
         }
-        for (long tableId : publication.tableIds()) {
+        for (TableDef table : tables(publication, current.catalog()).stream()
+                .flatMap(named -> current.catalog().withPartitions(named).stream())
+                .toList()) {
+            long tableId = table.id();
             TableVersion before = previous.table(tableId);
             TableVersion after = current.table(tableId);
             if (previous.catalog().table(tableId) != current.catalog().table(tableId)

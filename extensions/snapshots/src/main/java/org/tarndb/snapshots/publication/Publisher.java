@@ -88,7 +88,7 @@ final class Publisher {
                             call,
                             source.id().get().toString(),
                             source.temporaryDirectory(),
-                            version,
+                            PartitionedRows.collect(version, current, source.stores(), call.cancellation()),
                             current,
                             location,
                             attempt == 1 ? takeoverId : null,

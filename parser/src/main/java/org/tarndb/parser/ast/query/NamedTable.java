@@ -10,7 +10,7 @@ import org.tarndb.parser.ast.query.TableReference.TableAlias;
 /**
  * A reference to a table or view by name, with an optional AS OF clause.
  *
- * @param only whether ONLY precedes the name, which has no effect because tables have no children
+ * @param only whether ONLY precedes the name, which excludes the rows of partitions
  */
 public record NamedTable(
         QualifiedName name,

@@ -7,7 +7,8 @@ import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
 /**
- * {@code ALTER INDEX [IF EXISTS] name {SET (set) | RESET (reset) | ALTER column SET STATISTICS ...}}.
+ * {@code ALTER INDEX [IF EXISTS] name {SET (set) | RESET (reset) | ALTER column SET STATISTICS ... | ATTACH PARTITION
+ * partition}}.
  *
  * @param column the number of the column that {@code statistics} applies to
  */
@@ -18,5 +19,6 @@ public record AlterIndex(
         List<Identifier> reset,
         int column,
         @Nullable ColumnTuning statistics,
+        @Nullable QualifiedName partition,
         Position position)
         implements Statement {}

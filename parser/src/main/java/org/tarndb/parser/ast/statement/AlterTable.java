@@ -9,6 +9,7 @@ import org.tarndb.parser.ast.QualifiedName;
 public record AlterTable(
         ObjectType type,
         QualifiedName table,
+        boolean only,
         boolean ifExists,
         List<AlterTableAction> actions,
         @Nullable OnlineClause online,

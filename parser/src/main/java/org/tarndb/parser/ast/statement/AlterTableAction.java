@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.Position;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.type.TypeName;
 
@@ -117,6 +118,13 @@ public sealed interface AlterTableAction extends Node {
             DISABLED
         }
     }
+
+    /** {@code ATTACH PARTITION table bound}. */
+    record AttachPartition(QualifiedName table, Partitioning.Bound bound, Position position)
+            implements AlterTableAction {}
+
+    /** {@code DETACH PARTITION table [CONCURRENTLY]}. */
+    record DetachPartition(QualifiedName table, boolean concurrently, Position position) implements AlterTableAction {}
 
     /** {@code VALIDATE CONSTRAINT name}. */
     record ValidateConstraint(Identifier name, Position position) implements AlterTableAction {}

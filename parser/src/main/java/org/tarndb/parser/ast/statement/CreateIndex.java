@@ -24,6 +24,7 @@ public record CreateIndex(
         boolean unique,
         boolean ifNotExists,
         QualifiedName table,
+        boolean only,
         @Nullable Identifier method,
         List<Key> keys,
         List<Identifier> include,

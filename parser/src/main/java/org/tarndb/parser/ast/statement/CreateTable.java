@@ -19,6 +19,8 @@ public record CreateTable(
         List<TableElement> columns,
         List<TableConstraint> constraints,
         List<Option> options,
+        Partitioning.@Nullable Of partitionOf,
+        Partitioning.@Nullable By partitionBy,
         Position position)
         implements Statement {
     public CreateTable {

@@ -10,6 +10,11 @@ import org.tarndb.parser.ast.query.TableReference.TableAlias;
 public sealed interface DmlStatement extends Statement permits Insert, Update, Delete, Merge {
     QualifiedName table();
 
+    /** Returns whether ONLY precedes the table. */
+    default boolean only() {
+        return false;
+    }
+
     /** Returns the alias, which has column names only in stored SQL. */
     @Nullable
     TableAlias alias();

@@ -4,8 +4,9 @@ import java.util.List;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.ast.QualifiedName;
 
-/** {@code LOCK [TABLE] t, ... [IN mode MODE] [NOWAIT]}. */
-public record LockTables(List<QualifiedName> tables, Mode mode, boolean nowait, Position position)
+/** {@code LOCK [TABLE] t, ... [IN mode MODE] [NOWAIT]}. {@code only} lists the tables that follow ONLY. */
+public record LockTables(
+        List<QualifiedName> tables, List<QualifiedName> only, Mode mode, boolean nowait, Position position)
         implements Statement {
     /** PostgreSQL's table lock modes. */
     public enum Mode {

@@ -61,6 +61,7 @@ public sealed interface TableConstraint extends Node {
                     false,
                     false,
                     new QualifiedName(List.of(table), position),
+                    false,
                     method,
                     order,
                     included,

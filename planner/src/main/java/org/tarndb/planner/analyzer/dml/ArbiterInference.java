@@ -24,6 +24,7 @@ import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
 import org.tarndb.planner.optimizer.predicate.ImplicationProver;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -118,10 +119,11 @@ final class ArbiterInference {
 
     private Upsert.Arbiters arbiters(boolean primaryKey, Predicate<IndexDef> filter) {
         return new Upsert.Arbiters(
-                primaryKey,
+                primaryKey && context.names().catalog().isOnAllPartitions(table, ForeignKeyDef.PRIMARY_KEY),
                 table.indexes().stream()
                         .filter(IndexDef::unique)
                         .filter(filter)
+                        .filter(index -> context.names().catalog().isOnAllPartitions(table, index.id()))
                         .map(IndexDef::id)
                         .collect(Collectors.toUnmodifiableSet()));
     }

@@ -24,6 +24,7 @@ import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.Select;
 import org.tarndb.parser.ast.query.TableReference;
+import org.tarndb.parser.ast.query.TableReference.TableAlias;
 import org.tarndb.parser.ast.query.Values;
 import org.tarndb.parser.ast.statement.Delete;
 import org.tarndb.parser.ast.statement.DmlStatement;
@@ -89,6 +90,10 @@ public final class DmlPlanner {
     }
 
     private DmlPlanner(QueryPlanner planner, DmlStatement node, WriteTarget relation) {
+        this(planner, node, relation, node.alias());
+    }
+
+    private DmlPlanner(QueryPlanner planner, DmlStatement node, WriteTarget relation, @Nullable TableAlias alias) {
         QualifiedName name = node.table();
 
         this.planner = planner;
@@ -100,7 +105,7 @@ public final class DmlPlanner {
         // The schema keeps a common table expression of the same name from hiding the table.
         QualifiedName qualified = new QualifiedName(
                 List.of(new Identifier(relation.relation().name().schema(), true, position), name.last()), position);
-        this.reference = new NamedTable(qualified, null, node.alias(), position);
+        this.reference = new NamedTable(qualified, node.only(), null, alias, position);
         planner.context().targets().put(reference, relation);
         planner.context().tree().addRelation(name, relation.relation().name());
         planner.context().tree().record(node).source = reference;
@@ -120,6 +125,23 @@ public final class DmlPlanner {
                 new QualifiedName(List.of(new Identifier(table.name().name(), true, at)), at);
         Insert node = new Insert(name, null, List.of(), Insert.Overriding.UNSPECIFIED, query, null, List.of(), at);
         return new DmlPlanner(planner, node, WriteTarget.of(table)).insert(node);
+    }
+
+    /** Plans an UPDATE or DELETE of a partitioned table as a statement on one partition, which keeps the table's name. */
+    public static TableModify planInPartition(Statement statement, long partitionId, QueryPlanner planner) {
+        if (statement instanceof WithStatement with) {
+            planner.with(with.with());
+            return planInPartition(with.body(), partitionId, planner);
+        }
+        DmlStatement node = (DmlStatement) statement;
+        TableAlias alias = Objects.requireNonNullElseGet(
+                node.alias(), () -> new TableAlias(node.table().last(), List.of(), node.position()));
+        DmlPlanner inPartition = new DmlPlanner(
+                planner,
+                node,
+                WriteTarget.of(planner.context().names().catalog().requireTable(partitionId)),
+                alias);
+        return node instanceof Update update ? inPartition.update(update) : inPartition.delete((Delete) node);
     }
 
     private static Set<Event> eventsOf(DmlStatement node) {
@@ -315,6 +337,9 @@ public final class DmlPlanner {
         if (where instanceof CurrentOf cursor) {
             if (relation.relation() instanceof ViewDef) {
                 throw StatementErrors.unsupported("WHERE CURRENT OF on a view", cursor);
+            }
+            if (table.isPartitioned()) {
+                throw StatementErrors.unsupported("WHERE CURRENT OF on a partitioned table", cursor);
             }
             planner.context().setCursor(reference, cursor);
             return modify(operation, from, null, bindActions);

@@ -15,6 +15,7 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
+import org.tarndb.planner.expr.PartitionValue;
 import org.tarndb.planner.expr.RowAddress;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
@@ -90,9 +91,17 @@ final class ModifyScope {
     }
 
     private Expr withReturnedAddress(Expr expr) {
+        if (expr instanceof PartitionValue value
+                && target.hidden().contains(value.children().get(0))) {
+            return value.kind() == PartitionValue.Kind.CTID ? returnedAddress() : returnedTable();
+        }
         return expr instanceof RowAddress address && target.hidden().contains(address.key())
                 ? returnedAddress()
                 : Exprs.mapChildren(expr, this::withReturnedAddress);
+    }
+
+    private Expr returnedTable() {
+        return layoutColumn(layout.returnedTable(), SqlType.OID);
     }
 
     private Expr returnedAddress() {
@@ -127,6 +136,7 @@ final class ModifyScope {
             // Clients test xmax to detect whether ON CONFLICT has updated the row. Only zero or nonzero matters.
             Expr updated = layoutColumn(layout.column(ModifyLayout.OLD, layout.columnCount()), SqlType.BOOLEAN);
             scope.addSystemColumn(OutputColumn.of("ctid", returnedAddress()));
+            scope.addSystemColumn(OutputColumn.of("tableoid", returnedTable()));
             scope.addSystemColumn(OutputColumn.of(
                     "xmax",
                     new Case(

@@ -44,6 +44,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.modify.ColumnValue;
+import org.tarndb.planner.exec.modify.PartitionTargets;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Expr;
@@ -52,9 +53,11 @@ import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.PartAssignment;
 import org.tarndb.planner.expr.RowField;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.Privilege;
+import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -89,6 +92,18 @@ public final class TargetTable {
 
     /** Binds the generated columns and returns the table's row assembler. */
     public RowAssembler assembler() {
+        if (!table.isPartitioned() && table.partitionBound() == null) {
+            return assembler(null);
+        }
+        Catalog catalog = context.names().catalog();
+        SearchPath path = context.names().path();
+        return assembler(new PartitionTargets(
+                catalog,
+                table,
+                partition -> new TargetTable(partition, BindContext.of(catalog, path)).assembler(null)));
+    }
+
+    private RowAssembler assembler(@Nullable PartitionTargets partitions) {
         List<ColumnValue> generated = new ArrayList<>();
         Map<Integer, RowExpr> checks = new HashMap<>();
         for (int i = 0; i < table.columns().size(); i++) {
@@ -108,7 +123,7 @@ public final class TargetTable {
                                         .bindItem(node, column))));
             }
         }
-        return new RowAssembler(table, generated, checks);
+        return new RowAssembler(table, generated, checks, partitions);
     }
 
     private ColumnValue valueOf(int ordinal, OutputColumn value) {

@@ -206,7 +206,6 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                     null,
                     environment);
         }
-
         if (version != null) {
             throw StatementErrors.unsupported("AS OF on a view", node);
         }
@@ -254,7 +253,8 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         RowPolicies policies = context.policiesOf(table, environment.compilation());
         context.privileges().add(table, Privilege.SELECT, context.tree().reads(), policies);
         boolean locked = locks.lockTable(row, context, policies);
-        RelNode rows = environment.compilation().scan(new CatalogTable(table, version));
+        RelNode rows =
+                rowsOf(table, version, row.relations().get(0).source() instanceof NamedTable named && named.only());
         if (policies == null) {
             return new FromItem(rows, row, false);
         }
@@ -268,6 +268,13 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         // Unlike a join, a plain filter precedes the conditions that move below the barrier.
         return new FromItem(
                 Literal.TRUE.equals(visible) ? rows : OperatorRel.barrier(Rels.filter(rows, visible)), row, false);
+    }
+
+    private RelNode rowsOf(TableDef table, @Nullable AsOfVersion version, boolean only) {
+        RelNode rows = environment
+                .compilation()
+                .scan(new CatalogTable(table, environment.context().names().catalog(), version));
+        return only && table.isPartitioned() ? Rels.filter(rows, Literal.FALSE) : rows;
     }
 
     private static FromItem withLocks(FromItem item, AnalyzedQuery query, LockClauses inner) {
@@ -302,7 +309,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         }
         ViewDef triggered = target.triggeredView();
         RelNode rows = triggered == null
-                ? restrict(environment.compilation().scan(new CatalogTable(target.table(), null)), target.policies())
+                ? restrict(rowsOf(target.table(), null, target.base() == null && node.only()), target.policies())
                 : asScan(triggered);
         for (WriteTarget level : target.views()) {
             rows = environment.subqueries().filter(rows, level.condition());

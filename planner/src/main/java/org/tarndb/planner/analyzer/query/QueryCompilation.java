@@ -3,11 +3,11 @@ package org.tarndb.planner.analyzer.query;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.prepare.RelOptTableImpl;
@@ -33,6 +33,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.IndexTerms;
 import org.tarndb.planner.analyzer.LockClauses;
+import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
@@ -80,7 +81,7 @@ public final class QueryCompilation implements QueryPlanner {
     private final Subqueries subqueries = new Subqueries(this);
     private final List<ReadView> asOfViews = new ArrayList<>();
     private final Map<RelNode, CommonTableDefinition> commonTableScans = new HashMap<>();
-    private final Map<TableDef, TableTerms> terms = new IdentityHashMap<>(2);
+    private final Map<TableDef, TableTerms> terms = new ConcurrentHashMap<>(2);
     private final Set<SubPlan> subPlans = new LinkedHashSet<>();
     private Environment environment = Environment.root(this);
     /** The latest query or source before its optimization, or null. */
@@ -282,10 +283,20 @@ public final class QueryCompilation implements QueryPlanner {
     }
 
     TableStatistics newStatistics() {
+        // The plan of a partitioned table retains the function, which must therefore not refer to this object.
+        Map<TableDef, TableTerms> known = terms;
+        NameResolver names = context.names();
         return new TableStatistics(
                 sources.view(),
                 asOfViews,
-                table -> terms.computeIfAbsent(table, key -> IndexTerms.of(key, context.names())),
+                table -> {
+                    TableTerms found = known.get(table);
+                    if (found == null) {
+                        found = IndexTerms.of(table, names);
+                        known.put(table, found);
+                    }
+                    return found;
+                },
                 sources.guards());
     }
 

@@ -1,13 +1,17 @@
 package org.tarndb.planner.analyzer.simple;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Explainer;
+import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.KeyLookup;
+import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -16,6 +20,8 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.ParameterRef;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.Partitions.UniqueKey;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.LargeValue;
@@ -45,7 +51,8 @@ public final class PointQuery implements QueryPlan {
 
     /** Returns a point query if a plan is a primary key lookup of plain columns, and otherwise the plan itself. */
     public static QueryPlan ifPossible(RowsPlan plan) {
-        if (!(plan.operators() instanceof KeyLookup lookup) || Lists.anyMatch(lookup.columns(), column -> column < 0)) {
+        Plan root = plan.operators() instanceof PartitionScan scan ? scan.lookup() : plan.operators();
+        if (!(root instanceof KeyLookup lookup) || Lists.anyMatch(lookup.columns(), column -> column < 0)) {
             return plan;
         }
         KeyTemplate key = KeyTemplate.of(lookup.table().keyCodec(), Lists.map(lookup.key(), CompiledExpr::source));
@@ -74,6 +81,26 @@ public final class PointQuery implements QueryPlan {
         if (encoded == null) {
             return fallback.open(view, context);
         }
+        return table.isPartitioned()
+                ? openPartition(encoded, view, context)
+                : open(table, encoded, ordinals, view, context);
+    }
+
+    private Rows openPartition(byte[] encoded, ReadView view, StatementContext context) {
+        LongFunction<Catalog> catalogs = id -> {
+            view.table(view.catalog().requireTable(id)); // A serializable transaction has now read its partitions.
+            return view.catalog();
+        };
+        UniqueKey found = new UniqueKey(table, null, encoded).inPartition(catalogs);
+        if (found.table().isPartitioned() || found.index() != null) {
+            return fallback.open(view, context);
+        }
+        int[] translated = new int[ordinals.length];
+        Arrays.setAll(translated, i -> found.table().ordinalOf(table, ordinals[i]));
+        return open(found.table(), found.key(), translated, view, context);
+    }
+
+    private Rows open(TableDef table, byte[] encoded, int[] ordinals, ReadView view, StatementContext context) {
         TableView rows = view.table(table);
         byte[] row = rows.get(encoded);
         context.activity().onLookup(table, null, row != null);

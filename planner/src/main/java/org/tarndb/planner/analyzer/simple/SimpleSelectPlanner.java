@@ -90,6 +90,7 @@ public final class SimpleSelectPlanner {
         if (select.from().size() != 1
                 || !(select.from().get(0) instanceof NamedTable from)
                 || !(context.names().find(from.name()) instanceof TableDef table)
+                || table.isPartitioned()
                 || context.privileges().policiesOf(table) != null) {
             return null;
         }
@@ -122,6 +123,7 @@ public final class SimpleSelectPlanner {
                 || context.transitionTable(from.name()) != null
                 || !(context.names().find(from.name()) instanceof TableDef table)
                 || !table.isPopulated()
+                || table.isPartitioned()
                 || context.privileges().policiesOf(table) != null) {
             return null;
         }

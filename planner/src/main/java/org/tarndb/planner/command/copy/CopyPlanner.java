@@ -55,6 +55,13 @@ public final class CopyPlanner {
         if (!table.isPopulated()) {
             throw StatementErrors.unsupported("COPY from a materialized view that is not populated", name);
         }
+        if (!node.from() && table.isPartitioned()) {
+            throw errorAt(
+                            name,
+                            ErrorCode.WRONG_OBJECT_TYPE,
+                            "cannot copy from partitioned table \"" + name.last() + "\"")
+                    .withHint("Try the COPY (SELECT ...) TO variant.");
+        }
         TargetTable target = new TargetTable(table, context);
         List<Integer> ordinals = target.ordinals(node.columns()).stream()
                 .filter(ordinal -> !table.columns().get(ordinal).isGenerated())

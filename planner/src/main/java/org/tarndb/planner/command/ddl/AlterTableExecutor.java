@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
@@ -106,6 +107,7 @@ final class AlterTableExecutor {
                         action -> (action instanceof AlterTableAction.TuneColumn tune
                                         && tune.tuning().kind() != ColumnTuning.Kind.STORAGE
                                         && tune.tuning().kind() != ColumnTuning.Kind.COMPRESSION)
+                                || action instanceof AlterTableAction.AttachPartition
                                 || (node.online() == null && action instanceof AlterTableAction.ValidateConstraint))
                 ? LockMode.SHARE_UPDATE_EXCLUSIVE
                 : Lists.allMatch(node.actions(), AlterTableAction.SetTriggerMode.class::isInstance)
@@ -119,23 +121,46 @@ final class AlterTableExecutor {
                 || node.actions().get(0) instanceof AlterTableAction.RenameConstraint)) {
             ddl.schema().requireNoPendingEvents(target);
         }
-        rejectChainedConversions(node);
-        Set<AlterTableAction> lateDrops = dropsOfConversionInputs(node);
-        Queue<AlterTableAction> pending = new ArrayDeque<>(node.actions().stream()
+        if (target instanceof TableDef table
+                && table.isPartitioned()
+                && !node.only()
+                && Lists.anyMatch(node.actions(), PartitionedActions::reachesPartitions)) {
+            for (TableDef level : ddl.schema().lockWithPartitions(table, mode)) {
+                ddl.session().authorizer().requireOwner(ObjectAddress.of(level));
+                ddl.schema().requireNoPendingEvents(level);
+            }
+        }
+        execute(ddl, target, node.actions(), node.only());
+    }
+
+    /** Runs actions on a locked relation and, unless {@code only} is true, on its partitions. */
+    static void execute(DdlContext ddl, SchemaObject target, List<AlterTableAction> actions, boolean only) {
+        rejectChainedConversions(actions);
+        Set<AlterTableAction> lateDrops = dropsOfConversionInputs(actions);
+        Queue<AlterTableAction> pending = new ArrayDeque<>(actions.stream()
                 .sorted(Comparator.comparingInt(action -> lateDrops.contains(action) ? LATE_DROP_PASS : pass(action)))
                 .toList());
         Set<Long> usedSequences = new HashSet<>();
         Runnable restore = null;
         for (AlterTableAction action; (action = pending.poll()) != null; ) {
+            Set<Long> oldIndexIds = Set.of();
+            if (ddl.current(target) instanceof TableDef table
+                    && (table.isPartitioned() || table.partitionBound() != null)) {
+                PartitionedActions.check(ddl.catalog(), table, action, only);
+                oldIndexIds = PartitionParts.indexIds(table);
+            }
             if (action instanceof AlterTableAction.SetDataType && restore == null) {
                 lateDrops.forEach(drop -> dropDependents(ddl, target.id(), (AlterTableAction.DropColumn) drop));
                 restore = ddl.current(target) instanceof TableDef table && table.query() == null
-                        ? ColumnTypeDependents.prepare(ddl, table, node.actions())
+                        ? ColumnTypeDependents.prepareAll(ddl, table, actions)
                         : () -> {};
             }
             SchemaObject current = Objects.requireNonNull(ddl.catalog().object(target.id()));
             if (action instanceof AlterTableAction.RenameColumn rename) {
-                renameColumn(ddl, current, rename);
+                for (SchemaObject level :
+                        current instanceof TableDef table ? ddl.catalog().withPartitions(table) : List.of(current)) {
+                    renameColumn(ddl, level, rename);
+                }
             } else if (current instanceof TableDef table
                     && (table.query() == null
                             || action instanceof AlterTableAction.SetOptions
@@ -146,7 +171,18 @@ final class AlterTableExecutor {
                         && table.isUnlogged() != ((TableDef) target).isUnlogged()) {
                     throw errorAt(action, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot change persistence setting twice");
                 }
-                new AlterTableExecutor(ddl, table, pending, usedSequences).run(action);
+                if (table.isPartitioned() && !only) {
+                    for (Map.Entry<TableDef, AlterTableAction> step :
+                            PartitionedActions.inPartitions(ddl.catalog(), table, action)) {
+                        new AlterTableExecutor(ddl, ddl.current(step.getKey()), pending, new HashSet<>(usedSequences))
+                                .run(step.getValue());
+                    }
+                }
+                new AlterTableExecutor(ddl, ddl.current(table), pending, usedSequences).run(action);
+                if (table.isPartitioned() && PartitionedActions.reachesPartitions(action)) {
+                    PartitionParts.propagate(
+                            ddl, table, only ? PartitionParts.indexIds(ddl.current(table)) : oldIndexIds);
+                }
             } else if (!(current instanceof ViewDef view && ViewHandler.alter(ddl, view, action))) {
                 throw errorAt(
                         action, ErrorCode.WRONG_OBJECT_TYPE, "this action cannot be performed on " + target.describe());
@@ -182,17 +218,17 @@ final class AlterTableExecutor {
     }
 
     /** Returns the drops of columns that must outlast the type changes, because USING reads the old row. */
-    private static Set<AlterTableAction> dropsOfConversionInputs(AlterTable node) {
+    private static Set<AlterTableAction> dropsOfConversionInputs(List<AlterTableAction> actions) {
         Set<String> read = new HashSet<>();
         Set<String> converted = new HashSet<>();
-        for (AlterTableAction action : node.actions()) {
+        for (AlterTableAction action : actions) {
             if (action instanceof AlterTableAction.SetDataType change) {
                 converted.add(change.column().text());
                 read.addAll(change.using() == null ? List.of() : RowExpressionService.columnNames(change.using()));
             }
         }
         read.removeAll(converted);
-        return node.actions().stream()
+        return actions.stream()
                 .filter(action -> action instanceof AlterTableAction.DropColumn drop
                         && read.contains(drop.column().text()))
                 .collect(Collectors.toCollection(LinkedHashSet::new));
@@ -223,9 +259,9 @@ final class AlterTableExecutor {
      * Rejects a type change that reads a column converted earlier in the statement. PostgreSQL would read the original
      * values, but Tarn runs the conversions one after another.
      */
-    private static void rejectChainedConversions(AlterTable node) {
+    private static void rejectChainedConversions(List<AlterTableAction> actions) {
         Set<String> converted = new HashSet<>();
-        for (AlterTableAction action : node.actions()) {
+        for (AlterTableAction action : actions) {
             if (action instanceof AlterTableAction.SetDataType change
                     && ((change.using() != null
                                     && !Collections.disjoint(
@@ -267,7 +303,9 @@ final class AlterTableExecutor {
         } else if (action instanceof AlterTableAction.DropColumn drop) {
             if (!drop.ifExists() || table.ordinalOf(drop.column().text()) >= 0) {
                 ddl.drop(
-                        List.of(ObjectAddress.column(table, NameResolver.requireColumn(table, drop.column()))),
+                        Lists.map(
+                                ddl.catalog().withPartitions(table),
+                                level -> ObjectAddress.column(level, NameResolver.requireColumn(level, drop.column()))),
                         drop.behavior() == DropBehavior.CASCADE);
             } else {
                 ddl.skipMissing("column", drop.column(), table);
@@ -298,6 +336,10 @@ final class AlterTableExecutor {
             ddl.schema().constraints().validate(table, validate.name().text());
         } else if (action instanceof AlterTableAction.AlterConstraint alter) {
             alterConstraint(alter);
+        } else if (action instanceof AlterTableAction.AttachPartition attach) {
+            PartitionCommands.attach(ddl, table, attach);
+        } else if (action instanceof AlterTableAction.DetachPartition detach) {
+            PartitionCommands.detach(ddl, table, detach);
         } else if (action instanceof AlterTableAction.SetTriggerMode set) {
             TriggerCommands.setMode(ddl, table, set);
         } else if (action instanceof AlterTableAction.SetRowSecurity set) {
@@ -357,7 +399,33 @@ final class AlterTableExecutor {
     }
 
     private void change(ColumnDef column) {
-        alter(new TableAlteration.ChangeColumn(ddl.current(table).ordinalOf(column.name()), column));
+        TableDef current = ddl.current(table);
+        int ordinal = current.ordinalOf(column.name());
+        ColumnDef before = current.columns().get(ordinal);
+        alter(new TableAlteration.ChangeColumn(ordinal, column));
+        for (TableDef partition : table.isPartitioned() ? partitionsOf(current) : List.<TableDef>of()) {
+            if (before.generation() != column.generation() && (before.isIdentity() || column.isIdentity())) {
+                PartitionParts.setIdentity(ddl, partition, column);
+            }
+            if (!before.nullable() && column.nullable()) {
+                int own = partition.ordinalOf(column.name());
+                ddl.schema()
+                        .alterTable(
+                                ddl.current(partition),
+                                new TableAlteration.ChangeColumn(
+                                        own,
+                                        ddl.current(partition)
+                                                .columns()
+                                                .get(own)
+                                                .withNullable(true)));
+            }
+        }
+    }
+
+    /** Returns the partitions of a table at all levels. */
+    private List<TableDef> partitionsOf(TableDef parent) {
+        List<TableDef> all = ddl.catalog().withPartitions(parent);
+        return all.subList(1, all.size());
     }
 
     /** Converts a column to its new type or, if {@code value} is not null, computes it for every row. */
@@ -465,6 +533,20 @@ final class AlterTableExecutor {
             column = columns.withExpression(
                     column, node.generatedAs(), TableAlterations.withColumn(table, column, null));
         }
+        Set<Long> usedBefore = Set.copyOf(usedSequences);
+        addColumn(column);
+        TableDef parent = ddl.current(table);
+        for (TableDef partition : partitionsOf(parent)) {
+            new AlterTableExecutor(ddl, partition, pending, new HashSet<>(usedBefore))
+                    .addColumn(PartitionParts.copy(ddl, column, parent, partition));
+        }
+
+        List<TableConstraint> keys = Lists.filter(node.constraints(), TableConstraint.ForeignKey.class::isInstance);
+        addConstraints(Lists.filter(node.constraints(), other -> !keys.contains(other)), false);
+        keys.forEach(key -> pending.add(new AlterTableAction.AddConstraint(key, false, key.position())));
+    }
+
+    private void addColumn(ColumnDef column) {
         Expr value = storedColumns.bind(
                 defaultOf(column), column.isGenerated() ? table : null, column, "DEFAULT expressions");
         if (column.isGenerated() || Exprs.isVolatile(value) || !addWithConstant(column, value)) {
@@ -472,10 +554,6 @@ final class AlterTableExecutor {
             convert(column, defaultOf(column), ddl.forStoredSql());
             change(column);
         }
-
-        List<TableConstraint> keys = Lists.filter(node.constraints(), TableConstraint.ForeignKey.class::isInstance);
-        addConstraints(Lists.filter(node.constraints(), other -> !keys.contains(other)), false);
-        keys.forEach(key -> pending.add(new AlterTableAction.AddConstraint(key, false, key.position())));
     }
 
     private static Expression defaultOf(ColumnDef column) {

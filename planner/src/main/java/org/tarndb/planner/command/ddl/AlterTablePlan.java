@@ -49,12 +49,25 @@ public final class AlterTablePlan extends DdlCommand {
 
     @Override
     Form form(SessionControl session) {
-        return builtKey() != null ? Form.BUILD : super.form(session);
+        return builtKey() != null && tableWithPartitions(session) == null ? Form.BUILD : super.form(session);
+    }
+
+    @Override
+    @Nullable
+    TableDef tableWithPartitions(SessionControl session) {
+        NameResolver names = DdlContext.names(session);
+        return names.find(node.table()) instanceof TableDef table
+                        && (table.isPartitioned()
+                                || (builtKey() instanceof TableConstraint.ForeignKey key
+                                        && names.find(key.table()) instanceof TableDef referenced
+                                        && referenced.isPartitioned()))
+                ? table
+                : null;
     }
 
     @Override
     List<Job> start(SessionControl session) {
-        return builtKey() == null || DdlContext.names(session).find(node.table()) == null
+        return form(session) != Form.BUILD || DdlContext.names(session).find(node.table()) == null
                 ? super.start(session)
                 : List.of(OnlineJobs.startWithRetry(session, () -> startBuild(session)));
     }
@@ -79,6 +92,9 @@ public final class AlterTablePlan extends DdlCommand {
 
     @Override
     public @Nullable Rows run(SessionControl session) {
+        if (node.actions().get(0) instanceof AlterTableAction.DetachPartition detach && detach.concurrently()) {
+            OnlineJobs.requireNoBlock(session, "ALTER TABLE ... DETACH CONCURRENTLY");
+        }
         return OnlineJobs.cancelDropped(droppedJob(session), "DROP CONSTRAINT", session) ? null : super.run(session);
     }
 

@@ -62,12 +62,26 @@ final class ColumnTypeDependents {
 
     private ColumnTypeDependents() {}
 
+    /** Acts like {@link #prepare} on a table and its partitions, whose inherited parts are suspended with the parent's. */
+    static Runnable prepareAll(DdlContext ddl, TableDef table, List<AlterTableAction> actions) {
+        List<Runnable> steps = new ArrayList<>();
+        for (TableDef level : ddl.catalog().withPartitions(table)) {
+            Runnable restore = prepare(ddl, ddl.current(level), actions);
+            steps.add(() -> {
+                Set<Long> oldIndexIds = PartitionParts.indexIds(ddl.current(level));
+                restore.run();
+                PartitionParts.propagate(ddl, level, oldIndexIds);
+            });
+        }
+        return () -> steps.forEach(Runnable::run);
+    }
+
     /**
      * Prepares the checks and indexes of a locked table for a statement's type changes.
      *
      * @return the step that must follow the last change
      */
-    static Runnable prepare(DdlContext ddl, TableDef table, List<AlterTableAction> actions) {
+    private static Runnable prepare(DdlContext ddl, TableDef table, List<AlterTableAction> actions) {
         Set<String> changed = new HashSet<>();
         Set<String> retyped = new HashSet<>();
         Set<String> resized = new HashSet<>();

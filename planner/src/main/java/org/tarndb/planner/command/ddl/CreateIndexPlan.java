@@ -4,6 +4,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -55,7 +56,20 @@ public final class CreateIndexPlan extends DdlCommand {
 
     @Override
     Form form(SessionControl session) {
-        return node.online() ? Form.BUILD : super.form(session);
+        return node.online() && tableWithPartitions(session) == null ? Form.BUILD : super.form(session);
+    }
+
+    @Override
+    @Nullable
+    TableDef tableWithPartitions(SessionControl session) {
+        return DdlContext.names(session).find(node.table()) instanceof TableDef table && table.isPartitioned()
+                ? table
+                : null;
+    }
+
+    @Override
+    String newIndexName(TableDef table, SessionControl session) {
+        return indexName(table, session.view().catalog()).name();
     }
 
     @Override
@@ -75,6 +89,9 @@ public final class CreateIndexPlan extends DdlCommand {
     List<Job> start(SessionControl session) {
         if (skipIfExists(session)) {
             return List.of();
+        }
+        if (tableWithPartitions(session) != null) {
+            return super.start(session);
         }
         try {
             return List.of(OnlineJobs.startWithRetry(session, () -> {
@@ -122,7 +139,10 @@ public final class CreateIndexPlan extends DdlCommand {
         IndexSpec spec = spec(table, name, ddl.session());
         ddl.schema().requireNoPendingEvents(table);
         if (ddl.reserve(name, node.ifNotExists())) {
+            Set<Long> oldIndexIds = PartitionParts.indexIds(table);
             build(ddl, table, spec);
+            PartitionParts.propagate(
+                    ddl, table, node.only() ? PartitionParts.indexIds(ddl.current(table)) : oldIndexIds);
         } else {
             lockTable(ddl);
         }
@@ -161,7 +181,11 @@ public final class CreateIndexPlan extends DdlCommand {
 
     /** Replaces an index on expressions with an equal one. Unlike REINDEX, this can run as a migration's job. */
     static void recreate(DdlContext ddl, TableDef table, IndexDef index) {
-        drop(ddl, table, index).accept(index.shape());
+        if (table.parentPart(index.id()) == null) { // Otherwise the parent's index replaces it.
+            Set<Long> oldIndexIds = PartitionParts.indexIds(table);
+            drop(ddl, table, index).accept(index.shape());
+            PartitionParts.propagate(ddl, table, oldIndexIds);
+        }
     }
 
     /** Drops an index and its exclusion constraint, if any. Returns the step that creates them with their comments. */

@@ -10,6 +10,7 @@ import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.StatementScope;
@@ -77,15 +78,55 @@ public abstract class DdlCommand implements CommandPlan {
         return online != null ? Form.JOB : session.onlineDdl() == OnlineDdl.OFF ? Form.DIRECT : Form.PROVISIONAL;
     }
 
+    /**
+     * Returns the statement's table if the ONLINE form must read the rows of partitions, and otherwise null. Its job then
+     * runs the statement as a migration.
+     */
+    @Nullable
+    TableDef tableWithPartitions(SessionControl session) {
+        return null;
+    }
+
+    /** Returns the name of the index that the statement creates on a table, or an empty string. */
+    String newIndexName(TableDef table, SessionControl session) {
+        return "";
+    }
+
     /** Starts the jobs of the ONLINE form, if it needs any. */
     List<Job> start(SessionControl session) {
+        TableDef table = tableWithPartitions(session);
         try {
-            return Stream.ofNullable(session.startJob(settings, body(session))).toList();
+            if (table == null) {
+                return Stream.ofNullable(session.startJob(settings, body(session)))
+                        .toList();
+            }
+            String reason = dryRun(session).blockingReason();
+            if (reason != null) {
+                throw new BlockingRequiredException(reason);
+            }
+            return List.of(session.startDdl(table, newIndexName(table, session), settings));
         } catch (BlockingRequiredException e) {
-            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "this change cannot run ONLINE")
-                    .withDetail(e.reason())
-                    .withHint("Omit ONLINE, which blocks the table's writers until the change is complete.");
+            throw cannotRunOnline(e);
         }
+    }
+
+    /** Does the work of a job that {@link SessionControl#startDdl} has started on a table, except for the cut-over. */
+    public void runInJob(SessionControl session, long tableId) {
+        TableDef table = tableWithPartitions(session);
+        if (table == null || table.id() != tableId) {
+            throw new TarnException(ErrorCode.UNDEFINED_TABLE, "the name of the job's table now denotes another table");
+        }
+        try {
+            session.writeProvisionally(JobSettings.DEFAULT, body(session));
+        } catch (BlockingRequiredException e) {
+            throw cannotRunOnline(e);
+        }
+    }
+
+    private static TarnException cannotRunOnline(BlockingRequiredException cause) {
+        return new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "this change cannot run ONLINE")
+                .withDetail(cause.reason())
+                .withHint("Omit ONLINE, which blocks the table's writers until the change is complete.");
     }
 
     private Consumer<StatementScope> body(SessionControl session) {
@@ -143,7 +184,10 @@ public abstract class DdlCommand implements CommandPlan {
 
     private DdlPlan dryRun(SessionControl session) {
         Form form = form(session);
-        return session.explain(form == Form.PROVISIONAL || form == Form.JOB, online != null, body(session));
+        return session.explain(
+                form == Form.PROVISIONAL || form == Form.JOB,
+                online != null && tableWithPartitions(session) == null,
+                body(session));
     }
 
     /** Returns why writers would wait while the statement reads rows, or null if they would not. */

@@ -17,6 +17,7 @@ import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.catalog.PgNames;
+import org.tarndb.planner.catalog.PgPartitions;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.function.SessionCatalog;
@@ -93,7 +94,10 @@ public final class DdlGenerator {
             elements.add(constraint(table.primaryKeyName()) + primaryKey(table));
         }
         checks.forEach(elements::add);
-        return (table.isUnlogged() ? "CREATE UNLOGGED TABLE " : "CREATE TABLE ") + name(table) + elements;
+        return (table.isUnlogged() ? "CREATE UNLOGGED TABLE " : "CREATE TABLE ")
+                + name(table)
+                + elements
+                + (table.isPartitioned() ? " PARTITION BY " + new PgPartitions(catalog, table, definitions).key() : "");
     }
 
     private String column(TableDef table, ColumnDef column) {

@@ -25,6 +25,7 @@ import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobKind;
@@ -48,6 +49,9 @@ public final class DdlPlanner {
                 SchemaObject table = DdlContext.names(session).requireRelation(target.table());
                 target.columns().forEach(column -> NameResolver.requireColumn(table, column));
                 ids.add(table.id());
+                if (table instanceof TableDef stored) {
+                    session.view().catalog().leavesOf(stored).forEach(leaf -> ids.add(leaf.id()));
+                }
             }
             if (node.vacuum() && (node.targets().isEmpty() || !ids.isEmpty())) {
                 Authorizer user = session.authorizer();

@@ -80,9 +80,18 @@ public final class DdlScript {
     private final Map<Section, List<String>> sections = new EnumMap<>(Section.class);
     private final SortedMap<Long, String> activeKeys = new TreeMap<>();
     private final SortedMap<Long, String> buildingKeys = new TreeMap<>();
+
+    // ATTACH PARTITION and a parent's foreign key adopt the equal parts of a partition, which must therefore exist
+    // first.
+    private final SortedMap<Long, String> partitionIndexes = new TreeMap<>();
+    private final List<String> attachments = new ArrayList<>();
+
+    /** The other constraints in partition trees, by the negated depth of their table. */
+    private final SortedMap<Integer, List<String>> partitionKeys = new TreeMap<>();
+
     private final List<String> triggers = new ArrayList<>();
     private final List<String> policies = new ArrayList<>();
-    private final List<String> indexOptions = new ArrayList<>();
+    private final List<String> alterations = new ArrayList<>();
 
     /** The REFRESH statements, each after those of the materialized views that it reads. */
     private final List<String> refreshes = new ArrayList<>();
@@ -254,13 +263,26 @@ public final class DdlScript {
             create(catalog.containerOf(part), statement);
         } else {
             separate.add(part);
-            (active ? activeKeys : buildingKeys).put(part.part(), statement);
+            TableDef table = catalog.table(part.id());
+            if (!active || table == null || (!table.isPartitioned() && table.partitionBound() == null)) {
+                (active ? activeKeys : buildingKeys).put(part.part(), statement);
+            } else if (part.kind() == ObjectKind.INDEX) {
+                partitionIndexes.put(part.part(), statement);
+            } else {
+                partitionKeys
+                        .computeIfAbsent(-catalog.withAncestors(table).size(), unused -> new ArrayList<>())
+                        .add(statement);
+            }
         }
     }
 
-    /** Adds a statement that alters an index. */
-    void addIndexOption(String statement) {
-        indexOptions.add(statement);
+    void addAttachment(String statement) {
+        attachments.add(statement);
+    }
+
+    /** Adds a statement that alters an index or a trigger, once all of them exist. */
+    void addAlteration(String statement) {
+        alterations.add(statement);
     }
 
     /** Adds a statement about a trigger, which must not fire while the dump is loaded. */
@@ -288,10 +310,13 @@ public final class DdlScript {
                 .forEach(object -> addCreate(object, visited));
         statements.addAll(replacements);
         Stream.of(included).forEach(this::addSection);
+        statements.addAll(partitionIndexes.values());
+        statements.addAll(attachments);
         statements.addAll(activeKeys.values());
+        partitionKeys.values().forEach(statements::addAll);
         statements.addAll(triggers);
         statements.addAll(buildingKeys.values());
-        statements.addAll(indexOptions);
+        statements.addAll(alterations);
     }
 
     private void addSection(Section section) {

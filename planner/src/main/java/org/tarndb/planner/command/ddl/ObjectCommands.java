@@ -278,6 +278,10 @@ public final class ObjectCommands {
             ddl.skipMissing("relation \"" + name.name() + "\"");
             return;
         }
+        if (node.partition() != null) {
+            PartitionParts.attachIndex(ddl, node.name(), node.partition());
+            return;
+        }
         if (node.statistics() != null) {
             tuneIndex(ddl, node, node.statistics());
             return;

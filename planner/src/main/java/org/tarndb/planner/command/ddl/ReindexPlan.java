@@ -2,7 +2,7 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.Reindex;
 import org.tarndb.parser.ast.statement.ReindexAll;
@@ -11,9 +11,10 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.SessionControl;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
+import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -27,7 +28,7 @@ import org.tarndb.txn.lock.LockMode;
  * replacements are built concurrently in the background while the old indexes remain in use.
  */
 public final class ReindexPlan extends DdlCommand {
-    /** The indexes to rebuild and their table. */
+    /** The indexes to rebuild in one table. */
     private record Target(TableDef table, List<IndexDef> indexes) {
         static Target of(TableDef table) {
             return new Target(
@@ -104,25 +105,31 @@ public final class ReindexPlan extends DdlCommand {
 
     @Override
     void apply(DdlContext ddl) {
-        target(ddl.names()).rebuild(ddl);
+        targets(ddl.names()).forEach(target -> target.rebuild(ddl));
     }
 
     /** Resolves the indexes to rebuild. REINDEX TABLE skips indexes that are still being built. */
-    private Target target(NameResolver names) {
+    private List<Target> targets(NameResolver names) {
+        Catalog catalog = names.catalog();
         if (node.target() == Reindex.Target.TABLE) {
-            return Target.of(names.requireStored(node.name()));
+            return Lists.map(catalog.leavesOf(names.requireStored(node.name())), Target::of);
         }
-        IndexDef index = ObjectCommands.index(names, node.name());
-        return new Target(
-                Objects.requireNonNull(names.catalog().table(index.tableId())),
-                index.id() == ForeignKeyDef.PRIMARY_KEY ? List.of() : List.of(index));
+        return catalog.withCopies(ObjectAddress.index(ObjectCommands.index(names, node.name()))).stream()
+                .map(copy -> new Target(
+                        catalog.requireTable(copy.id()),
+                        Stream.ofNullable(catalog.requireTable(copy.id()).index(copy.part()))
+                                .toList()))
+                .filter(target -> !target.table.isPartitioned())
+                .toList();
     }
 
     @Override
     List<Job> start(SessionControl session) {
         List<Job> builds = new ArrayList<>();
         try {
-            for (IndexDef index : target(DdlContext.names(session)).indexes) {
+            for (IndexDef index : targets(DdlContext.names(session)).stream()
+                    .flatMap(target -> target.indexes.stream())
+                    .toList()) {
                 builds.add(OnlineJobs.startWithRetry(session, () -> start(session, index)));
             }
         } catch (RuntimeException | Error e) {

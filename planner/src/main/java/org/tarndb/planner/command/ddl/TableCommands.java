@@ -5,6 +5,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -18,6 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
+import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ColumnDefinition;
 import org.tarndb.parser.ast.statement.CreateTable;
@@ -65,6 +67,13 @@ public final class TableCommands {
         if (!ddl.reserve(name, node.ifNotExists())) {
             return;
         }
+        TableDef table = node.partitionOf() == null
+                ? define(ddl, name, node)
+                : PartitionCommands.create(ddl, name, node, node.partitionOf());
+        setOnCommit(ddl, table, node.onCommit());
+    }
+
+    private static TableDef define(DdlContext ddl, ObjectName name, CreateTable node) {
         List<TableConstraint> constraints = new ArrayList<>();
         List<ColumnDefinition> nodes = new ArrayList<>();
         List<TableTemplate> templates = new ArrayList<>();
@@ -160,7 +169,10 @@ public final class TableCommands {
             // The name may denote another table after a lock wait.
             ddl.latestAuthorizer().requireReferences(ddl.latestNames().requireTable(foreignKey.table()), referenced);
         }
-        setOnCommit(ddl, table, node.onCommit());
+        if (node.partitionBy() != null) {
+            PartitionCommands.partitionBy(ddl, ddl.current(table), node.partitionBy());
+        }
+        return table;
     }
 
     private static <T> List<T> ofType(Class<T> type, List<TableConstraint> constraints) {
@@ -320,6 +332,13 @@ public final class TableCommands {
     /** Runs SET or RESET on a locked table. */
     static void setOptions(DdlContext ddl, TableDef table, List<Option> nodes) {
         Map<TableOption, @Nullable String> options = parseOptions(nodes, table.parameters());
+        if (table.isPartitioned()
+                && (options.containsKey(TableOption.UNLOGGED) || options.get(TableOption.PARAMETERS) != null)) {
+            throw new TarnException(
+                            ErrorCode.WRONG_OBJECT_TYPE,
+                            "cannot specify storage parameters or persistence for a partitioned table")
+                    .withHint("Specify them for its leaf partitions instead.");
+        }
         if (options.containsKey(TableOption.UNLOGGED)) {
             boolean unlogged = options.get(TableOption.UNLOGGED) != null;
             requirePersistenceChange(ddl.catalog(), table, unlogged);
@@ -361,18 +380,31 @@ public final class TableCommands {
     }
 
     public static void truncate(DdlContext ddl, Truncate node) {
+        for (QualifiedName name : node.only()) {
+            StatementErrors.require(
+                    !ddl.names().requireTable(name).isPartitioned(),
+                    name,
+                    ErrorCode.WRONG_OBJECT_TYPE,
+                    "cannot truncate only a partitioned table");
+        }
         List<TableDef> tables = new ArrayList<>(
                 node.tables().stream().map(ddl.names()::requireTable).distinct().toList());
-        for (int i = 0; node.behavior() == DropBehavior.CASCADE && i < tables.size(); i++) {
-            // The keys that reference a table are known only once it is locked.
-            ddl.schema().lockToTruncate(tables.get(i));
-            for (ForeignKeyReference reference :
-                    ddl.catalog().referencesTo(tables.get(i).id())) {
-                TableDef referencing = reference.table();
-                if (!referencing.isProvisional(reference.key().id())
-                        && tables.stream().noneMatch(table -> table.id() == referencing.id())) {
-                    tables.add(referencing);
-                }
+        Set<Long> ids = tables.stream().map(TableDef::id).collect(Collectors.toCollection(HashSet::new));
+        boolean cascade = node.behavior() == DropBehavior.CASCADE;
+        for (int i = 0; i < tables.size(); i++) {
+            TableDef table = tables.get(i);
+            if (cascade || table.isPartitioned()) {
+                // The partitions of a table, and the keys that reference it, are known only once it is locked.
+                ddl.schema().lockToTruncate(table);
+                Stream<TableDef> referencing = ddl.catalog().referencesToRowsOf(table).stream()
+                        .filter(reference -> cascade
+                                && !reference
+                                        .table()
+                                        .isProvisional(reference.key().id()))
+                        .map(ForeignKeyReference::table);
+                Stream.concat(ddl.catalog().partitionsOf(table).stream(), referencing)
+                        .filter(other -> ids.add(other.id()))
+                        .forEach(tables::add);
             }
         }
         List<TableDef> withTriggers = tables.stream()

@@ -4,6 +4,7 @@ import static org.tarndb.parser.Identifiers.quote;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.tarndb.planner.catalog.PgPartitions;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ForeignKeyDef;
 import org.tarndb.storage.catalog.IndexDef;
@@ -44,6 +45,8 @@ final class TableHandler extends ObjectHandler<TableDef> {
                         "ALTER TABLE " + name + " ALTER " + quote(column.name()) + " SET"
                                 + script.ddl.defaultClause(table, column));
                 columns.add(column.withDefault(null));
+            } else if (column.isIdentity() && table.partitionBound() != null) {
+                columns.add(column.withGeneration(ColumnDef.Generation.NONE).withDefault(null));
             } else {
                 columns.add(column);
             }
@@ -51,7 +54,8 @@ final class TableHandler extends ObjectHandler<TableDef> {
         List<String> checks = script.inlineChecks(
                 table,
                 table.checks().stream()
-                        .filter(check -> !script.ddl.isImplied(table, check))
+                        .filter(check -> !script.ddl.isImplied(table, check)
+                                && (check.validated() || table.parentPart(check.id()) == null))
                         .toList());
         StoredSql query = table.query();
         script.create(
@@ -88,7 +92,12 @@ final class TableHandler extends ObjectHandler<TableDef> {
                 .forEach(action -> script.add(DdlScript.Section.OPTIONS, "ALTER TABLE " + name + action));
         List<ColumnDef> stored =
                 columns.stream().filter(column -> !column.isGenerated()).toList();
-        if (query == null) {
+        TableDef parent = script.catalog.parentOf(table);
+        if (parent != null) {
+            script.addAttachment("ALTER TABLE " + DdlGenerator.name(parent) + " ATTACH PARTITION " + name + " "
+                    + new PgPartitions(script.catalog, parent, script.ddl.definitions).bound(table));
+        }
+        if (query == null && !table.isPartitioned()) {
             script.add(
                     DdlScript.Section.ROWS, "COPY " + name + DdlGenerator.optionalColumnNames(stored) + " FROM stdin");
         }
@@ -99,7 +108,7 @@ final class TableHandler extends ObjectHandler<TableDef> {
                     ColumnTunings.actions(
                                     Integer.toString(i + 1),
                                     index.columns().get(i).tuning())
-                            .forEach(action -> script.addIndexOption(
+                            .forEach(action -> script.addAlteration(
                                     "ALTER INDEX " + DdlGenerator.sibling(table, index.name()) + action));
                 }
             }

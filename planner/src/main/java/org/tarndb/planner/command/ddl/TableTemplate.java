@@ -7,6 +7,7 @@ import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -138,11 +139,20 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
         int offset = table.columns().isEmpty()
                 ? 0
                 : copy.ordinalOf(table.columns().get(0).name());
+        return copyIndex(ddl, table, index, copy, ordinal -> ordinal + offset);
+    }
+
+    /** Creates a copy of an index on another table, given the mapping of the column ordinals. */
+    static IndexDef copyIndex(
+            DdlContext ddl, TableDef table, IndexDef index, TableDef copy, IntUnaryOperator ordinals) {
         UnaryOperator<ObjectAddress> renumber = used -> used.kind() == ObjectKind.COLUMN && used.id() == 0
-                ? ObjectAddress.of(ObjectKind.COLUMN, 0, copy.columnNumber(table.ordinalOfNumber(used.part()) + offset))
+                ? ObjectAddress.of(
+                        ObjectKind.COLUMN,
+                        0,
+                        copy.columnNumber(ordinals.applyAsInt(table.ordinalOfNumber(used.part()))))
                 : used;
         IndexShape shape = index.shape()
-                .withOrdinals(ordinal -> ordinal + offset)
+                .withOrdinals(ordinals::applyAsInt)
                 .withExpressions(sql -> sql.withAddresses(renumber))
                 .withUses(index.shape().uses().stream().map(renumber).toList());
         for (int part = 0; part < shape.columns().size(); part++) {

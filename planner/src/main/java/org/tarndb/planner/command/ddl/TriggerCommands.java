@@ -72,7 +72,19 @@ public final class TriggerCommands {
         if (node.replace() && node.constraint()) {
             throw StatementErrors.unsupported("CREATE OR REPLACE CONSTRAINT TRIGGER", node);
         }
-        new TriggerCommands(ddl, node).create();
+        TriggerCommands command = new TriggerCommands(ddl, node);
+        command.create();
+        propagate(ddl, command.relation);
+    }
+
+    private static void propagate(DdlContext ddl, SchemaObject relation) {
+        if (relation instanceof TableDef table) {
+            PartitionParts.propagate(ddl, table, PartitionParts.indexIds(table));
+        }
+    }
+
+    private static boolean isInherited(DdlContext ddl, SchemaObject relation, TriggerDef trigger) {
+        return ddl.catalog().inheritedFrom(address(relation, trigger)) != null;
     }
 
     private void create() {
@@ -82,7 +94,7 @@ public final class TriggerCommands {
         ObjectAddress function = function();
         String name = node.name().text();
         TriggerDef old = find(relation, name);
-        if (old != null && (!node.replace() || old.constraintName() != null)) {
+        if (old != null && (!node.replace() || old.constraintName() != null || isInherited(ddl, relation, old))) {
             throw alreadyExists(relation, node.name());
         }
         if (node.constraint()) {
@@ -157,6 +169,12 @@ public final class TriggerCommands {
                 relation instanceof ViewDef,
                 ErrorCode.WRONG_OBJECT_TYPE,
                 "a trigger on a view cannot have transition tables");
+        reject(
+                node.forEachRow()
+                        && relation instanceof TableDef table
+                        && (table.isPartitioned() || table.partitionBound() != null),
+                ErrorCode.FEATURE_NOT_SUPPORTED,
+                "ROW triggers with transition tables are not supported on partitioned tables and partitions");
         reject(timing != Timing.AFTER, invalid, "only an AFTER trigger can have transition tables");
         reject(
                 events.size() > 1
@@ -243,7 +261,7 @@ public final class TriggerCommands {
         return ObjectAddress.of(function);
     }
 
-    private static void put(DdlContext ddl, SchemaObject relation, TriggerDef trigger) {
+    static void put(DdlContext ddl, SchemaObject relation, TriggerDef trigger) {
         List<TriggerDef> triggers = new ArrayList<>(relation.triggers());
         triggers.removeIf(old -> old.id() == trigger.id());
         triggers.add(trigger);
@@ -298,7 +316,12 @@ public final class TriggerCommands {
                 && find(relation, node.newName().text()) != null) {
             throw alreadyExists(relation, node.newName());
         }
+        if (isInherited(ddl, relation, trigger)) {
+            throw errorAt(node, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot rename " + describe(relation, node.name()))
+                    .withHint("Rename the trigger on the partitioned table instead.");
+        }
         put(ddl, relation, trigger.withName(node.newName().text()));
+        propagate(ddl, relation);
     }
 
     /** Enables or disables triggers of a locked table. ALL includes the foreign keys from and to it. */
@@ -309,7 +332,7 @@ public final class TriggerCommands {
         if (action.all()) {
             List<Long> keys = Stream.concat(
                             table.foreignKeys().stream(),
-                            ddl.catalog().referencesTo(table.id()).stream().map(ForeignKeyReference::key))
+                            ddl.catalog().referencesToRowsOf(table).stream().map(ForeignKeyReference::key))
                     .map(ForeignKeyDef::id)
                     .toList();
             if (!keys.isEmpty()) {
@@ -330,16 +353,17 @@ public final class TriggerCommands {
     static void dump(SchemaObject relation, DdlScript script) {
         for (TriggerDef trigger : relation.triggers()) {
             ObjectAddress address = address(relation, trigger);
-            script.addTrigger(
-                    address,
-                    new PgTrigger(relation, trigger)
-                            .definition(script.catalog, DdlGenerator::name, script.ddl.definitions, true));
-            if (trigger.mode() != TriggerDef.Mode.ORIGIN) {
-                String action = trigger.mode() == TriggerDef.Mode.DISABLED ? "DISABLE" : "ENABLE " + trigger.mode();
+            if (script.catalog.inheritedFrom(address) == null) {
                 script.addTrigger(
                         address,
-                        "ALTER TABLE " + DdlGenerator.name(relation) + " " + action + " TRIGGER "
-                                + Identifiers.quote(trigger.name()));
+                        new PgTrigger(relation, trigger)
+                                .definition(script.catalog, DdlGenerator::name, script.ddl.definitions, true));
+            }
+            if (trigger.mode() != TriggerDef.Mode.ORIGIN) {
+                String action = trigger.mode() == TriggerDef.Mode.DISABLED ? "DISABLE" : "ENABLE " + trigger.mode();
+                script.addAlteration("ALTER TABLE "
+                        + (relation instanceof TableDef table && table.isPartitioned() ? "ONLY " : "")
+                        + DdlGenerator.name(relation) + " " + action + " TRIGGER " + Identifiers.quote(trigger.name()));
             }
             if (trigger.constraintName() != null && !trigger.constraintName().equals(trigger.name())) {
                 script.addTrigger(

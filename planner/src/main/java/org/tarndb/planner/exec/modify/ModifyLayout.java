@@ -25,7 +25,12 @@ public record ModifyLayout(int columnCount) {
         return action() + 1;
     }
 
+    /** Returns the index of the {@code tableoid} of the returned row. */
+    public int returnedTable() {
+        return returnedAddress() + 1;
+    }
+
     public int source(int output) {
-        return returnedAddress() + 1 + output;
+        return returnedTable() + 1 + output;
     }
 }

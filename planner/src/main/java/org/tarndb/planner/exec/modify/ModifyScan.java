@@ -42,7 +42,7 @@ public record ModifyScan(TableModify statement, Plan source) implements Plan {
     @Override
     public Operator createOperator(ExecutionContext context) {
         RowWriter writer = context.scope().rows();
-        if (writer.hasTriggers() || !statement.table().triggers().isEmpty()) {
+        if (writer.hasTriggers() || statement.target().hasTriggers()) {
             return writer.runPart(() -> new RowByRow(this, context));
         }
         Rows rows = writer.runPart(() -> statement.write(source, context)).rows();

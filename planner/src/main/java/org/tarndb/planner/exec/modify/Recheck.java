@@ -6,6 +6,7 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BinaryOperator;
 import java.util.function.ToIntFunction;
@@ -167,8 +168,9 @@ public final class Recheck {
         for (LockedTable table : tables) {
             if (values[table.rowOutput] instanceof byte[] row) {
                 for (int i = 0; i < table.table.columns().size(); i++) {
-                    from[table.firstColumn + i] =
-                            used.get(table.firstColumn + i) ? rows.read(table.table, row, i) : null;
+                    from[table.firstColumn + i] = used.get(table.firstColumn + i)
+                            ? rows.read(table.table, (byte[]) Objects.requireNonNull(values[table.keyOutput]), row, i)
+                            : null;
                 }
                 from[table.endColumn() - 2] = values[table.keyOutput];
                 from[table.endColumn() - 1] = row;

@@ -38,6 +38,7 @@ public final class RowAssembler {
     }
 
     final ModifyLayout layout;
+    final @Nullable PartitionTargets partitions;
     private final TableDef table;
     private final ColumnDef[] columns;
     private final @Nullable String[] labels;
@@ -47,11 +48,20 @@ public final class RowAssembler {
 
     /** Creates an assembler that checks no domains. */
     public RowAssembler(TableDef table, List<ColumnValue> generated) {
-        this(table, generated, Map.of());
+        this(table, generated, Map.of(), null);
     }
 
-    /** Creates an assembler. Column references in {@code generated} and keys of {@code domainChecks} are ordinals. */
-    public RowAssembler(TableDef table, List<ColumnValue> generated, Map<Integer, RowExpr> domainChecks) {
+    /**
+     * Creates an assembler. Column references in {@code generated} and keys of {@code domainChecks} are ordinals.
+     *
+     * @param partitions null unless the table is partitioned or a partition
+     */
+    public RowAssembler(
+            TableDef table,
+            List<ColumnValue> generated,
+            Map<Integer, RowExpr> domainChecks,
+            @Nullable PartitionTargets partitions) {
+        this.partitions = partitions;
         this.checks = new RowExpr[table.columns().size()];
         domainChecks.forEach((ordinal, check) -> checks[ordinal] = check);
         this.generated = List.copyOf(generated);
@@ -71,6 +81,11 @@ public final class RowAssembler {
             labels[ordinal] = label;
         }
         return label;
+    }
+
+    /** Returns whether the table or any of its partitions has triggers. */
+    boolean hasTriggers() {
+        return partitions == null ? !table.triggers().isEmpty() : partitions.hasTriggers;
     }
 
     public TableDef table() {

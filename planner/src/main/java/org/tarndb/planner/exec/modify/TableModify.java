@@ -120,7 +120,8 @@ public record TableModify(
                 && onConflict == null
                 && returning.isEmpty()
                 && checks.isEmpty()
-                && table.triggers().isEmpty()
+                && !target.hasTriggers()
+                && (target.partitions == null || !target.partitions.referencesItself)
                 && actions.size() == 1
                 && !isVolatile()
                 && table.foreignKeys().stream().noneMatch(key -> key.referencedTableId() == table.id());
@@ -133,7 +134,7 @@ public record TableModify(
 
     @Override
     public Result run(StatementScope scope, StatementContext context) {
-        if (context.parameters().isBatch() && !table().triggers().isEmpty()) {
+        if (context.parameters().isBatch() && target.hasTriggers()) {
             // A trigger has been created since the batch was combined. The driver now runs each entry separately.
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "cannot combine inserts that fire triggers");
         }

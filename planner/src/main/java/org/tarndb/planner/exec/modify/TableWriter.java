@@ -2,12 +2,14 @@ package org.tarndb.planner.exec.modify;
 
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Result;
@@ -18,6 +20,7 @@ import org.tarndb.planner.exec.modify.TableModify.Action;
 import org.tarndb.planner.exec.modify.TableModify.OnConflict;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
@@ -27,6 +30,7 @@ import org.tarndb.storage.codec.RowAddresses;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.TypeOids;
 import org.tarndb.txn.RowWriter;
 import org.tarndb.txn.StatementScope;
 import org.tarndb.txn.Upsert;
@@ -52,12 +56,14 @@ public final class TableWriter {
     /** The values that expressions have computed for the current row. */
     private final Reservation valueMemory;
 
-    private final @Nullable Upsert upsert;
+    /** The partitions that have been written, or null if the rows are stored in {@link #table}. */
+    private final @Nullable Map<TableDef, ResultTable> partitions;
+
     private final @Nullable ResultBuffer returned;
     private final CurrentRow current;
 
     /** The triggers of each kind of change that the statement can make, or null if the table has none. */
-    private final @Nullable Map<Action.Kind, StatementTriggers.Operation> triggers;
+    private @Nullable Map<Action.Kind, StatementTriggers.Operation> triggers;
 
     /** Whether inserting a row can have an effect that a rollback does not undo. */
     private final boolean insertsWithEffects;
@@ -78,13 +84,17 @@ public final class TableWriter {
         this.context = context;
         this.valueMemory = context.memory().newReservation();
         OnConflict onConflict = plan.onConflict();
-        this.upsert = onConflict == null || view != null
-                ? null
-                : rows.upsert(table, onConflict.arbiters(), onConflict.updateMode());
+        this.partitions = rows.routes(table) ? new HashMap<>(2) : null;
+        ResultTable root = new ResultTable(
+                plan.target(),
+                null,
+                onConflict == null || view != null || partitions != null
+                        ? null
+                        : rows.upsert(table, onConflict.arbiters(), onConflict.updateMode()));
         this.returned = plan.columns().isEmpty() ? null : new ResultBuffer(plan.columns(), context.memory());
         this.returning = returned == null ? null : returned::add;
-        this.current = new CurrentRow(table, plan.target().layout, rows);
-        this.triggers = table.triggers().isEmpty() ? null : beginTriggers(plan, view != null ? view : table, rows);
+        this.current = new CurrentRow(root, rows);
+        this.triggers = !plan.target().hasTriggers() ? null : beginTriggers(plan, view != null ? view : table, rows);
         this.insertsWithEffects = plan.operation() == Operation.INSERT && (triggers != null || plan.isVolatile());
     }
 
@@ -108,8 +118,49 @@ public final class TableWriter {
     }
 
     private StatementTriggers.@Nullable Operation beforeRowTriggers(Action.Kind kind) {
-        StatementTriggers.Operation found = triggers == null ? null : triggers.get(kind);
+        StatementTriggers.Operation found = rowTriggers(kind);
         return found != null && found.hasBeforeRow() ? found : null;
+    }
+
+    private StatementTriggers.@Nullable Operation rowTriggers(Action.Kind kind) {
+        StatementTriggers.Operation found = triggers == null ? null : triggers.get(kind);
+        return found == null || partitions == null ? found : found.inPartition(current.newIn.table);
+    }
+
+    private ResultTable resultTable(TableDef partition) {
+        ResultTable found = Objects.requireNonNull(partitions).get(partition);
+        if (found == null) {
+            PartitionTargets targets = Objects.requireNonNull(plan.target().partitions);
+            PartitionTargets.Leaf leaf = targets.leaf(partition);
+            OnConflict onConflict = plan.onConflict();
+            found = new ResultTable(
+                    leaf.assembler,
+                    leaf.ordinals,
+                    onConflict == null
+                            ? null
+                            : rows.upsert(
+                                    partition,
+                                    onConflict.arbiters() == null
+                                            ? null
+                                            : targets.arbitersIn(partition, onConflict.arbiters()),
+                                    onConflict.updateMode()));
+            partitions.put(partition, found);
+            if (triggers == null && !partition.triggers().isEmpty()) { // They were created while the lock was awaited.
+                triggers = beginTriggers(plan, table, rows);
+            }
+        }
+        return found;
+    }
+
+    /** Makes the partition for a row of {@link #table} the current one, and returns the row in its column order. */
+    private @Nullable Object[] route(@Nullable Object[] values) {
+        current.newIn = resultTable(rows.route(table, ordinal -> values[ordinal]));
+        return current.newIn.fromTarget(values);
+    }
+
+    /** Returns whether the new row belongs in another partition than the current one. */
+    private boolean leavesPartition() {
+        return partitions != null && !rows.isInBounds(current.newIn.table, current::newValue);
     }
 
     /** Returns the values that BEFORE ROW triggers leave for a change, or null if they skip it. */
@@ -139,7 +190,7 @@ public final class TableWriter {
     private void afterRow(Action.Kind kind, byte @Nullable [] oldRow, byte @Nullable [] newRow) {
         current.newRow = newRow;
         if (triggers != null) {
-            Objects.requireNonNull(triggers.get(kind)).afterRow(oldRow, newRow);
+            Objects.requireNonNull(rowTriggers(kind)).afterRow(oldRow, newRow);
         }
     }
 
@@ -181,6 +232,11 @@ public final class TableWriter {
     void process(@Nullable Object[] source, List<Action> actions) {
         current.source = source;
         current.oldRow = plan.operation() == Operation.INSERT ? null : (byte[]) source[ROW];
+        if (partitions != null && current.oldRow != null) {
+            current.oldIn =
+                    resultTable(rows.partition(Partitions.partitionId((byte[]) Objects.requireNonNull(source[KEY]))));
+            current.newIn = current.oldIn;
+        }
         if (view != null && current.oldRow != null) {
             current.viewRow =
                     Arrays.copyOfRange(source, source.length - table.columns().size(), source.length);
@@ -268,7 +324,9 @@ public final class TableWriter {
         }
     }
 
-    private void insertRow(@Nullable Object[] values) {
+    private void insertRow(@Nullable Object[] assigned) {
+        @Nullable Object[] values = partitions == null ? assigned : route(assigned);
+        current.oldIn = current.newIn;
         current.oldRow = null;
         current.newValues = values;
         if (view != null) {
@@ -279,9 +337,15 @@ public final class TableWriter {
         if (before != null && fire(before, null, values) == null) {
             return;
         }
+        if (before != null && leavesPartition() && current.newIn.hasInheritedTrigger()) {
+            throw new TarnException(
+                    ErrorCode.FEATURE_NOT_SUPPORTED,
+                    "moving row to another partition during a BEFORE FOR EACH ROW trigger is not supported");
+        }
         byte[] row = encode(values);
+        Upsert upsert = current.newIn.upsert;
         if (upsert == null) {
-            rows.insert(table, row);
+            rows.insert(current.newIn.table, row);
             afterRow(Action.Kind.INSERT, null, row);
         } else if (!insertOrUpdate(upsert, row)) {
             return;
@@ -291,6 +355,7 @@ public final class TableWriter {
 
     /** Returns whether a row was written. */
     private boolean insertOrUpdate(Upsert writer, byte[] row) {
+        TableDef stored = current.newIn.table;
         Upsert.Conflict conflict = writer.insert(row);
         if (conflict == null) {
             afterRow(Action.Kind.INSERT, null, row);
@@ -313,12 +378,18 @@ public final class TableWriter {
         }
         @Nullable Object[] values = updatedValues(action, conflict.row());
         StatementTriggers.Operation before = beforeRowTriggers(Action.Kind.UPDATE);
-        if (before != null && !rows.isModified(table, conflict.key()) && fire(before, conflict.row(), values) == null) {
+        if (before != null
+                && !rows.isModified(stored, conflict.key())
+                && fire(before, conflict.row(), values) == null) {
             return false;
         }
+        if (leavesPartition()) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "invalid ON UPDATE specification")
+                    .withDetail("The result tuple would appear in a different partition than the original tuple.");
+        }
         byte[] updated = encode(values);
-        if (rows.isModified(table, conflict.key())) {
-            rows.requireNoNestedChange(table, conflict.key());
+        if (rows.isModified(stored, conflict.key())) {
+            rows.requireNoNestedChange(stored, conflict.key());
             return false; // A subquery has run a statement in WITH that changed the row.
         }
         writer.update(conflict, updated);
@@ -327,7 +398,9 @@ public final class TableWriter {
     }
 
     /** Updates or deletes a row. If a join produces the row several times, the first occurrence wins. */
-    private void change(Action action, byte[] key, byte[] row) {
+    private void change(Action action, byte[] sourceKey, byte[] row) {
+        TableDef stored = current.oldIn.table;
+        byte[] key = partitions == null ? sourceKey : Partitions.rowKey(sourceKey);
         current.oldKey = key;
         if (hasChecks) {
             check(action.kind() == Action.Kind.DELETE ? ModifyCheck.Point.TO_DELETE : ModifyCheck.Point.TO_UPDATE);
@@ -336,31 +409,70 @@ public final class TableWriter {
         @Nullable Object[] values = null;
         byte[] updated = null;
         LockMode mode = action.kind() == Action.Kind.DELETE ? LockMode.KEY_WRITE : LockMode.WRITE;
-        if (action.kind() == Action.Kind.UPDATE && !rows.isModified(table, key)) {
+        if (action.kind() == Action.Kind.UPDATE && !rows.isModified(stored, key)) {
             values = updatedValues(action, row);
-            updated = before == null ? encode(values) : null;
-            mode = updated != null ? rows.modeToUpdate(table, row, updated) : action.updateMode(table);
+            updated = before == null && !leavesPartition() ? encode(values) : null;
+            mode = updated != null ? rows.modeToUpdate(stored, row, updated) : action.updateMode(stored);
         }
-        RowWriter.LockedRow locked = rows.lockRow(table, key, row, mode, LockWait.DEFAULT);
+        RowWriter.LockedRow locked = rows.lockRow(stored, key, row, mode, LockWait.DEFAULT);
         if (locked.row() == row) {
             if (before != null && fire(before, row, values) == null) {
                 return;
             }
             if (values == null) {
-                rows.delete(table, key, row);
+                rows.delete(stored, key, row);
             } else if (updated != null) {
-                rows.update(table, key, row, updated);
+                rows.update(stored, key, row, updated);
+            } else if (leavesPartition()) {
+                move(key, row);
+                return;
             } else {
                 updated = encode(values);
-                rows.upgradeAndUpdate(table, key, row, updated);
+                rows.upgradeAndUpdate(stored, key, row, updated);
             }
             afterRow(action.kind(), row, updated);
             recordChange();
-        } else if (locked.row() != null || !rows.isModified(table, locked.key())) {
+        } else if (locked.row() != null || !rows.isModified(stored, locked.key())) {
             recheck(locked);
         } else if (plan.operation() == Operation.MERGE) {
             throw new TarnException(ErrorCode.MORE_THAN_ONE_ROW, "MERGE command cannot affect row a second time")
                     .withHint("Ensure that not more than one source row matches any one target row.");
+        }
+    }
+
+    /** Updates a locked row by deleting it and inserting the new row into another partition. */
+    private void move(byte[] key, byte[] row) {
+        TableDef from = current.oldIn.table;
+        @Nullable
+        Object[] values = route(IntStream.range(0, table.columns().size())
+                .mapToObj(ordinal -> current.newValue(current.oldIn.ordinal(ordinal)))
+                .toArray());
+        current.newValues = values;
+        TableDef into = current.newIn.table;
+        StatementTriggers.Operation update = triggers == null ? null : triggers.get(Action.Kind.UPDATE);
+        StatementTriggers.Operation delete = update == null ? null : update.inPartition(from, TriggerDef.Event.DELETE);
+        StatementTriggers.Operation insert = update == null ? null : update.inPartition(into, TriggerDef.Event.INSERT);
+        if (delete != null && delete.hasBeforeRow() && fire(delete, row, null) == null) {
+            return;
+        }
+        byte[] moved =
+                insert != null && insert.hasBeforeRow() && fire(insert, null, values) == null ? null : encode(values);
+        if (moved == null) {
+            rows.lockRow(from, key, row, LockMode.KEY_WRITE, LockWait.DEFAULT);
+            rows.delete(from, key, row);
+        } else {
+            rows.move(from, key, row, into, moved);
+        }
+        if (update != null) {
+            Objects.requireNonNull(delete).afterRow(row, null);
+            update.capture(from, row, into, moved);
+        }
+        if (moved != null) {
+            if (insert != null) {
+                insert.afterRow(null, moved);
+            }
+            current.newRow = moved;
+            recordChange();
         }
     }
 
@@ -370,7 +482,7 @@ public final class TableWriter {
         boolean merge = plan.operation() == Operation.MERGE;
         boolean hasSource = !merge || Boolean.TRUE.equals(original[HAS_SOURCE]);
         @Nullable Object[] newer = original.clone();
-        newer[KEY] = locked.key();
+        newer[KEY] = partitions == null ? locked.key() : Partitions.qualify(locked.key(), current.oldIn.table.id());
         newer[ROW] = locked.row();
         current.oldRow = locked.row();
         if (locked.row() != null && !(hasChecks && failedCheck(ModifyCheck.Point.FOUND) != null)) {
@@ -395,17 +507,21 @@ public final class TableWriter {
     }
 
     private @Nullable Object[] updatedValues(Action action, byte[] row) {
-        @Nullable Object[] values = assign(action, table.layout().valuesToUpdate(row));
+        ResultTable stored = current.oldIn;
+        @Nullable
+        Object[] values = stored.fromTarget(
+                assign(action, stored.toTarget(stored.table.layout().valuesToUpdate(row))));
         current.newValues = values;
         return values;
     }
 
     private byte[] encode(@Nullable Object[] values) {
-        plan.target().generate(values, current, context);
+        current.newIn.assembler.generate(values, current, context);
         if (hasChecks) {
             check(current.oldRow == null ? ModifyCheck.Point.INSERTING : ModifyCheck.Point.UPDATING);
         }
-        byte[] row = plan.target().encode(values, current.oldRow, current, rows.stampBytes());
+        byte[] row = current.newIn.assembler.encode(
+                values, current.oldIn == current.newIn ? current.oldRow : null, current, rows.stampBytes());
         valueMemory.release(); // The write set accounts for the row.
         return row;
     }
@@ -466,9 +582,53 @@ public final class TableWriter {
         return returned == null ? Result.ofCount(count) : Result.ofRows(returned);
     }
 
+    /** A table that stores the rows: the target, or one of its partitions. */
+    private static final class ResultTable {
+        final TableDef table;
+        final RowAssembler assembler;
+        final @Nullable Upsert upsert;
+
+        /** The ordinal for each column of the target, or null if they are the same. */
+        private final int @Nullable [] ordinals;
+
+        ResultTable(RowAssembler assembler, int @Nullable [] ordinals, @Nullable Upsert upsert) {
+            this.table = assembler.table();
+            this.assembler = assembler;
+            this.ordinals = ordinals;
+            this.upsert = upsert;
+        }
+
+        int ordinal(int inTarget) {
+            return ordinals == null ? inTarget : ordinals[inTarget];
+        }
+
+        @Nullable
+        Object[] toTarget(@Nullable Object[] values) {
+            return ordinals == null
+                    ? values
+                    : Arrays.stream(ordinals).mapToObj(own -> values[own]).toArray();
+        }
+
+        @Nullable
+        Object[] fromTarget(@Nullable Object[] values) {
+            @Nullable Object[] own = ordinals == null ? values : new @Nullable Object[values.length];
+            for (int i = 0; ordinals != null && i < values.length; i++) {
+                own[ordinals[i]] = values[i];
+            }
+            return own;
+        }
+
+        boolean hasInheritedTrigger() {
+            return table.triggers().stream().anyMatch(trigger -> table.parentPart(trigger.id()) != null);
+        }
+    }
+
     /** The input of the plan's expressions. */
     private static final class CurrentRow implements RowExpr.Input, RowAssembler.NewRow {
-        private final TableDef table;
+        /** The tables of the old and the new row, which differ only if an update moves the row. */
+        private ResultTable oldIn;
+
+        private ResultTable newIn;
         private final ModifyLayout layout;
         private final RowWriter rows;
         private @Nullable Object[] source = TableModify.NO_COLUMNS;
@@ -482,9 +642,10 @@ public final class TableWriter {
 
         private @Nullable Object @Nullable [] newValues;
 
-        CurrentRow(TableDef table, ModifyLayout layout, RowWriter rows) {
-            this.layout = layout;
-            this.table = table;
+        CurrentRow(ResultTable target, RowWriter rows) {
+            this.layout = target.assembler.layout;
+            this.oldIn = target;
+            this.newIn = target;
             this.rows = rows;
         }
 
@@ -493,6 +654,9 @@ public final class TableWriter {
             if (column == layout.returnedAddress()) {
                 return address();
             }
+            if (column == layout.returnedTable()) {
+                return TypeOids.ofObject(newIn.table.id());
+            }
             if (column >= layout.action()) {
                 return column == layout.action() ? kind.name() : source[column - layout.source(0)];
             }
@@ -500,30 +664,31 @@ public final class TableWriter {
             int image = column / (marker + 1);
             int ordinal = column % (marker + 1);
             if (image != ModifyLayout.OLD && newValues != null) {
-                return ordinal == marker ? Boolean.TRUE : newValue(ordinal);
+                return ordinal == marker ? Boolean.TRUE : newValue(newIn.ordinal(ordinal));
             }
             if (image != ModifyLayout.NEW && oldRow != null) {
                 return ordinal == marker
                         ? Boolean.TRUE
-                        : viewRow != null ? viewRow[ordinal] : rows.read(table, oldRow, ordinal);
+                        : viewRow != null ? viewRow[ordinal] : rows.read(oldIn.table, oldRow, oldIn.ordinal(ordinal));
             }
             return null;
         }
 
         /** Returns the address of the new row if there is one, otherwise that of the old row. */
         private @Nullable String address() {
+            TableDef table = newIn.table;
             byte[] key = newRow != null && table.hasPrimaryKey()
                     ? table.keyCodec().keyOf(table.layout(), newRow)
-                    : oldRow == null ? rows.insertedKey() : oldKey;
+                    : oldRow == null || oldIn != newIn ? rows.insertedKey() : oldKey;
             byte[] row = newRow != null ? rows.stamp(table, newRow) : oldRow;
             return key == null || row == null ? null : RowAddresses.of(table.layout(), key, row);
         }
 
-        /** Returns a column of the new row. A value that has not been assigned is read from the old row. */
+        /** Returns a column of {@link #newIn}. A value that has not been assigned is read from the old row. */
         @Override
         public @Nullable Object newValue(int ordinal) {
             Object value = Objects.requireNonNull(newValues)[ordinal];
-            return isKept(value) ? rows.read(table, Objects.requireNonNull(oldRow), ordinal) : value;
+            return isKept(value) ? rows.read(oldIn.table, Objects.requireNonNull(oldRow), ordinal) : value;
         }
     }
 }

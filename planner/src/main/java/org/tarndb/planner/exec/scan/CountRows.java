@@ -7,6 +7,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.planner.vector.LongVector;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
@@ -31,9 +32,22 @@ public record CountRows(TableDef table) implements Plan {
     public Operator createOperator(ExecutionContext context) {
         return new SingleBatchOperator(() -> {
             LongVector count = new LongVector(1);
-            count.values()[0] = context.table(table).count();
-            context.activity().onSequentialScan(table, 1, count.values()[0]);
+            count.values()[0] = count(table, context);
             return Batch.of(new ColumnVector[] {count}, 1);
         });
+    }
+
+    private static long count(TableDef table, ExecutionContext context) {
+        if (table.isPartitioned()) {
+            Catalog catalog = context.view().catalog();
+            List<Long> ids = catalog.partitions(table).ids();
+            context.openPartitions(table, ids);
+            return ids.stream()
+                    .mapToLong(id -> count(catalog.requireTable(id), context))
+                    .sum();
+        }
+        long rows = context.table(table).count();
+        context.activity().onSequentialScan(table, 1, rows);
+        return rows;
     }
 }

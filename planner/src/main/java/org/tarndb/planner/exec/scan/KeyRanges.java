@@ -49,7 +49,12 @@ public final class KeyRanges {
 
     /** Converts bounds that contain only literals. Used during planning, when no execution context exists. */
     public static List<KeyRange> ofLiterals(KeyBounds bounds, KeyCodec codec) {
-        return new KeyRanges(codec, null, null, ConstantContext.INSTANCE).of(bounds);
+        return of(bounds, codec, ConstantContext.INSTANCE);
+    }
+
+    /** Evaluates bounds that need no skip scan. */
+    static List<KeyRange> of(KeyBounds bounds, KeyCodec codec, EvaluationContext context) {
+        return new KeyRanges(codec, null, null, context).of(bounds);
     }
 
     /** Evaluates bounds. A skip scan also reads the first key of each prefix. */

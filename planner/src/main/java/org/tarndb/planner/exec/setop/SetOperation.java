@@ -53,7 +53,7 @@ public record SetOperation(SetKind kind, boolean all, List<Plan> inputs, double 
             BatchCursor counted = new BatchCursor(countByInput().open(context));
             return new IntersectExceptOperator(this, counted, context);
         }
-        Operator rows = new UnionAll.UnionAllOperator(inputs, context);
+        Operator rows = UnionAll.concatenate(inputs.iterator(), context);
         if (all) {
             return rows;
         }

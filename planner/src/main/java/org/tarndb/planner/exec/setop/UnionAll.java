@@ -24,17 +24,22 @@ public record UnionAll(List<Plan> inputs) implements Plan.Union {
 
     @Override
     public Operator createOperator(ExecutionContext context) {
+        return concatenate(inputs.iterator(), context);
+    }
+
+    /** Returns the rows of some plans, each of which is requested only when it is needed. */
+    public static Operator concatenate(Iterator<Plan> inputs, ExecutionContext context) {
         return new UnionAllOperator(inputs, context);
     }
 
     /** An operator that opens each input only after the previous one is exhausted. */
-    static final class UnionAllOperator implements Operator {
+    private static final class UnionAllOperator implements Operator {
         private final Iterator<Plan> inputs;
         private final ExecutionContext context;
         private @Nullable Operator current;
 
-        UnionAllOperator(List<Plan> inputs, ExecutionContext context) {
-            this.inputs = inputs.iterator();
+        UnionAllOperator(Iterator<Plan> inputs, ExecutionContext context) {
+            this.inputs = inputs;
             this.context = context;
         }
 

@@ -65,6 +65,13 @@ public interface SessionControl {
     /** Starts the job of the running statement. Throws FEATURE_NOT_SUPPORTED if the statement cannot be a stage. */
     Job startStatement(OnlineDml statement, TableDef table, JobSettings settings);
 
+    /**
+     * Starts a job that runs the current DDL statement as a migration in a session of its own.
+     *
+     * @param indexName the index that the statement creates, or an empty string
+     */
+    Job startDdl(TableDef table, String indexName, JobSettings settings);
+
     /** Executes the statement again on a job's thread, in a new session with this one's user and settings. */
     Job launch(String name, RefreshJob job);
 

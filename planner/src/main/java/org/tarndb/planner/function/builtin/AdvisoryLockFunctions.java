@@ -1,13 +1,11 @@
 package org.tarndb.planner.function.builtin;
 
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import org.tarndb.planner.function.Arguments;
 import org.tarndb.planner.function.Declarations;
 import org.tarndb.planner.function.FunctionLibrary;
 import org.tarndb.planner.function.SessionServices;
+import org.tarndb.storage.catalog.PartitionHash;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.txn.SessionLocks.Scope;
 import org.tarndb.txn.lock.LockKey;
@@ -26,7 +24,7 @@ final class AdvisoryLockFunctions implements FunctionLibrary {
                 })
                 .volatileResult();
         d.scalar("hashtext(text) -> integer", "PostgreSQL's hash of a string, for use as a key.", a ->
-                (long) hash(a.text(0).getBytes(StandardCharsets.UTF_8)));
+                (long) (int) PartitionHash.ofBytes(a.text(0).getBytes(StandardCharsets.UTF_8), 0));
     }
 
     private static void declareMode(Declarations d, LockMode mode, String suffix, String adjective) {
@@ -77,31 +75,5 @@ final class AdvisoryLockFunctions implements FunctionLibrary {
             session.warn("you don't own a lock of type " + (mode == LockMode.SHARE ? "ShareLock" : "ExclusiveLock"));
         }
         return held;
-    }
-
-    /** Computes Bob Jenkins's lookup3 hash with the seed and padding of PostgreSQL on a little-endian machine. */
-    private static int hash(byte[] bytes) {
-        int blocks = bytes.length / 12;
-        ByteBuffer input =
-                ByteBuffer.wrap(Arrays.copyOf(bytes, (blocks + 1) * 12)).order(ByteOrder.LITTLE_ENDIAN);
-        int seed = 0x9e3779b9 + bytes.length + 3923095;
-        int[] state = {seed, seed, seed};
-        int[] mixRotations = {4, 6, 8, 16, 19, 4};
-        for (int block = 0; block <= blocks; block++) {
-            state[0] += input.getInt();
-            state[1] += input.getInt();
-            state[2] += input.getInt() << (block == blocks ? 8 : 0);
-            for (int i = 0; block < blocks && i < mixRotations.length; i++) {
-                int previous = state[(i + 2) % 3];
-                state[i % 3] = (state[i % 3] - previous) ^ Integer.rotateLeft(previous, mixRotations[i]);
-                state[(i + 2) % 3] += state[(i + 1) % 3];
-            }
-        }
-        int[] finalRotations = {14, 11, 25, 16, 4, 14, 24};
-        for (int i = 0; i < finalRotations.length; i++) {
-            int previous = state[(i + 1) % 3];
-            state[(i + 2) % 3] = (state[(i + 2) % 3] ^ previous) - Integer.rotateLeft(previous, finalRotations[i]);
-        }
-        return state[2];
     }
 }

@@ -2,7 +2,6 @@ package org.tarndb.planner.function.builtin;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +20,7 @@ import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgExpressions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
+import org.tarndb.planner.catalog.PgPartitions;
 import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.catalog.PgType;
@@ -80,6 +80,7 @@ final class ObjectFunctions implements FunctionLibrary {
         comments(d);
         sizes(d);
         updatability(d);
+        partitions(d);
         absentFeatures(d);
         lookup(
                 d,
@@ -528,13 +529,75 @@ final class ObjectFunctions implements FunctionLibrary {
         return table == null ? 0 : data.table(table).estimate(KeyRange.all());
     }
 
+    private static void partitions(Declarations d) {
+        lookup(
+                d,
+                "pg_get_partkeydef(oid) -> text",
+                "Partition key of a table.",
+                a -> relation(a, 0)
+                        .filter(table -> table.relkind() == 'p')
+                        .map(table -> new PgPartitions(objects(a).catalog(), table.table(), definitions(a)).key()));
+        lookup(
+                d,
+                "pg_get_partition_constraintdef(oid) -> text",
+                "Condition that the rows of a partition satisfy.",
+                a -> relation(a, 0)
+                        .filter(PgRelation::isStored)
+                        .map(table -> PgPartitions.constraint(objects(a).catalog(), table.table(), definitions(a))));
+        lookup(
+                d,
+                "pg_partition_root(regclass) -> regclass",
+                "Top of the partition tree of a table or index.",
+                a -> ancestors(a).reduce((below, above) -> above).map(root -> regclass(a, root)));
+        d.setReturning(
+                "pg_partition_ancestors(regclass) -> table(relid regclass)",
+                "A table or index and its ancestors in its partition tree.",
+                a -> ancestors(a)
+                        .map(level -> new @Nullable Object[] {regclass(a, level)})
+                        .iterator());
+        d.setReturning(
+                "pg_partition_tree(regclass) -> table(relid regclass, parentrelid regclass, isleaf boolean, level integer)",
+                "A table or index and its partitions at all levels.",
+                a -> {
+                    Catalog catalog = objects(a).catalog();
+                    List<@Nullable Object[]> rows = new ArrayList<>();
+                    List<PgRelation> level = ancestors(a).limit(1).toList();
+                    for (long depth = 0; !level.isEmpty(); depth++) {
+                        for (PgRelation relation : level) {
+                            PgRelation parent = relation.parent(catalog);
+                            rows.add(new @Nullable Object[] {
+                                regclass(a, relation),
+                                parent == null ? null : regclass(a, parent),
+                                !relation.isPartitioned(),
+                                depth
+                            });
+                        }
+                        level = level.stream()
+                                .flatMap(relation -> relation.partitions(catalog).stream())
+                                .toList();
+                    }
+                    return rows.iterator();
+                });
+    }
+
+    /** Returns the argument and its ancestors, or nothing if it is not part of a partition tree. */
+    private static Stream<PgRelation> ancestors(Arguments a) {
+        Catalog catalog = objects(a).catalog();
+        return relation(a, 0).filter(relation -> relation.isPartitioned() || relation.parent(catalog) != null).stream()
+                .flatMap(first -> Stream.iterate(first, Objects::nonNull, level -> level.parent(catalog)));
+    }
+
+    private static NamedOid regclass(Arguments a, PgRelation relation) {
+        return new NamedOid(relation.oid(), names(a).printRelation(relation.name()));
+    }
+
     /** Declares the functions on kinds of objects that a Tarn database never contains. */
     private static void absentFeatures(Declarations d) {
         lookup(
                 d,
-                "pg_get_statisticsobjdef pg_get_statisticsobjdef_columns pg_get_partkeydef pg_get_partition_constraintdef(oid) -> text"
+                "pg_get_statisticsobjdef pg_get_statisticsobjdef_columns(oid) -> text"
                         + "; pg_statistics_obj_is_visible(oid) -> boolean; pg_get_statisticsobjdef_expressions(oid) -> text[]"
-                        + "; pg_partition_root(regclass) -> regclass; pg_column_compression(any) -> text; pg_current_logfile([text]) -> text",
+                        + "; pg_column_compression(any) -> text; pg_current_logfile([text]) -> text",
                 "Always null.",
                 a -> Optional.empty());
         lookup(
@@ -578,10 +641,6 @@ final class ObjectFunctions implements FunctionLibrary {
                 "pg_relation_is_publishable(regclass) -> boolean",
                 "False: there is no logical replication.",
                 a -> false);
-        d.setReturning(
-                "pg_partition_ancestors(regclass) -> table(relid regclass); pg_partition_tree(regclass) -> table(relid regclass, parentrelid regclass, isleaf boolean, level integer)",
-                "No rows.",
-                a -> Collections.emptyIterator());
         d.setReturning(
                 "pg_available_extensions() -> table(name text, default_version text, comment text)",
                 "The extensions on the class path.",

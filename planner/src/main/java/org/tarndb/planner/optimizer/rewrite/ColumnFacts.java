@@ -112,7 +112,7 @@ public final class ColumnFacts {
         }
         if (rel instanceof TableScan scan) {
             CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
-            return table != null && hasKey(table.table(), columns, notNull);
+            return table != null && hasKey(table.table(), columns, notNull) && table.hasValidKeys();
         }
         if (rel instanceof Filter filter) {
             ImmutableBitSet fixed = ImmutableBitSet.of(Lists.filter(

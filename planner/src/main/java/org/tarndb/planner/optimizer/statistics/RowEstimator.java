@@ -34,6 +34,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.view.ReadView;
 
 /** Cardinality estimation for relational nodes. Each instance serves one statement and is not thread-safe. */
 public final class RowEstimator {
@@ -49,12 +50,19 @@ public final class RowEstimator {
     private final TableStatistics statistics;
     private final KeyRangeEstimator keys;
     private final Selectivity selectivity;
+    private final Map<ReadView, RowEstimator> partitionEstimators = new HashMap<>(0);
     private final Map<RelNode, Double> cache = new HashMap<>();
 
     public RowEstimator(TableStatistics statistics) {
         this.statistics = statistics;
         this.keys = new KeyRangeEstimator(statistics);
         this.selectivity = new Selectivity(this, statistics);
+    }
+
+    /** Returns an estimator for the partitions in a view. See {@link TableStatistics#withoutValues}. */
+    public RowEstimator withoutValues(ReadView view) {
+        return partitionEstimators.computeIfAbsent(
+                view, statistics.withoutValues().andThen(RowEstimator::new));
     }
 
     public KeyRangeEstimator keys() {

@@ -3,6 +3,7 @@ package org.tarndb.planner.optimizer.statistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.TableScan;
@@ -24,6 +25,7 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.predicate.InvertedAccess;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.view.ReadView;
 
 /** Selectivity estimation. Conditions are assumed to be statistically independent. */
 final class Selectivity {
@@ -53,6 +55,9 @@ final class Selectivity {
 
     /** Estimates with the search that uses the most conjuncts, and then continues with the others. */
     double ofScan(RelNode scan, TableDef table, List<Expr> conjuncts) {
+        if (table.isPartitioned()) {
+            return ofPartitions(scan, table, conjuncts);
+        }
         KeyAccess best = statistics.searches(table, conjuncts).get(0);
         if (best.unused().size() == conjuncts.size()) {
             InvertedAccess inverted = statistics.invertedSearch(table, conjuncts);
@@ -62,7 +67,10 @@ final class Selectivity {
             }
             double product = 1;
             double measured = 1;
-            for (RexNode conjunct : Rexes.toRex(conjuncts)) {
+            TableDef scanned = Objects.requireNonNull(scan.getTable())
+                    .unwrapOrThrow(CatalogTable.class)
+                    .table();
+            for (RexNode conjunct : Rexes.toRex(PartitionPruning.translate(conjuncts, table, scanned))) {
                 double factor = withoutIndex(scan, conjunct);
                 product *= factor;
                 measured *= factor < EQUALITY ? factor : 1; // Only a count or a sample yields so little.
@@ -73,6 +81,19 @@ final class Selectivity {
         return best.unused().isEmpty() || best.isUniqueLookup()
                 ? fraction
                 : fraction * ofScan(scan, table, best.unused());
+    }
+
+    private double ofPartitions(RelNode scan, TableDef table, List<Expr> conjuncts) {
+        ReadView view = statistics.viewOf(table);
+        PartitionPruning pruning = PartitionPruning.of(view.catalog(), table, conjuncts, statistics);
+        TableDef sample = pruning.sample();
+        return sample == null
+                ? 0
+                : Math.min(1, pruning.scale() * statistics.rows(sample) / Math.max(1, statistics.rows(table)))
+                        * estimator
+                                .withoutValues(view)
+                                .selectivity(
+                                        (TableScan) scan, sample, PartitionPruning.translate(conjuncts, table, sample));
     }
 
     private double withoutIndex(RelNode rel, RexNode condition) {

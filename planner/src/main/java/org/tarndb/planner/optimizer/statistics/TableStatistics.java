@@ -11,8 +11,10 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiFunction;
 import java.util.function.DoubleSupplier;
 import java.util.function.Function;
 import java.util.function.ToDoubleBiFunction;
@@ -129,6 +131,26 @@ public final class TableStatistics {
             usableTerms.put(table, usable);
         }
         return usable;
+    }
+
+    /**
+     * Returns a factory of statistics that observe no values. A partition is planned with them, because its plan serves
+     * executions whose values belong to other partitions. The factory retains no read snapshot.
+     */
+    public Function<ReadView, TableStatistics> withoutValues() {
+        Function<TableDef, TableTerms> known = terms;
+        return view -> new TableStatistics(view, List.of(), known, PlanGuards.withoutValues(view));
+    }
+
+    /** Returns the read snapshot that contains a table's definition. */
+    public ReadView viewOf(TableDef table) {
+        for (int i = 0; i < earlier.size(); i++) {
+            if (current.catalog().table(table.id()) != table
+                    && earlier.get(i).catalog().table(table.id()) == table) {
+                return earlier.get(i);
+            }
+        }
+        return current;
     }
 
     public PlanGuards guards() {
@@ -282,19 +304,18 @@ public final class TableStatistics {
     }
 
     private TableView view(TableDef table) {
-        for (int i = 0; i < earlier.size(); i++) {
-            if (current.catalog().table(table.id()) != table
-                    && earlier.get(i).catalog().table(table.id()) == table) {
-                return earlier.get(i).table(table);
-            }
-        }
-        return current.statistics(table);
+        ReadView view = viewOf(table);
+        return view == current ? view.statistics(table) : view.table(table);
     }
 
     public double rows(TableDef table) {
         Double rows = counts.get(table);
         if (rows == null) {
-            rows = (double) view(table).estimate();
+            rows = table.isPartitioned()
+                    ? viewOf(table).catalog().partitionsOf(table).stream()
+                            .mapToDouble(this::rows)
+                            .sum()
+                    : view(table).estimate();
             counts.put(table, rows);
         }
         return rows;
@@ -345,6 +366,9 @@ public final class TableStatistics {
      * Estimates the distinct values of a term. Returns empty unless it leads the primary key or a non-partial index.
      */
     public OptionalDouble distinctValues(TableDef table, int term) {
+        if (table.isPartitioned()) {
+            return distinctInPartitions(table, term, this::distinctValues);
+        }
         if (table.primaryKey().size() > 0 && table.primaryKey().get(0) == term) {
             return OptionalDouble.of(Math.max(1, rows(table) / rowsPerValue(table, null, 1)));
         }
@@ -361,6 +385,9 @@ public final class TableStatistics {
      * ("Estimating the Number of Classes in a Finite Population", JASA 1998).
      */
     OptionalDouble sampleDistinctValues(TableDef table, int column) {
+        if (table.isPartitioned()) {
+            return distinctInPartitions(table, column, this::sampleDistinctValues);
+        }
         if (column >= table.columns().size()) {
             return OptionalDouble.empty();
         }
@@ -370,6 +397,22 @@ public final class TableStatistics {
             sampledValues.put(Map.entry(table, column), estimate);
         }
         return OptionalDouble.of(estimate);
+    }
+
+    /** Extends an estimate for the largest partition. The others are assumed to repeat its values only if it does. */
+    private OptionalDouble distinctInPartitions(
+            TableDef table, int column, BiFunction<TableDef, Integer, OptionalDouble> estimator) {
+        TableDef sample = PartitionPruning.of(viewOf(table).catalog(), table, List.of(), this)
+                .sample();
+        if (sample == null || column >= table.columns().size()) {
+            return OptionalDouble.empty();
+        }
+        boolean isKey =
+                Objects.requireNonNull(table.partitionKey()).inputs(table).contains(column);
+        double sampled = Math.max(1, rows(sample));
+        return estimator.apply(sample, sample.ordinalOf(table, column)).stream()
+                .map(values -> isKey || values > sampled / 2 ? Math.max(1, values * rows(table) / sampled) : values)
+                .findFirst();
     }
 
     /**

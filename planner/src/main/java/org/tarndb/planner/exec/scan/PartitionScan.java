@@ -1,0 +1,168 @@
+package org.tarndb.planner.exec.scan;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.ExecutionContext;
+import org.tarndb.planner.exec.Operator;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.setop.UnionAll;
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.exec.sort.SortedMerge;
+import org.tarndb.planner.expr.Lists;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.Partitions;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
+import org.tarndb.txn.view.ReadView;
+
+/**
+ * A scan of the direct partitions of a table that may hold some partition keys. Each partition has its own plan, which is
+ * made when an execution first needs it, so the cost of a statement does not depend on the partitions that it skips.
+ * Thread-safe.
+ */
+public final class PartitionScan implements Plan {
+    /** The number of partitions that {@link #planAll} plans. */
+    private static final int MAX_PLANNED_AHEAD = 64;
+
+    /** The planner of the scans of single partitions. Cached plans retain it, so it must not refer to a read snapshot. */
+    public interface Inputs {
+        /** Returns a plan with the output of the whole scan, based on the statistics in a view. */
+        Plan plan(TableDef partition, ReadView view);
+    }
+
+    /**
+     * The partitions to read.
+     *
+     * @param ids the partitions that the constant bounds select, in the order of their bounds
+     * @param bounds the bounds on the partition key that each execution must evaluate, or null
+     */
+    public record Selection(
+            Catalog catalog,
+            TableDef table,
+            List<Long> ids,
+            @Nullable KeyBounds bounds) {
+        public Partitions partitions() {
+            return catalog.partitions(table);
+        }
+    }
+
+    private record Input(Plan plan, long tableRows) {}
+
+    private final Selection selection;
+    private final List<Integer> columns;
+    private final List<SortKey> order;
+    private final boolean followsKey;
+    private final @Nullable KeyLookup lookup;
+    private final double estimatedRows;
+    private final Inputs planner;
+    private final Map<Long, Input> planned = new ConcurrentHashMap<>();
+
+    /**
+     * Creates a scan.
+     *
+     * @param columns the output columns, numbered as in {@link TableColumns}
+     * @param order the order of the output, which each input has too
+     * @param followsKey whether that order begins with the partition key, in either direction
+     * @param lookup an equivalent lookup in the table's primary key, or null
+     */
+    public PartitionScan(
+            Selection selection,
+            List<Integer> columns,
+            List<SortKey> order,
+            boolean followsKey,
+            @Nullable KeyLookup lookup,
+            double estimatedRows,
+            Inputs planner) {
+        this.selection = selection;
+        this.columns = columns;
+        this.order = order;
+        this.followsKey = followsKey;
+        this.lookup = lookup;
+        this.estimatedRows = estimatedRows;
+        this.planner = planner;
+    }
+
+    public TableDef table() {
+        return selection.table;
+    }
+
+    public @Nullable KeyLookup lookup() {
+        return lookup;
+    }
+
+    /** Plans the first partitions, so that EXPLAIN can show them. */
+    public void planAll(ReadView view) {
+        selection.ids.stream().limit(MAX_PLANNED_AHEAD).forEach(id -> input(id, view));
+    }
+
+    /** Returns the plans that have been made so far. */
+    @Override
+    public List<Plan> inputs() {
+        return selection.ids.stream()
+                .map(planned::get)
+                .filter(Objects::nonNull)
+                .map(Input::plan)
+                .toList();
+    }
+
+    @Override
+    public List<SqlType> outputTypes() {
+        return TableColumns.types(table(), columns);
+    }
+
+    @Override
+    public double estimatedRows() {
+        return estimatedRows;
+    }
+
+    @Override
+    public String describe() {
+        return "PartitionScan " + table().name() + " (" + selection.ids.size() + " of "
+                + selection.partitions().ids().size() + " partitions)"
+                + (selection.bounds == null ? "" : " key " + selection.bounds)
+                + (order.isEmpty() ? "" : (isConcatenated(selection.ids) ? " in order " : " merged by ") + order);
+    }
+
+    private boolean isConcatenated(List<Long> ids) {
+        return order.isEmpty()
+                || ids.size() < 2
+                || (followsKey && selection.partitions().areSorted(ids));
+    }
+
+    private Plan input(long id, ReadView view) {
+        TableDef partition = selection.catalog.requireTable(id);
+        long rows = view.estimateRows(partition);
+        Input input = planned.get(id);
+        if (input == null || Plan.isOutgrown(input.tableRows, rows)) {
+            input = new Input(planner.plan(partition, view), rows);
+            planned.put(id, input);
+        }
+        return input.plan;
+    }
+
+    @Override
+    public Operator createOperator(ExecutionContext context) {
+        Partitions partitions = selection.partitions();
+        List<Long> ids = selection.bounds == null
+                ? selection.ids
+                : partitions.select(
+                        KeyRanges.of(selection.bounds, partitions.key().codec(), context));
+        context.openPartitions(table(), ids);
+        if (ids.size() == 1) {
+            return input(ids.get(0), context.view()).open(context);
+        }
+        if (!isConcatenated(ids)) {
+            return new SortedMerge(Lists.map(ids, id -> input(id, context.view())), order).createOperator(context);
+        }
+        boolean backward = !order.isEmpty() && order.get(0).descending();
+        return UnionAll.concatenate(
+                IntStream.range(0, ids.size())
+                        .mapToObj(i -> input(ids.get(backward ? ids.size() - 1 - i : i), context.view()))
+                        .iterator(),
+                context);
+    }
+}

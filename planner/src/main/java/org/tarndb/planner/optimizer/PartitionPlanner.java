@@ -1,0 +1,164 @@
+package org.tarndb.planner.optimizer;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
+import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.algebra.CatalogTable;
+import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
+import org.tarndb.planner.exec.scan.KeyLookup;
+import org.tarndb.planner.exec.scan.PartitionScan;
+import org.tarndb.planner.exec.scan.ScanOrder;
+import org.tarndb.planner.exec.scan.TableColumns;
+import org.tarndb.planner.exec.sort.Sort;
+import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.expr.PartitionValue;
+import org.tarndb.planner.optimizer.ScanPlanner.Request;
+import org.tarndb.planner.optimizer.predicate.KeyAccess;
+import org.tarndb.planner.optimizer.predicate.ScanConditions;
+import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.planner.optimizer.statistics.PartitionPruning;
+import org.tarndb.planner.optimizer.statistics.RowEstimator;
+import org.tarndb.planner.optimizer.statistics.TableStatistics;
+import org.tarndb.storage.catalog.IndexColumn;
+import org.tarndb.storage.catalog.PartitionKey;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.txn.view.ReadView;
+
+/** The planner of a {@link PartitionScan}, which repeats the request for the whole table for each partition. */
+final class PartitionPlanner implements PartitionScan.Inputs {
+    private final Request request;
+    private final Function<ReadView, TableStatistics> statistics;
+    private final AccessPaths allowedPaths;
+
+    private PartitionPlanner(
+            Request request, Function<ReadView, TableStatistics> statistics, AccessPaths allowedPaths) {
+        this.request = request;
+        this.statistics = statistics;
+        this.allowedPaths = allowedPaths;
+    }
+
+    /** Plans the scan of a partitioned table. Its cost and order are derived from those of the largest partition. */
+    static Candidate plan(Request request, TableStatistics statistics, AccessPaths allowedPaths) {
+        TableDef table = request.table();
+        ReadView view = statistics.viewOf(table);
+        PartitionPruning pruning =
+                PartitionPruning.of(request.source().catalog(), table, request.conjuncts(), statistics);
+        TableDef sample = pruning.sample();
+        double rows = statistics.rows(table)
+                * (request.conjuncts().isEmpty() ? 1 : request.selectivity().applyAsDouble(request.conjuncts()));
+        double selectivity =
+                sample == null ? 1 : Math.min(1, rows / Math.max(1, pruning.scale() * statistics.rows(sample)));
+        Function<RequiredProperties, PartitionPlanner> planners = required -> new PartitionPlanner(
+                new Request(
+                        unused -> selectivity,
+                        new CatalogTable(table, request.source().catalog(), null),
+                        request.conjuncts(),
+                        request.fields(),
+                        request.used(),
+                        required),
+                statistics.withoutValues(),
+                allowedPaths);
+        boolean mayOrder = request.outputOrder() != null;
+        PartitionPlanner planner = planners.apply(mayOrder ? request.required() : RequiredProperties.NONE);
+        Candidate one = sample == null ? null : planner.search(sample, view);
+        boolean ordered = mayOrder && (one == null || one.ordered());
+        planner = ordered ? planner : planners.apply(RequiredProperties.NONE);
+        boolean followsKey = ordered && followsKey(table, request.required().order());
+        PartitionScan scan = new PartitionScan(
+                pruning.selection(),
+                Lists.map(request.fields(), request.source()::column),
+                Objects.requireNonNull(planner.request.outputOrder()),
+                followsKey,
+                lookup(request),
+                rows,
+                planner);
+        if (scan.lookup() == null || pruning.selection().bounds() == null) {
+            scan.planAll(view);
+        }
+        boolean stopsEarly = one != null
+                && ordered
+                && (followsKey || !request.required().hasOrder())
+                && request.required().rows() <= one.rows();
+        double cost = one == null
+                ? 0
+                : stopsEarly ? one.cost() : Math.max(pruning.count() * Cost.SEEK, one.cost() * pruning.scale());
+        return new Candidate(request.source().applyAsOf(scan), cost, ordered);
+    }
+
+    /** Returns whether an order of columns agrees with the partition key, or with its reverse. */
+    private static boolean followsKey(TableDef table, List<SortKey> order) {
+        PartitionKey key = Objects.requireNonNull(table.partitionKey());
+        List<IndexColumn> parts = key.shape().columns();
+        for (int i = 0; i < Math.min(parts.size(), order.size()); i++) {
+            SortKey sort = order.get(i);
+            if (table.orderedColumn(parts.get(i)) != sort.column()
+                    || sort.descending() != order.get(0).descending()
+                    || (key.strategy() == PartitionKey.Strategy.LIST && sort.nullsFirst() != sort.descending())) {
+                return false;
+            }
+        }
+        return !order.isEmpty();
+    }
+
+    /** Returns the lookup if the conditions consist of a value for each column of a valid primary key, or null. */
+    private static @Nullable KeyLookup lookup(Request request) {
+        KeyAccess access = ScanConditions.of(request.conjuncts(), TableTerms.ofColumns(request.table()))
+                .access(request.table(), null);
+        return access.isUniqueLookup()
+                        && access.residual().isEmpty()
+                        && request.source().hasValidKeys()
+                ? (KeyLookup)
+                        access.plan(Lists.map(request.fields(), request.source()::column), ScanOrder.FORWARD, null, 1)
+                : null;
+    }
+
+    private Candidate search(TableDef partition, ReadView view) {
+        IntUnaryOperator field = own -> PartitionPruning.fieldIn(partition, request.table(), own);
+        TableStatistics current = statistics.apply(view);
+        return new ScanPlanner(current, new RowEstimator(current), allowedPaths)
+                .plan(new Request(
+                        request.selectivity(),
+                        new CatalogTable(partition, request.source().catalog(), null),
+                        Lists.map(
+                                request.conjuncts(),
+                                conjunct -> Exprs.replaceColumns(
+                                        conjunct,
+                                        column ->
+                                                qualify(Exprs.remapColumns(column, field), column.index(), partition))),
+                        Lists.map(request.fields(), field::applyAsInt),
+                        ImmutableBitSet.of(Lists.map(request.used().asList(), field::applyAsInt)),
+                        request.required()
+                                .withOrder(Lists.map(
+                                        request.required().order(),
+                                        key -> new SortKey(
+                                                field.applyAsInt(key.column()), key.descending(), key.nullsFirst())))));
+    }
+
+    /** Converts the value of a field of a partition to that of the partitioned table. */
+    private Expr qualify(Expr value, int field, TableDef partition) {
+        return !partition.isPartitioned() && request.source().column(field) == TableColumns.KEY
+                ? PartitionValue.key(value, partition)
+                : value;
+    }
+
+    @Override
+    public Plan plan(TableDef partition, ReadView view) {
+        Candidate found = search(partition, view);
+        Plan plan =
+                found.ordered() ? found.plan() : new Sort(found.plan(), Objects.requireNonNull(request.outputOrder()));
+        List<Expr> outputs = new ArrayList<>();
+        for (Expr column : Exprs.columns(plan.outputTypes(), 0)) {
+            int field = request.fields().get(outputs.size());
+            outputs.add(request.used().get(field) ? qualify(column, field, partition) : column);
+        }
+        return Exprs.isIdentity(outputs, outputs.size()) ? plan : Project.of(plan, outputs);
+    }
+}

@@ -1,0 +1,164 @@
+package org.tarndb.planner.session;
+
+import java.util.List;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.env.SimulatedFileSystem;
+
+/** Tests of jobs and migrations on partitioned tables. */
+@Tag("both-tiers")
+class OnlinePartitionTest {
+    private static final String SLOWLY = " ONLINE NOWAIT WITH (max_rows_per_second = 1000)";
+    private static final String JOB = "SELECT phase FROM information_schema.tarn_jobs WHERE kind = 'PARTITIONED'";
+    private static final String INDEXES =
+            "SELECT count(*) FROM pg_index WHERE indisvalid AND indexrelid::regclass::text LIKE '%v_idx'";
+
+    private static Node withPartitions(int seed) {
+        Node node = new Node(new SimulatedFileSystem(), seed);
+        node.run(
+                "CREATE TABLE t (id int PRIMARY KEY, v int) PARTITION BY RANGE (id)",
+                "CREATE TABLE a PARTITION OF t FOR VALUES FROM (0) TO (1000)",
+                "CREATE TABLE b (v int, id int NOT NULL)",
+                "ALTER TABLE t ATTACH PARTITION b FOR VALUES FROM (1000) TO (2000)",
+                "CREATE TABLE c PARTITION OF t FOR VALUES FROM (2000) TO (4000)",
+                "INSERT INTO t SELECT id, id FROM generate_series(0, 2999) id");
+        return node;
+    }
+
+    private static void assertConsistent(Node node) {
+        node.call(() -> {
+            MigrationSchedule.assertConsistent(node.client);
+            return true;
+        });
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void indexIsOneJobThatCanBePaused(int seed) {
+        try (Node node = withPartitions(seed)) {
+            node.run("CREATE INDEX ON t (v)" + SLOWLY);
+            node.pass(1500);
+            node.run("ALTER JOB t_v_idx PAUSE");
+            node.pass(10_000);
+            node.expect("[[PAUSED]]", JOB);
+            node.expect("[[0]]", INDEXES);
+            node.run("UPDATE t SET v = -1 WHERE id IN (1, 1001, 2001)", "UPDATE t SET id = 3500, v = -1 WHERE id = 2");
+            node.expect("error 55P03", "DROP TABLE c");
+            node.run("ALTER JOB t_v_idx RESUME", "ALTER JOB t_v_idx WAIT");
+            node.expect("[[DONE]]", JOB);
+            node.expect("[[4]]", INDEXES);
+            node.expect("[[1], [1001], [2001], [3500]]", "SELECT id FROM t WHERE v = -1 ORDER BY id");
+            assertConsistent(node);
+        }
+    }
+
+    @Test
+    void failedOrCanceledJobLeavesNothing() {
+        try (Node node = withPartitions(0)) {
+            node.run("CREATE INDEX ON t (v)" + SLOWLY);
+            node.pass(1500);
+            node.run("ALTER JOB t_v_idx CANCEL");
+            node.expect("error 23514", "ALTER TABLE t ADD CHECK (v < 2500) ONLINE");
+            node.expect("error 0A000", "CREATE UNIQUE INDEX ON t (v) ONLINE");
+            node.pass(1000);
+            node.expect("[[0]]", INDEXES);
+            node.run("INSERT INTO t VALUES (3000, 9999)", "UPDATE t SET v = 9999 WHERE id = 1", "DROP TABLE a");
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 500, 1500, 2500, 4000})
+    void jobCompletesAfterCrash(int millis) {
+        SimulatedFileSystem image;
+        try (Node node = withPartitions(millis / 500)) {
+            node.run("ALTER TABLE t ALTER v TYPE text USING 'v' || v" + SLOWLY, "DELETE FROM t WHERE id = 5");
+            node.pass(millis);
+            image = node.files.crash(millis);
+        }
+        try (Node node = new Node(image, millis / 500)) {
+            node.pass(10_000);
+            node.expect("[[2999]]", "SELECT count(*) FROM t WHERE v = 'v' || id");
+            node.run("ALTER TABLE t ADD later int");
+            assertConsistent(node);
+        }
+    }
+
+    @Test
+    void constraintsAndDataStatementsRunOnline() {
+        try (Node node = withPartitions(0)) {
+            node.run(
+                    "CREATE TABLE r (id int PRIMARY KEY)",
+                    "INSERT INTO r SELECT id FROM t",
+                    "ALTER TABLE t ADD FOREIGN KEY (v) REFERENCES r ONLINE",
+                    "ALTER TABLE r ADD FOREIGN KEY (id) REFERENCES t ONLINE",
+                    "ALTER TABLE t ADD UNIQUE (v, id) ONLINE",
+                    "ALTER TABLE t ALTER v SET NOT NULL ONLINE",
+                    "REINDEX TABLE t ONLINE");
+            node.expect("3000", "UPDATE t SET v = v / 2 ONLINE");
+            node.expect("error 23503", "UPDATE t SET v = -1 WHERE id = 2500");
+            node.expect("error 23503", "DELETE FROM t WHERE id = 2500");
+            node.expect("error 0A000", "UPDATE t SET id = id + 1 ONLINE");
+            assertConsistent(node);
+        }
+    }
+
+    @Test
+    void attachValidatesRowsThatAreWrittenMeanwhile() {
+        try (Node node = withPartitions(0)) {
+            node.run("ALTER TABLE t DETACH PARTITION c", "SET online_ddl = require", "BEGIN");
+            node.run("ALTER TABLE t ATTACH PARTITION c FOR VALUES FROM (2000) TO (3000)");
+            Client writer = new Client(node.engine);
+            node.call(
+                    () -> writer.run("INSERT INTO c VALUES (3000, 0)") + writer.run("UPDATE t SET v = 0 WHERE id = 1"));
+            node.expect("error 23514", "COMMIT");
+            node.run("ALTER TABLE t ATTACH PARTITION c FOR VALUES FROM (2000) TO (3001) ONLINE");
+            node.expect("[[3001]]", "SELECT count(*) FROM t");
+        }
+    }
+
+    @Test
+    void backfillIncludesPartitionThatItWaitedFor() {
+        try (Node node = withPartitions(0)) {
+            Client other = new Client(node.engine);
+            node.call(() -> other.run("BEGIN")
+                    + other.run("CREATE TABLE d PARTITION OF t DEFAULT")
+                    + other.run("INSERT INTO t VALUES (-1, -1)"));
+            node.run("UPDATE t SET v = 0 ONLINE NOWAIT");
+            node.call(() -> other.run("COMMIT"));
+            node.run("ALTER JOB t WAIT");
+            node.expect("[[0]]", "SELECT DISTINCT v FROM t");
+        }
+    }
+
+    /** The migration of docs/guide/partitioning.md. A writer that had to wait would fail with its lock timeout. */
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void swapsTableForPartitionedCopyWithoutBlocking(int seed) {
+        try (Node node = Node.withRows(5000, seed)) {
+            Client writer = new Client(node.engine);
+            node.call(() -> writer.run("SET lock_timeout = 1"));
+            node.run("SET online_ddl = require", "BEGIN");
+            int step = 0;
+            for (String sql : List.of(
+                    "CREATE TABLE copy (LIKE t INCLUDING ALL) PARTITION BY RANGE (id)",
+                    "CREATE TABLE low PARTITION OF copy FOR VALUES FROM (MINVALUE) TO (3000)",
+                    "CREATE TABLE high PARTITION OF copy DEFAULT",
+                    "INSERT INTO copy SELECT * FROM t",
+                    "DROP TABLE t",
+                    "ALTER TABLE copy RENAME TO t")) {
+                node.run(sql);
+                int id = ++step;
+                node.call(() -> writer.run("INSERT INTO t VALUES (-" + id + ", 1)")
+                        + writer.run("UPDATE t SET id = id + 9000, n = 2 WHERE id = " + id)
+                        + writer.run("DELETE FROM t WHERE id = 4000 + " + id));
+            }
+            node.run("COMMIT");
+            node.expect(
+                    "[[high, 0, 1995], [high, 2, 6], [low, 0, 2993], [low, 1, 6]]",
+                    "SELECT tableoid::regclass::text, n, count(*) FROM t GROUP BY 1, 2 ORDER BY 1, 2");
+            assertConsistent(node);
+        }
+    }
+}

@@ -1,0 +1,60 @@
+-- A waiting update sees the newer row in the same partition, but cannot follow it to another one.
+a: CREATE TABLE t (id int PRIMARY KEY, v int) PARTITION BY LIST (id); CREATE TABLE a PARTITION OF t FOR VALUES IN (1, 2); CREATE TABLE b (v int, id int NOT NULL); ALTER TABLE t ATTACH PARTITION b FOR VALUES IN (3, 4); INSERT INTO t VALUES (1, 0), (3, 0)
+--> a: 2
+a: BEGIN; UPDATE t SET id = 4, v = 5 WHERE id = 3
+--> a: 1
+b: UPDATE t SET v = v + 1 WHERE id > 2 RETURNING id, v
+--> b waits
+a: COMMIT
+--> b: [[4, 6]]
+a: BEGIN; UPDATE t SET id = 2 WHERE id = 4
+--> a: 1
+b: DELETE FROM t WHERE v = 6
+--> b waits
+a: COMMIT
+--> b: error 40001
+
+-- An insert waits for a new partition, and then goes to it.
+a: CREATE TABLE t (id int PRIMARY KEY, v int) PARTITION BY LIST (id); CREATE TABLE a PARTITION OF t FOR VALUES IN (1, 2); CREATE TABLE b (v int, id int NOT NULL); ALTER TABLE t ATTACH PARTITION b FOR VALUES IN (3, 4); INSERT INTO t VALUES (1, 0), (3, 0); CREATE TABLE d PARTITION OF t DEFAULT
+a: BEGIN; CREATE TABLE c PARTITION OF t FOR VALUES IN (5)
+b: INSERT INTO t VALUES (5) RETURNING tableoid::regclass::text
+--> b waits
+a: COMMIT
+--> b: [[c]]
+
+-- So does an insert into the default partition, which then no longer accepts the row.
+a: CREATE TABLE t (id int PRIMARY KEY, v int) PARTITION BY LIST (id); CREATE TABLE a PARTITION OF t FOR VALUES IN (1, 2); CREATE TABLE b (v int, id int NOT NULL); ALTER TABLE t ATTACH PARTITION b FOR VALUES IN (3, 4); INSERT INTO t VALUES (1, 0), (3, 0); CREATE TABLE d PARTITION OF t DEFAULT
+a: BEGIN; CREATE TABLE c PARTITION OF t FOR VALUES IN (5)
+b: INSERT INTO d VALUES (5)
+--> b waits
+a: COMMIT
+--> b: error 23514
+
+-- A write through the parent applies a constraint that was added to the partition while it waited.
+a: CREATE TABLE t (id int PRIMARY KEY, v int) PARTITION BY LIST (id); CREATE TABLE a PARTITION OF t FOR VALUES IN (1, 2); CREATE TABLE b (v int, id int NOT NULL); ALTER TABLE t ATTACH PARTITION b FOR VALUES IN (3, 4); INSERT INTO t VALUES (1, 0), (3, 0)
+--> a: 2
+a: BEGIN; ALTER TABLE b ADD CHECK (v < 5)
+b: INSERT INTO t VALUES (4, 5)
+--> b waits
+c: UPDATE t SET v = 5 WHERE id = 1
+--> c: 1
+a: COMMIT
+--> b: error 23514
+
+-- A reference locks its key in the partition.
+a: CREATE TABLE t (id int PRIMARY KEY, v int) PARTITION BY LIST (id); CREATE TABLE a PARTITION OF t FOR VALUES IN (1, 2); CREATE TABLE b (v int, id int NOT NULL); ALTER TABLE t ATTACH PARTITION b FOR VALUES IN (3, 4); INSERT INTO t VALUES (1, 0), (3, 0); CREATE TABLE r (id int REFERENCES t)
+a: BEGIN; INSERT INTO r VALUES (3)
+--> a: 1
+b: DELETE FROM b
+--> b waits
+a: COMMIT
+--> b: error 23503
+
+-- A new partition waits for one that is being attached below the default partition.
+a: CREATE TABLE t (k int, v int) PARTITION BY LIST (k); CREATE TABLE d PARTITION OF t DEFAULT PARTITION BY LIST (v); CREATE TABLE x (k int, v int); INSERT INTO x VALUES (5, 1)
+--> a: 1
+a: BEGIN; ALTER TABLE d ATTACH PARTITION x FOR VALUES IN (1)
+b: CREATE TABLE p PARTITION OF t FOR VALUES IN (5)
+--> b waits
+a: COMMIT
+--> b: error 23514
