@@ -125,7 +125,8 @@ public record PlannedStatement(
             }
             TableDef table = tableOf(node);
             if (table != null) {
-                sizes.add(new TableSize(table, view.estimateRows(table)));
+                boolean ignoresSize = node instanceof PartitionScan scan && scan.lookup() != null;
+ sizes.add(new TableSize(table, ignoresSize ? TableSize.ANY : view.estimateRows(table)));
             }
             List<Plan> inputs = node instanceof PartitionScan ? List.of() : node.inputs(); // It checks them itself.
             for (int i = 0; i < inputs.size(); i++) {
@@ -167,7 +168,7 @@ public record PlannedStatement(
         }
         for (int i = 0; i < sizes.size(); i++) {
             TableSize size = sizes.get(i);
-            if (Plan.isOutgrown(size.rows, view.estimateRows(size.table))) {
+            if (size.rows != TableSize.ANY && Plan.isOutgrown(size.rows, view.estimateRows(size.table))) {
                 return false;
             }
         }
@@ -202,7 +203,10 @@ public record PlannedStatement(
         return true;
     }
 
-    public record TableSize(TableDef table, long rows) {}
+    public record TableSize(TableDef table, long rows) {
+        /** The size of a table whose plan does not depend on it. */
+        static final long ANY = -1;
+    }
 
     private static @Nullable TableDef tableOf(Plan plan) {
         if (plan instanceof TableScan scan) {

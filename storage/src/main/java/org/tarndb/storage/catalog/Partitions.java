@@ -68,14 +68,12 @@ public final class Partitions {
             if (partition == null) {
                 return this;
             }
-            long indexId = partition.inheritedPart(
-                    index == null ? ForeignKeyDef.PRIMARY_KEY : index.index().id());
-            UniqueKey same = of(partition, indexId, key);
+            if (index == null) {
+                return new UniqueKey(partition, null, key).inPartition(catalogs);
+            }
             // The copy of an index may have another sort order.
-            return (index == null && same.index == null
-                            ? same
-                            : of(partition, indexId, same.codec().encode(values)))
-                    .inPartition(catalogs);
+            long indexId = partition.inheritedPart(index.index().id());
+            return of(partition, indexId, of(partition, indexId, key).codec().encode(values)).inPartition(catalogs);
         }
     }
 

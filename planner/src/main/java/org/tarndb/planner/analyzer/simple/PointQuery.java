@@ -1,5 +1,8 @@
 package org.tarndb.planner.analyzer.simple;
 
+import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.exec.scan.TableColumns;
+import org.tarndb.planner.exec.Project;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
@@ -51,8 +54,8 @@ public final class PointQuery implements QueryPlan {
 
     /** Returns a point query if a plan is a primary key lookup of plain columns, and otherwise the plan itself. */
     public static QueryPlan ifPossible(RowsPlan plan) {
-        Plan root = plan.operators() instanceof PartitionScan scan ? scan.lookup() : plan.operators();
-        if (!(root instanceof KeyLookup lookup) || Lists.anyMatch(lookup.columns(), column -> column < 0)) {
+        KeyLookup lookup = lookupOf(plan.operators());
+        if (lookup == null || Lists.anyMatch(lookup.columns(), column -> column < 0)) {
             return plan;
         }
         KeyTemplate key = KeyTemplate.of(lookup.table().keyCodec(), Lists.map(lookup.key(), CompiledExpr::source));
@@ -63,6 +66,15 @@ public final class PointQuery implements QueryPlan {
                         lookup.table(),
                         key,
                         lookup.columns().stream().mapToInt(Integer::intValue).toArray());
+    }
+
+    private static @Nullable KeyLookup lookupOf(Plan plan) {
+        if (plan instanceof Project project && project.input() instanceof PartitionScan scan) {
+            KeyLookup lookup = scan.lookup();
+            return lookup == null ? null : new KeyLookup(lookup.table(), lookup.key(), Lists.map(
+                    project.expressions(), output -> output.source() instanceof ColumnRef column ? lookup.columns().get(column.index()) : TableColumns.UNUSED));
+        }
+        return plan instanceof PartitionScan scan ? scan.lookup() : plan instanceof KeyLookup lookup ? lookup : null;
     }
 
     /** Returns the equivalent plan that runs operators. */
@@ -87,11 +99,10 @@ public final class PointQuery implements QueryPlan {
     }
 
     private Rows openPartition(byte[] encoded, ReadView view, StatementContext context) {
-        LongFunction<Catalog> catalogs = id -> {
-            view.table(view.catalog().requireTable(id)); // A serializable transaction has now read its partitions.
-            return view.catalog();
-        };
-        UniqueKey found = new UniqueKey(table, null, encoded).inPartition(catalogs);
+        UniqueKey found = new UniqueKey(table, null, encoded).inPartition(id -> view.catalog());
+        if (view.tracksReads()) {
+            view.catalog().withAncestors(found.table()).forEach(view::table); // It has read their sets of partitions.
+        }
         if (found.table().isPartitioned() || found.index() != null) {
             return fallback.open(view, context);
         }
