@@ -150,7 +150,7 @@ final class ColumnDefinitions {
                         .anyMatch(used -> used.id() == object.id()
                                 || reads(
                                         ddl.catalog().dependenciesOf(used).stream()
-                                                .filter(edge -> edge.type() == Dependency.Type.NORMAL
+                                                .filter(edge -> edge.type() != Dependency.Type.AUTOMATIC
                                                         && (edge.dependent().kind() == ObjectKind.COLUMN
                                                                 || !edge.dependent()
                                                                         .kind()
