@@ -19,6 +19,7 @@ import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.PartitionValue;
 import org.tarndb.planner.optimizer.ScanPlanner.Request;
 import org.tarndb.planner.optimizer.predicate.KeyAccess;
@@ -30,6 +31,7 @@ import org.tarndb.planner.optimizer.statistics.TableStatistics;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.PartitionKey;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /** The planner of a {@link PartitionScan}, which repeats the request for the whole table for each partition. */
@@ -62,7 +64,7 @@ final class PartitionPlanner implements PartitionScan.Inputs {
                         new CatalogTable(table, request.source().catalog(), null),
                         request.conjuncts(),
                         request.fields(),
-                        request.used(),
+                        request.used().union(ImmutableBitSet.of(Lists.map(required.order(), SortKey::column))),
                         required),
                 statistics.withoutValues(),
                 allowedPaths);
@@ -157,7 +159,12 @@ final class PartitionPlanner implements PartitionScan.Inputs {
         List<Expr> outputs = new ArrayList<>();
         for (Expr column : Exprs.columns(plan.outputTypes(), 0)) {
             int field = request.fields().get(outputs.size());
-            outputs.add(request.used().get(field) ? qualify(column, field, partition) : column);
+            SqlType type = TableColumns.type(request.table(), request.source().column(field));
+            // An access path may replace an unused field with a placeholder, but all inputs must have the same types.
+            outputs.add(
+                    request.used().get(field)
+                            ? qualify(column, field, partition)
+                            : column.type().equals(type) ? column : Literal.ofNull(type));
         }
         return Exprs.isIdentity(outputs, outputs.size()) ? plan : Project.of(plan, outputs);
     }

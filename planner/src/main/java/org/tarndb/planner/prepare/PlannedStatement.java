@@ -126,7 +126,7 @@ public record PlannedStatement(
             TableDef table = tableOf(node);
             if (table != null) {
                 boolean ignoresSize = node instanceof PartitionScan scan && scan.lookup() != null;
- sizes.add(new TableSize(table, ignoresSize ? TableSize.ANY : view.estimateRows(table)));
+                sizes.add(new TableSize(table, ignoresSize ? TableSize.ANY : view.estimateRows(table)));
             }
             List<Plan> inputs = node instanceof PartitionScan ? List.of() : node.inputs(); // It checks them itself.
             for (int i = 0; i < inputs.size(); i++) {

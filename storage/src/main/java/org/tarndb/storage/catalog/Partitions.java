@@ -73,7 +73,8 @@ public final class Partitions {
             }
             // The copy of an index may have another sort order.
             long indexId = partition.inheritedPart(index.index().id());
-            return of(partition, indexId, of(partition, indexId, key).codec().encode(values)).inPartition(catalogs);
+            return of(partition, indexId, of(partition, indexId, key).codec().encode(values))
+                    .inPartition(catalogs);
         }
     }
 

@@ -1,29 +1,27 @@
 package org.tarndb.planner.analyzer.simple;
 
-import org.tarndb.planner.expr.ColumnRef;
-import org.tarndb.planner.exec.scan.TableColumns;
-import org.tarndb.planner.exec.Project;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.Explainer;
 import org.tarndb.planner.exec.Plan;
+import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.scan.PartitionScan;
+import org.tarndb.planner.exec.scan.TableColumns;
 import org.tarndb.planner.exec.statement.QueryPlan;
 import org.tarndb.planner.exec.statement.RowsPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
+import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.ParameterRef;
-import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.Partitions.UniqueKey;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
@@ -71,8 +69,16 @@ public final class PointQuery implements QueryPlan {
     private static @Nullable KeyLookup lookupOf(Plan plan) {
         if (plan instanceof Project project && project.input() instanceof PartitionScan scan) {
             KeyLookup lookup = scan.lookup();
-            return lookup == null ? null : new KeyLookup(lookup.table(), lookup.key(), Lists.map(
-                    project.expressions(), output -> output.source() instanceof ColumnRef column ? lookup.columns().get(column.index()) : TableColumns.UNUSED));
+            return lookup == null
+                    ? null
+                    : new KeyLookup(
+                            lookup.table(),
+                            lookup.key(),
+                            Lists.map(
+                                    project.expressions(),
+                                    output -> output.source() instanceof ColumnRef column
+                                            ? lookup.columns().get(column.index())
+                                            : TableColumns.UNUSED));
         }
         return plan instanceof PartitionScan scan ? scan.lookup() : plan instanceof KeyLookup lookup ? lookup : null;
     }
