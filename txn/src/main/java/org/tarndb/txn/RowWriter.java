@@ -684,8 +684,7 @@ public final class RowWriter {
             throw new TarnException(
                             ErrorCode.CHECK_VIOLATION,
                             "new row for " + table.describeRelation() + " violates partition constraint")
-                    .withSubject(new TarnException.Subject(
-                            table.name().schema(), table.name().name(), null, null))
+                    .withSubject(table.name().tableSubject())
                     .withDetail(table.describeFailingRow(table.layout().decodeInline(row)));
         }
     }

@@ -137,8 +137,8 @@ public final class Transaction {
     }
 
     /**
-     * Lets other transactions import the read snapshot until this one ends, and returns its ID. At READ COMMITTED, that is
-     * the newest confirmed version.
+     * Lets other transactions import the read snapshot until this one ends, and returns its ID. At READ COMMITTED, that
+     * is the newest confirmed version.
      */
     public String exportSnapshot() {
         requireActive();
@@ -150,7 +150,7 @@ public final class Transaction {
         return name;
     }
 
-    /** Reads an exported snapshot. Must precede the first statement. Throws UNDEFINED_OBJECT or INVALID_PARAMETER_VALUE. */
+    /** Imports a read snapshot before the first statement. Throws UNDEFINED_OBJECT or INVALID_PARAMETER_VALUE. */
     public void importSnapshot(String name) {
         // The exporter removes the entry before it closes its pin, so it waits for the copy.
         ExportedSnapshot found = context.exportedSnapshots.computeIfPresent(name, (unused, exported) -> {

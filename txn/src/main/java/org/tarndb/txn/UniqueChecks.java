@@ -208,7 +208,7 @@ final class UniqueChecks {
         }
     }
 
-    /** Waits until the first conflicting row stays the same. A range can overlap several rows that are being deleted. */
+    /** Waits until the first conflicting row stays the same. A range can overlap several rows being deleted. */
     private void awaitWriterOfHolder(AddedKey added, SortedStore own) {
         byte[] awaited = null;
         for (byte[] holder;

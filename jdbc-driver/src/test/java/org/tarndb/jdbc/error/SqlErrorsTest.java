@@ -17,6 +17,8 @@ import java.sql.SQLTimeoutException;
 import java.sql.SQLTransactionRollbackException;
 import java.sql.SQLTransientConnectionException;
 import java.sql.SQLTransientException;
+import java.util.HashMap;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -33,6 +35,14 @@ class SqlErrorsTest {
         assertEquals(code.number(), e.getErrorCode());
         assertEquals("test message", e.getMessage());
         assertSame(cause, e.getCause());
+    }
+
+    @Test
+    void numbersIdentifyCodes() {
+        Map<Integer, ErrorCode> byNumber = new HashMap<>();
+        for (ErrorCode code : ErrorCode.values()) {
+            assertEquals(code, byNumber.computeIfAbsent(code.number(), number -> code));
+        }
     }
 
     /** Retry loops often look only at the exception class, so the class must agree with the error code. */

@@ -44,10 +44,8 @@ final class ConstraintBuilder {
             return new TableConstraint.Exclusion(
                     name,
                     builders.names.optional(body.exclusion().identifier()),
-                    keys.stream()
-                            .map(key -> builders.ddl.indexKey(key.indexKey()))
-                            .toList(),
-                    keys.stream().map(ConstraintBuilder::operator).toList(),
+                    AstBuilder.each(keys, key -> builders.ddl.indexKey(key.indexKey())),
+                    AstBuilder.each(keys, ConstraintBuilder::operator),
                     included,
                     builders.statements.options(body.optionList()),
                     builders.expressions.optional(body.expression()),
@@ -69,6 +67,7 @@ final class ConstraintBuilder {
                 : new TableConstraint.Check(name, builders.expressions.expression(body.expression()), position);
     }
 
+    /** Returns the symbol of an operator, even if it is written as {@code OPERATOR(schema.symbol)}. */
     private static String operator(ExclusionKeyContext key) {
         return key.getChild(2).getText().replaceAll("^.*[(.]|\\)$", "");
     }

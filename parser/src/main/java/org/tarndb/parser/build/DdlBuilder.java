@@ -577,16 +577,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
     public Statement visitCreateCollation(TarnParser.CreateCollationContext context) {
         Map<String, String> options = new LinkedHashMap<>();
         for (TarnParser.CollationParameterContext option : context.collationParameter()) {
-            String value = option.EQUAL() == null
-                    ? "true"
-                    : option.STRING() != null
-                            ? LiteralBuilder.unquote(option.STRING())
-                            : option.label(1) != null
-                                    ? builders.names
-                                            .identifier(option.getStop())
-                                            .text()
-                                    : option.getStop().getText();
-            if (options.put(builders.names.identifier(option.getStart()).text(), value) != null) {
+            if (options.put(builders.names.identifier(option.getStart()).text(), value(option)) != null) {
                 throw source.error(option, "conflicting or redundant options", null);
             }
         }
@@ -596,6 +587,15 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 context.FROM() == null ? null : name(context.qualifiedName(1)),
                 options,
                 source.position(context));
+    }
+
+    private String value(TarnParser.CollationParameterContext option) {
+        if (option.STRING() != null) {
+            return LiteralBuilder.unquote(option.STRING());
+        } else if (option.label(1) != null) {
+            return builders.names.identifier(option.getStop()).text();
+        }
+        return option.EQUAL() == null ? "true" : option.getStop().getText();
     }
 
     @Override

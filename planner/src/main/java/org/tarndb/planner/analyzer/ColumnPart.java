@@ -93,7 +93,7 @@ public final class ColumnPart {
                 ColumnDef.of(row.fields().get(position)));
     }
 
-    /** Returns whether a type is POINT, or belongs to an extension that has the function for reading or assigning a subscript. */
+    /** Returns whether a type is POINT, or its extension has the function that reads or assigns a subscript. */
     static boolean hasSubscripts(SqlType type, String function) {
         return type.kind() == TypeKind.POINT
                 || (type instanceof ExtensionType added

@@ -116,7 +116,7 @@ public final class ExpressionBinder {
         }
     }
 
-    /** Runs an action that needs the type of an operand before it binds the whole expression, and binds each node once. */
+    /** Binds each node only once during an action that needs an operand's type before it binds the expression. */
     Expr bindingOnce(Supplier<Expr> action) {
         Map<Expression, Expr> outer = known;
         known = outer == null ? new IdentityHashMap<>() : outer;

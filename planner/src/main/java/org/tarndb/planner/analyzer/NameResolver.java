@@ -210,12 +210,6 @@ public record NameResolver(Catalog catalog, SearchPath path) {
         return found;
     }
 
-    /** Returns the name of a collation that is valid under every search path. */
-    public static String print(Collation collation) {
-        return (collation.isUserDefined() ? Identifiers.quote(collation.schema()) + "." : "")
-                + Identifiers.quote(collation.name());
-    }
-
     /** Looks up an object of one kind. Throws UNDEFINED_TABLE, UNDEFINED_OBJECT or WRONG_OBJECT_TYPE. */
     public SchemaObject require(QualifiedName name, ObjectKind kind) {
         SchemaObject object = find(name);

@@ -390,8 +390,8 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     /**
-     * Returns the cast for a call that names a type, or null. As in PostgreSQL, the conversion must need no function, and
-     * only a routine with the exact parameter type takes precedence.
+     * Returns the cast for a call that names a type, or null. As in PostgreSQL, the conversion must need no function,
+     * and only a routine with the exact parameter type takes precedence.
      */
     private @Nullable Cast asCast(FunctionCall node) {
         Expression argument = node.arguments().get(0);

@@ -50,8 +50,8 @@ public final class PrivilegeCollector {
     }
 
     /**
-     * Records a requirement. Throws FEATURE_NOT_SUPPORTED if the caller ignores the policies of a table, so that no path
-     * can reach rows without them.
+     * Records a requirement. Throws FEATURE_NOT_SUPPORTED if the caller ignores the policies of a table, so that no
+     * path can reach rows without them.
      *
      * @param columns see {@link Requirement}. The list may still grow.
      * @param applied the policies that the caller applies, or null

@@ -31,8 +31,8 @@ public record RequiredPrivileges(
      *
      * @param view the view whose owner must have the privilege, or null if the current user must have it
      * @param isNamed whether the statement itself names the object, and so needs USAGE on its schema
-     * @param columns the columns that the SQL reads or assigns, on which the privilege may be held instead. Those of other
-     *     relations do not count.
+     * @param columns the columns that the SQL reads or assigns, on which the privilege may be held instead. Those of
+     *     other relations do not count.
      * @param policies the policies that the plan applies, or null
      */
     public record Requirement(

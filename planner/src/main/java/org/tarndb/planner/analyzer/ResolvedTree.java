@@ -188,7 +188,7 @@ public final class ResolvedTree {
         use(address);
     }
 
-    /** Returns the columns of tables and views that the SQL has read so far, even as part of a whole row. Modifiable. */
+    /** Returns the table and view columns that the SQL has read so far, even within a whole row. Modifiable. */
     public List<ResultColumn> reads() {
         return reads;
     }

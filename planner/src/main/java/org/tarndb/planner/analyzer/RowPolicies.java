@@ -42,7 +42,7 @@ public final class RowPolicies {
     private final Map<StoredSql, Expr> bound = new IdentityHashMap<>();
     private Consumer<Expr> scan = condition -> {};
 
-    /** A condition that a row must satisfy. {@code policy} is its restrictive policy, or null for the permissive ones. */
+    /** A condition on a row. {@code policy} is its restrictive policy, or null for the permissive ones. */
     public record Condition(@Nullable PolicyDef policy, Expr test) {}
 
     RowPolicies(TableDef table, List<PolicyDef> definitions, QueryPlanner planner) {

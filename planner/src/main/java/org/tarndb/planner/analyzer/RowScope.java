@@ -358,7 +358,7 @@ public final class RowScope implements Scope {
         return condition;
     }
 
-    /** Makes a name fail that denotes a column in the current definition of the first item, but not in an earlier one. */
+    /** Rejects references to a column that the first item has now, but lacks in the version that is read. */
     public void addAbsent(String label, String description) {
         addAbsent(new Absent(Objects.requireNonNull(relations.get(0).name), label, description));
     }

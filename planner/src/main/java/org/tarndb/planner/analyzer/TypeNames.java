@@ -56,15 +56,17 @@ public final class TypeNames {
             if (!name.modifiers().isEmpty()) {
                 throw errorAt(name, ErrorCode.SYNTAX_ERROR, "type modifier is not allowed for " + found.describe());
             }
-            type = found instanceof DomainDef domain
-                    ? domain.value().type()
-                    : found instanceof TypeDef labels
-                            ? labels.type()
-                            : found instanceof RangeTypeDef range
-                                    ? range.type()
-                                    : found instanceof ExtensionDef extension
-                                            ? extension.type(name.name().last().text())
-                                            : found.rowType();
+            if (found instanceof DomainDef domain) {
+                type = domain.value().type();
+            } else if (found instanceof TypeDef labels) {
+                type = labels.type();
+            } else if (found instanceof RangeTypeDef range) {
+                type = range.type();
+            } else if (found instanceof ExtensionDef extension) {
+                type = extension.type(name.name().last().text());
+            } else {
+                type = found.rowType();
+            }
         } else {
             type = builtin(name);
         }

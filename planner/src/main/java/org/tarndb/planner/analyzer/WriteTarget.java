@@ -259,8 +259,8 @@ public record WriteTarget(
     }
 
     /**
-     * Returns whether SQL reads a column of this relation. If there are policies, the columns have their own instance of
-     * its name, so that other references to the same relation do not count.
+     * Returns whether SQL reads a column of this relation. If there are policies, the columns have their own instance
+     * of its name, so that other references to the same relation do not count.
      */
     @SuppressWarnings("ReferenceEquality")
     public boolean isReadIn(ResolvedTree tree) {
@@ -271,7 +271,7 @@ public record WriteTarget(
                 tree.reads(), column -> policies == null ? origin.equals(column.table()) : origin == column.table());
     }
 
-    /** Records that the statement needs a privilege on some columns, which the owner of each view needs on its base. */
+    /** Records that the statement needs a privilege on some columns. The owner of each view needs it on its base. */
     public void require(Privilege privilege, List<ResultColumn> used, PrivilegeCollector privileges) {
         privileges.add(relation, privilege, used, base == null ? policies : null);
         if (base != null) {

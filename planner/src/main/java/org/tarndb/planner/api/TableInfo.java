@@ -13,7 +13,8 @@ import org.tarndb.storage.type.SqlType;
  * A description of a table, view or sequence for client tools. It refers to other objects by name, and omits indexes and
  * foreign keys that are still being built.
  *
- * @param type TABLE, PARTITIONED TABLE, VIEW, MATERIALIZED VIEW or SEQUENCE, preceded by "TEMPORARY " for a temporary object
+ * @param type TABLE, PARTITIONED TABLE, VIEW, MATERIALIZED VIEW or SEQUENCE, preceded by "TEMPORARY " for a temporary
+ *     object
  * @param indexes the primary key, if any, followed by the secondary indexes
  * @param rowCount counts the rows on demand, as a read by the session's transaction; 0 if not a table
  */

@@ -69,8 +69,7 @@ public final class CommandPlanner {
                 }
                 for (CheckDef check : table.checks()) {
                     if (check.validated() && !check.notNull()) {
-                        // The owner's functions must not run with the privileges of an administrator who checks the
-                        // table.
+                        // The owner's functions must not run with the privileges of an administrator.
                         session.runAs(
                                 version.catalog()
                                         .access()

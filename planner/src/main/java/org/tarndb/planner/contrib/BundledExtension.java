@@ -38,7 +38,7 @@ abstract class BundledExtension implements Extension {
         return true;
     }
 
-    /** Declares the comparison functions of a type, and operators that are enclosed in {@code mark} unless it is empty. */
+    /** Declares the comparison functions of a type and, unless {@code mark} is empty, operators enclosed in it. */
     static void declareComparisons(Declarations d, DataType type, String mark) {
         Map.<String, IntPredicate>of(
                         "%2$s_eq", order -> order == 0,

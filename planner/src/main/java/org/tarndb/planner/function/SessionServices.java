@@ -201,7 +201,7 @@ public interface SessionServices {
         return new Authorizer(Catalog.empty(), UserDef.BUILT_IN.id());
     }
 
-    /** Returns whether the current user is the built-in administrator. Unlike {@link #authorizer}, it allocates nothing. */
+    /** Returns whether the current user is the built-in administrator. Allocates nothing. */
     default boolean isBuiltInUser() {
         return true;
     }

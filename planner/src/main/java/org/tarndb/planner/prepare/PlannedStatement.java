@@ -176,7 +176,8 @@ public record PlannedStatement(
     }
 
     /**
-     * Also checks the policies, historical versions and table snapshots that this execution reads, opening the snapshots.
+     * Also checks the policies, historical versions and table snapshots that this execution reads, opening the
+     * snapshots.
      *
      * @throws org.tarndb.storage.error.TarnException if a version is unavailable or a snapshot cannot be opened
      */

@@ -113,7 +113,7 @@ public final class ErrorRedaction {
             }
         }
         tables.addAll(referencing);
-        return !tables.isEmpty() && tables.stream().allMatch(table -> user.canReadAll(table));
+        return !tables.isEmpty() && tables.stream().allMatch(user::canReadAll);
     }
 
     /** Adds a table and all tables that reference it, directly or indirectly. */

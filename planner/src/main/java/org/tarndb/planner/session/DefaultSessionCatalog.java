@@ -225,7 +225,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
                             : index.table().columns().get(key.get(i).ordinal()).name());
             printed.add(index.indexColumn(i, definitions, true));
         }
-        return error.withDetail(detail.replace(stored.toString(), printed.toString())); // After "Key" or "key"
+        return error.withDetail(detail.replace(stored.toString(), printed.toString())); // "ey" matches "Key" and "key".
     }
 
     @Override

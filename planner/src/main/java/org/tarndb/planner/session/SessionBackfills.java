@@ -303,8 +303,7 @@ final class SessionBackfills {
     }
 
     private long stage(Statement statement, DefaultPreparedSql prepared, StatementContext context) {
-        List<Analysis> parts =
-                stages.split(statement, prepared.planned(), transaction.view().catalog());
+        List<Analysis> parts = stages.split(statement, prepared, transaction.view());
         if (stages.partitionedTarget(statement, transaction.view().catalog()) == null) {
             return stage(parts, prepared, context);
         }
@@ -321,11 +320,7 @@ final class SessionBackfills {
                                 .runDdl(() -> Stream.ofNullable(table).forEach(scope.schema()::reservePartitions));
                         return true;
                     });
-            return stage(
-                    stages.split(
-                            statement, prepared.planned(), transaction.view().catalog()),
-                    prepared,
-                    context);
+            return stage(stages.split(statement, prepared, transaction.view()), prepared, context);
         } catch (RuntimeException e) {
             if (current.isActive()) {
                 current.rollbackTo(start);
@@ -352,7 +347,7 @@ final class SessionBackfills {
         return count;
     }
 
-    /** Throws if a statement cannot run as stages. An ordinary statement must not open a transaction or start a migration. */
+    /** Throws if a statement cannot run as stages, before it opens a transaction or starts a migration. */
     private void requireStages(List<Analysis> parts, DefaultPreparedSql prepared, StatementContext context) {
         if (!isRepeatable()) {
             throw new BlockingRequiredException(
@@ -390,12 +385,7 @@ final class SessionBackfills {
         String reason = prepared.planned().plan() instanceof ExplainPlan explain
                         && explain.explained() instanceof CreateTableAsPlan copy
                 ? blockingReason(copy, prepared, context)
-                : blockingReason(
-                        scope -> stages.split(
-                                statement, prepared.planned(), scope.view().catalog()),
-                        false,
-                        prepared,
-                        context);
+                : blockingReason(scope -> stages.split(statement, prepared, scope.view()), false, prepared, context);
         return reason == null ? "  Writers: do not wait" : "  Writers: wait until the transaction ends. " + reason;
     }
 
@@ -406,13 +396,7 @@ final class SessionBackfills {
                         .anyMatch(used -> used.object().name().isTemporary())
                 ? "It uses a temporary object, which the session of a job cannot access."
                 : blockingReason(
-                        scope -> stages.split(
-                                statement.body(),
-                                prepared.planned(),
-                                scope.view().catalog()),
-                        true,
-                        prepared,
-                        context);
+                        scope -> stages.split(statement.body(), prepared, scope.view()), true, prepared, context);
     }
 
     private @Nullable String blockingReason(

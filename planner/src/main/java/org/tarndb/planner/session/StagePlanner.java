@@ -98,7 +98,8 @@ final class StagePlanner {
      *
      * @throws BlockingRequiredException if these would not have the effect of the statement
      */
-    List<Analysis> split(Statement statement, PlannedStatement planned, Catalog catalog) {
+    List<Analysis> split(Statement statement, DefaultPreparedSql prepared, ReadView view) {
+        Catalog catalog = view.catalog();
         TableDef table = partitionedTarget(statement, catalog);
         if (table == null) {
             return List.of(planner -> DmlPlanner.plan(statement, planner));
@@ -120,7 +121,7 @@ final class StagePlanner {
                                 table.columns().get(table.ordinalOf(name)).defaultSql()),
                         "The partitions have different defaults for column \"" + name + "\".");
             }
-            blockIf(level != table && planned.usesTable(level.id()), "It also reads one of the partitions.");
+            blockIf(level != table && prepared.planned().usesTable(level.id()), "It also reads one of the partitions.");
             blockIf(
                     key == null && !catalog.referencesTo(level.id()).isEmpty(),
                     "A foreign key references one of the partitions.");
@@ -155,10 +156,7 @@ final class StagePlanner {
     @Nullable
     String blockingReason(DefaultPreparedSql prepared, Parameters parameters, StatementContext context) {
         try (Pin pin = session.engine().database().stores().pin()) {
-            for (Analysis part : split(
-                    prepared.parsed().statement(),
-                    prepared.planned(),
-                    transaction.view().catalog())) {
+            for (Analysis part : split(prepared.parsed().statement(), prepared, transaction.view())) {
                 plan(part, prepared, parameters, transaction.view(), context, false);
             }
             return null;

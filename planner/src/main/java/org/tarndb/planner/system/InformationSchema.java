@@ -297,7 +297,7 @@ public final class InformationSchema {
                         .map(grant -> new Privileged(table, grant)));
     }
 
-    /** Returns the privileges on a table or view and its columns, without MAINTAIN, which PostgreSQL's views also omit. */
+    /** Returns the privileges on a table or view and its columns. Omits MAINTAIN, as PostgreSQL's views do. */
     public static List<TableInfo.Grant> grants(Catalog catalog, SchemaObject object) {
         AccessControl access = catalog.access();
         List<TableInfo.Grant> grants = new ArrayList<>();

@@ -152,15 +152,10 @@ final class PgConstraintViews {
     }
 
     private static List<Long> exclusionOperators(PgRelation index) {
+        List<String> operators = index.requireIndex().shape().operators();
         return ofKeyParts(
                 index,
-                (part, type) -> PgOperators.find(
-                                index.requireIndex()
-                                        .shape()
-                                        .operators()
-                                        .get(index.parts().indexOf(part)),
-                                type,
-                                type)
+                (part, type) -> PgOperators.find(operators.get(index.parts().indexOf(part)), type, type)
                         .map(PgOperators.Operator::oid)
                         .orElse(0L));
     }
@@ -345,23 +340,17 @@ final class PgConstraintViews {
                     isRule && !target.equals(ObjectAddress.schema(object.name().schema()))
                             ? ruleOf(object)
                             : objects.locate(source);
-            Location to = target.kind() == ObjectKind.COLLATION
+            ColumnDef typed = null;
+            if (source.kind() == ObjectKind.COLUMN) {
+                typed = object.columns().get(object.ordinalOfNumber(source.part()));
+            } else if (object instanceof DomainDef domain
+                    && source.kind() == ObjectKind.TYPE
+                    && target.kind() != ObjectKind.SCHEMA) {
+                typed = domain.value();
+            }
+            Location to = typed == null || target.kind() == ObjectKind.COLLATION
                     ? objects.locate(target)
-                    : source.kind() == ObjectKind.COLUMN
-                            ? new Location(
-                                    PgObjects.PG_TYPE_OID,
-                                    object.columns()
-                                            .get(object.ordinalOfNumber(source.part()))
-                                            .typeOid(),
-                                    0)
-                            : object instanceof DomainDef domain
-                                            && source.kind() == ObjectKind.TYPE
-                                            && target.kind() != ObjectKind.SCHEMA
-                                    ? new Location(
-                                            PgObjects.PG_TYPE_OID,
-                                            domain.value().typeOid(),
-                                            0)
-                                    : objects.locate(target);
+                    : new Location(PgObjects.PG_TYPE_OID, typed.typeOid(), 0);
             if (object instanceof RoutineDef routine
                     && target.kind().hasRows()
                     && !routine.body().uses().contains(target)) {
@@ -388,7 +377,7 @@ final class PgConstraintViews {
         return edges;
     }
 
-    /** Adds the edges from an inherited part, and from the constraint of an index, to the original and to the partition. */
+    /** Adds the edges from an inherited part and its constraint, if any, to the original and to the partition. */
     private static void addInherited(
             ObjectAddress part, ObjectAddress original, Location partition, PgObjects objects, List<Edge> edges) {
         Catalog catalog = objects.catalog();

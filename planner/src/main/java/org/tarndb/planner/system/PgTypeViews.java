@@ -76,33 +76,13 @@ final class PgTypeViews {
                                                         : t.type().kind().category())
                 .column("typdelim", t -> ',')
                 .column("typrelid", PgType::relationOid)
-                .column(
-                        "typelem",
-                        t -> t.element() != null
-                                ? t.element().oid()
-                                : t.type().isVector()
-                                        ? TypeOids.of(t.type().element())
-                                        : t.oid() == TypeOids.of(SqlType.NAME)
-                                                ? TypeOids.of(SqlType.BYTE_CHAR)
-                                                : t.domain() == null && t.type().kind() == TypeKind.POINT
-                                                        ? TypeOids.of(SqlType.DOUBLE)
-                                                        : 0)
+                .column("typelem", PgTypeViews::elementOid)
                 .column("typarray", PgType::arrayOid)
                 .column(
                         "typispreferred",
                         t -> t.definition() == null
                                 && PREFERRED.contains(t.name().name()))
-                .column(
-                        "typsubscript",
-                        t -> PgFunctions.support((t.domain() != null
-                                        ? ""
-                                        : t.type().kind() == TypeKind.ARRAY
-                                                ? "array"
-                                                : t.type().equals(SqlType.NAME)
-                                                                || t.type().kind() == TypeKind.POINT
-                                                        ? "raw_array"
-                                                        : t.type().shortName())
-                                + "_subscript_handler"))
+                .column("typsubscript", t -> PgFunctions.support(subscriptKind(t) + "_subscript_handler"))
                 .column("typmodin", t -> modifierSupport(t, "typmodin"))
                 .column("typmodout", t -> modifierSupport(t, "typmodout"))
                 .column(
@@ -225,6 +205,28 @@ final class PgTypeViews {
                         || ExtensionType.isString(type.baseType())
                 ? Collation.of(type).oid()
                 : 0;
+    }
+
+    private static long elementOid(PgType t) {
+        if (t.element() != null) {
+            return t.element().oid();
+        } else if (t.type().isVector()) {
+            return TypeOids.of(t.type().element());
+        } else if (t.oid() == TypeOids.of(SqlType.NAME)) {
+            return TypeOids.of(SqlType.BYTE_CHAR);
+        }
+        return t.domain() == null && t.type().kind() == TypeKind.POINT ? TypeOids.of(SqlType.DOUBLE) : 0;
+    }
+
+    private static String subscriptKind(PgType t) {
+        return t.domain() != null
+                ? ""
+                : switch (t.type().kind()) {
+                    case ARRAY -> "array";
+                    case POINT -> "raw_array";
+                    default ->
+                        t.type().equals(SqlType.NAME) ? "raw_array" : t.type().shortName();
+                };
     }
 
     private static ViewBuilder<?> ranges() {

@@ -130,8 +130,8 @@ public record Acl(
     }
 
     /**
-     * Removes the privileges whose chain of grant options has broken since an earlier version of the list. The chain of a
-     * column's privilege may start in the list of its table, which has no effect here, as in PostgreSQL.
+     * Removes the privileges whose chain of grant options has broken since an earlier version of the list. The chain of
+     * a column's privilege may start in the list of its table, which has no effect here, as in PostgreSQL.
      */
     public Acl withoutAbandoned(Acl before) {
         Acl supported = new Acl(owner, List.of(), explicit);

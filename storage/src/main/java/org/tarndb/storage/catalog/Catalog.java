@@ -448,7 +448,7 @@ public final class Catalog implements NameSource {
                 .map(dependent -> (SequenceDef) containerOf(dependent));
     }
 
-    /** Returns the first sequence that a column owns, or null. An identity column of a partition shares its parent's. */
+    /** Returns the first sequence that a column owns, or null. A partition's identity column shares its parent's. */
     public @Nullable SequenceDef sequenceOf(SchemaObject table, String column) {
         TableDef parent = parentOf(table);
         return parent != null && table.columns().get(table.ordinalOf(column)).isIdentity()

@@ -36,7 +36,7 @@ final class ComputedKey {
 
     private final List<IndexColumn> columns;
 
-    /** The collations that keep the expressions from being evaluated, because the results could differ from the entries. */
+    /** The outdated collations, under which the expressions could compute keys that differ from the stored ones. */
     private final List<Collation> outdated;
 
     private ComputedKey(

@@ -60,23 +60,17 @@ public record IndexColumn(
     }
 
     IndexColumn withOrdinal(int changed) {
-        return new IndexColumn(
-                changed,
-                sql,
-                descending,
-                nullsFirst,
-                operatorClass,
-                classParameters,
-                standardCollation,
-                otherCollation,
-                usedCollations,
-                tuning);
+        return withValue(changed, sql);
     }
 
     IndexColumn withExpression(StoredSql changed) {
+        return withValue(ordinal, changed);
+    }
+
+    private IndexColumn withValue(int newOrdinal, @Nullable StoredSql newSql) {
         return new IndexColumn(
-                ordinal,
-                changed,
+                newOrdinal,
+                newSql,
                 descending,
                 nullsFirst,
                 operatorClass,

@@ -362,11 +362,7 @@ public sealed class IndexEntries permits TaskEntries {
         }
         // The subject decides who may see the row's values if a commit reports the error.
         ObjectName name = table().name();
-        return rejection(writeError(
-                rowKey,
-                e.subject() != null
-                        ? e
-                        : e.withSubject(new TarnException.Subject(name.schema(), name.name(), null, null))));
+        return rejection(writeError(rowKey, e.subject() != null ? e : e.withSubject(name.tableSubject())));
     }
 
     /** Returns the error for a writer whose row this index has rejected. See {@link TableDef#rejection}. */

@@ -125,7 +125,7 @@ public record IndexShape(
         return with(new Using(method, inverted, parameters, operators()));
     }
 
-    /** Returns the shape of an exclusion constraint with these key parts and the {@linkplain Using declared} operators. */
+    /** Returns the shape of an exclusion constraint with these key parts, given its operators as declared. */
     public IndexShape asExclusion(List<String> operators) {
         return with(new Using(method(), isInverted(), parameters(), operators)).withUnique(true);
     }
@@ -300,17 +300,12 @@ public record IndexShape(
     }
 
     public IndexShape withParts(UnaryOperator<IndexColumn> mapper) {
+        return withColumns(columns.stream().map(mapper).toList());
+    }
+
+    private IndexShape withColumns(List<IndexColumn> changed) {
         return new IndexShape(
-                columns.stream().map(mapper).toList(),
-                unique,
-                nullsDistinct,
-                included,
-                condition,
-                uses,
-                deferral,
-                primary,
-                fill,
-                using);
+                changed, unique, nullsDistinct, included, condition, uses, deferral, primary, fill, using);
     }
 
     /** Returns a copy with the column ordinals remapped, as needed after a column is dropped. */
@@ -335,7 +330,6 @@ public record IndexShape(
     public IndexShape withTuning(int part, List<String> tuning) {
         List<IndexColumn> changed = new ArrayList<>(columns);
         changed.set(part, columns.get(part).withTuning(tuning));
-        return new IndexShape(
-                changed, unique, nullsDistinct, included, condition, uses, deferral, primary, fill, using);
+        return withColumns(changed);
     }
 }

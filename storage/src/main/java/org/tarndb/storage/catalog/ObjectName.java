@@ -12,6 +12,11 @@ public record ObjectName(
         return SearchPath.isTemporary(schema);
     }
 
+    /** Identifies this table in an error. */
+    public TarnException.Subject tableSubject() {
+        return new TarnException.Subject(schema, name, null, null);
+    }
+
     /** Identifies a constraint of this table in an error. */
     public TarnException.Subject constraintSubject(String constraint) {
         return new TarnException.Subject(schema, name, null, constraint);

@@ -186,7 +186,7 @@ final class Outline {
             depend(address, Dependency.Type.AUTOMATIC, owners);
         }
         if (!index.isOwnedByForeignKey()) {
-            // As in PostgreSQL, a constraint goes silently only with its plain columns.
+            // As in PostgreSQL, dropping a column that only an expression of a constraint uses needs CASCADE.
             depend(
                     address,
                     index.constraint() ? Dependency.Type.NORMAL : Dependency.Type.AUTOMATIC,

@@ -14,7 +14,8 @@ import org.tarndb.storage.type.SqlType;
 /**
  * The link from a partition to its parent: the keys that it accepts, and the parts that it has inherited.
  *
- * @param values the listed values, the lower bound followed by the upper one, or nothing for a default or hash partition
+ * @param values the listed values, the lower bound followed by the upper one, or nothing for a default or hash
+ *     partition
  * @param modulus 0 unless this is a hash partition
  * @param inherited the IDs of the parent's indexes, constraints and triggers, by the IDs of the partition's
  */

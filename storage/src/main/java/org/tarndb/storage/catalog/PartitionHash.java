@@ -11,8 +11,8 @@ import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * The hash that assigns a row to the same hash partition as in PostgreSQL on a little-endian machine. It is based on Bob
- * Jenkins's lookup3 (2006), with a 64-bit seed and result.
+ * The hash that assigns a row to the same hash partition as in PostgreSQL on a little-endian machine. It is based on
+ * Bob Jenkins's lookup3 (2006), with a 64-bit seed and result.
  */
 public final class PartitionHash {
     private static final long SEED = 0x7A5B22367996DCFDL;

@@ -50,7 +50,8 @@ public final class Partitions {
         }
 
         /**
-         * Returns the same key in the leaf partition that would hold its row, or this key if there is no such partition.
+         * Returns the same key in the leaf partition that would hold its row, or this key if there is no such
+         * partition.
          *
          * @param catalogs returns the catalog in which to look up the table with an ID
          */
@@ -218,8 +219,7 @@ public final class Partitions {
     public TarnException noPartitionError(TableDef source, Row row) {
         return new TarnException(
                         ErrorCode.CHECK_VIOLATION, "no partition of " + keyTable.describeRelation() + " found for row")
-                .withSubject(new TarnException.Subject(
-                        keyTable.name().schema(), keyTable.name().name(), null, null))
+                .withSubject(keyTable.name().tableSubject())
                 .withDetail("Partition key of the failing row contains "
                         + key.describe(keyOf(source, row)).replace(")=(", ") = (") + ".");
     }

@@ -410,8 +410,7 @@ public final class RowConversion {
         return new TarnException(
                         ErrorCode.NOT_NULL_VIOLATION,
                         "column \"" + column + "\" of " + table.describeRelation() + " contains null values")
-                .withSubject(new TarnException.Subject(
-                        table.name().schema(), table.name().name(), column, null));
+                .withSubject(table.name().columnSubject(column));
     }
 
     /** Returns whether an error was caused by the values of a row. */

@@ -10,8 +10,8 @@ import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * An online {@code UPDATE}, {@code DELETE} or change of a partitioned table that has not taken effect yet, with everything
- * that any node needs to run it. See docs/internals/online-jobs.md.
+ * An online {@code UPDATE}, {@code DELETE} or change of a partitioned table that has not taken effect yet, with
+ * everything that any node needs to run it. See docs/internals/online-jobs.md.
  *
  * @param id an object ID
  * @param options the job's settings, keyed like {@link IndexDef#options}

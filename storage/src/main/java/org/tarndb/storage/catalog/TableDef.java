@@ -230,6 +230,11 @@ public final class TableDef implements SchemaObject {
         return partitionKey != null;
     }
 
+    /** Returns whether the table is partitioned or a partition. */
+    public boolean isInPartitionTree() {
+        return partitionKey != null || partitionBound != null;
+    }
+
     public @Nullable PartitionKey partitionKey() {
         return partitionKey;
     }
@@ -255,11 +260,11 @@ public final class TableDef implements SchemaObject {
         if (partId == ForeignKeyDef.PRIMARY_KEY ? hasPrimaryKey() : index(partId) != null) {
             return ObjectAddress.of(ObjectKind.INDEX, id, partId);
         }
-        return trigger(partId) != null
-                ? ObjectAddress.of(ObjectKind.TRIGGER, id, partId)
-                : foreignKey(partId) != null || checks.stream().anyMatch(check -> check.id() == partId)
-                        ? ObjectAddress.of(ObjectKind.CONSTRAINT, id, partId)
-                        : null;
+        if (trigger(partId) != null) {
+            return ObjectAddress.of(ObjectKind.TRIGGER, id, partId);
+        }
+        boolean isConstraint = foreignKey(partId) != null || checks.stream().anyMatch(check -> check.id() == partId);
+        return isConstraint ? ObjectAddress.of(ObjectKind.CONSTRAINT, id, partId) : null;
     }
 
     /** Returns the ordinal of the column that corresponds to a column of another table in the same partition tree. */
@@ -634,7 +639,7 @@ public final class TableDef implements SchemaObject {
         return ordinal;
     }
 
-    /** Returns a copy of {@link DatabaseProperty#ICU_LOCALE}, for the expressions that are compiled without a catalog. */
+    /** Returns a copy of {@link DatabaseProperty#ICU_LOCALE}, for compiling expressions without a catalog. */
     public @Nullable String icuLocale() {
         return icuLocale;
     }
@@ -967,7 +972,8 @@ public final class TableDef implements SchemaObject {
 
     /**
      * Returns whether another version of this table has the same name, row format, columns, primary key, checks,
-     * partitions, triggers and policies. These properties cannot change while another transaction writes to the table (I9).
+     * partitions, triggers and policies. These properties cannot change while another transaction writes to the table
+     * (I9).
      */
     public boolean hasSameDefinition(TableDef other) {
         return this == other

@@ -112,9 +112,9 @@ public enum ErrorCode {
     /** The object cannot be dropped without CASCADE because other objects depend on it. */
     DEPENDENT_OBJECTS(1206, "2BP01", false),
     RESTRICT_VIOLATION(1207, "23001", false),
-    EXCLUSION_VIOLATION(1208, "23P01", false),
     TRIGGERED_DATA_CHANGE(1208, "27000", false),
     TRIGGER_PROTOCOL_VIOLATED(1209, "39P01", false),
+    EXCLUSION_VIOLATION(1210, "23P01", false),
     EXTERNAL_ROUTINE_INVOCATION(1219, "39000", false),
     CHECK_OPTION_VIOLATION(1220, "44000", false),
     /** A value was supplied for a generated column or for an identity column that is GENERATED ALWAYS. */

@@ -101,19 +101,20 @@ public final class LikePattern {
             String literal = run.toString();
             BitSet next = new BitSet();
             for (int start = reached.nextSetBit(0); start >= 0; start = reached.nextSetBit(start + 1)) {
+                poll.run();
+                if (wildcard == '_') {
+                    if (start < text.length()) {
+                        next.set(text.offsetByCodePoints(start, 1));
+                    }
+                    continue;
+                }
                 // The last run must match the whole rest of the text.
-                for (int end = token == pattern.length() && wildcard != '_' ? text.length() : start;
-                        end <= text.length();
-                        end++) {
+                for (int end = token == pattern.length() ? text.length() : start; end <= text.length(); end++) {
                     poll.run();
                     if (!next.get(end)
                             && (end == text.length() || !Character.isLowSurrogate(text.charAt(end)))
-                            && (wildcard == '%'
-                                    || (wildcard == '_'
-                                            ? end > start
-                                            : order.compare(text.substring(start, end), literal) == 0))) {
+                            && (wildcard == '%' || order.compare(text.substring(start, end), literal) == 0)) {
                         next.set(end);
-                        end = wildcard == '_' ? text.length() : end;
                     }
                 }
             }

@@ -83,7 +83,7 @@ final class CollatedType extends TextType {
         return both;
     }
 
-    /** Without text in the key, the result may be good only for {@link #encodeKey} and {@link #format}. */
+    /** If the key has no text, the result may be valid only for {@link #encodeKey} and {@link #format}. */
     @Override
     public Object decodeKey(byte[] key) {
         if (collation.nondeterministic()) {

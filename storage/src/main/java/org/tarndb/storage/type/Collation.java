@@ -13,7 +13,7 @@ import org.tarndb.storage.pattern.Unicode;
  * The rules for the order, equality and case conversion of strings. A collation is part of a string type, so whatever
  * compares or encodes the values of a type follows it. See docs/internals/query-processing.md.
  *
- * @param provider {@code pg_collation.collprovider}. Only {@link #ICU} has another order than that of code points.
+ * @param provider {@code pg_collation.collprovider}. All but {@link #ICU} sort by code point.
  * @param rules the tailoring of an ICU locale, or the empty string
  * @param version the version of the ICU collator with which the keys of a column or an index were built
  * @param explicit whether a COLLATE clause in an expression has requested the collation. No column has such a type.
@@ -38,6 +38,8 @@ public record Collation(
 
     /** Code point order with the case conversion and character classes of ASCII. */
     public static final Collation C = builtIn(950, "C", "c", "C");
+
+    private static final Collation UNICODE = builtIn(963, "unicode", ICU, "und");
 
     /** The result of combining different collations of columns. Whatever needs a collation then fails. */
     private static final Collation INDETERMINATE = builtIn(0, "", "", "");
@@ -72,7 +74,7 @@ public record Collation(
         List<Collation> all = new ArrayList<>(STANDARD);
         all.removeIf(Collation::explicit);
         if (ProviderHolder.PROVIDER != null) {
-            all.add(builtIn(963, "unicode", ICU, "und"));
+            all.add(UNICODE);
             ProviderHolder.PROVIDER.locales().forEach(locale -> all.add(predefined(locale)));
         }
         return all;
@@ -85,12 +87,13 @@ public record Collation(
                 return standard;
             }
         }
+        if (name.equals(UNICODE.name)) {
+            return UNICODE.current();
+        }
         String locale = name.endsWith(ICU_SUFFIX) ? name.substring(0, name.length() - ICU_SUFFIX.length()) : null;
-        return name.equals("unicode")
-                ? builtIn(963, name, ICU, "und").current()
-                : locale != null && icu().locales().contains(locale)
-                        ? predefined(locale).current()
-                        : null;
+        return locale != null && icu().locales().contains(locale)
+                ? predefined(locale).current()
+                : null;
     }
 
     /** Returns the default collation of a database with an ICU locale, or without one if it is null. */

@@ -31,6 +31,6 @@ public interface CollationProvider {
     /** Returns the language tag for a locale that a user has written. Throws INVALID_PARAMETER_VALUE. */
     String canonicalize(String locale);
 
-    /** Returns the collator for a language tag and a tailoring, usually from a cache. Throws INVALID_PARAMETER_VALUE. */
+    /** Returns the collator for a language tag and a tailoring, usually cached. Throws INVALID_PARAMETER_VALUE. */
     Collator open(String locale, String rules);
 }

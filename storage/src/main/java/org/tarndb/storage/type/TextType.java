@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
-/** The TEXT and VARCHAR types, and the base of other types that hold strings. Strings compare by code point. */
+/** The TEXT and VARCHAR types, and the base of other types that hold strings. This class sorts by code point. */
 class TextType extends SqlType {
     final Collation collation;
 

@@ -156,8 +156,8 @@ final class DataStage extends Stage {
     }
 
     /**
-     * Returns the result of a repeated run as a change to the previous one, unless many rows differ. Each written row has a
-     * new stamp, so later stages and the shadow table would otherwise process them all again.
+     * Returns the result of a repeated run as a change to the previous one, unless many rows differ. Each written row
+     * has a new stamp, so later stages and the shadow table would otherwise process them all again.
      */
     private TableVersion keepUnchanged(Round round, TableVersion previous, TableVersion fresh, SortedStore rewritten) {
         RowChanges rows = new RowChanges(round);

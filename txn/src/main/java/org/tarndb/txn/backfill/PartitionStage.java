@@ -30,7 +30,7 @@ final class PartitionStage extends Stage {
         private final DataStage insert;
         private TableVersion routed;
 
-        /** The rows in the format of their partitions, by the partition's ID followed by the key in the private copy. */
+        /** The rows in the format of their partitions, by partition ID followed by the key in the private copy. */
         private SortedStore rows = SortedStore.empty();
 
         Routes(Catalog catalog, TableDef table, DataStage insert) {
@@ -99,7 +99,7 @@ final class PartitionStage extends Stage {
         return ByteBuffer.allocate(Long.BYTES).putLong(partition.id()).array();
     }
 
-    /** Returns whether a row that passes all steps of an insert into a table needs no others in one of its partitions. */
+    /** Returns whether inserting a row into a partition needs no steps beyond those of its ancestor {@code table}. */
     static boolean acceptsRowsOf(Catalog catalog, TableDef table, TableDef partition) {
         return partition.filledIndexes().isEmpty()
                 && partition.triggers().stream()

@@ -495,8 +495,7 @@ public final class ForeignKeyEnforcer {
         }
         ForeignKeyMapping mappingBefore = mappingIn(tip.catalog(), mapping.key().id(), tableId);
         if (mappingBefore == null || writeSet.hasOwnBase(tableId)) {
-            // The foreign key is this transaction's own or references an ancestor, or the write set lacks the removed
-            // keys.
+            // The foreign key is new or references an ancestor, or the write set lacks the removed keys.
             statement.lock(LockKey.table(mapping.referencing().id()), LockMode.SHARE);
             ForeignKeyMapping locked = lockTables(mapping);
             if (locked != null) {

@@ -134,7 +134,7 @@ final class ForeignKeyMapping {
         return rowsWith(referencedKey, null);
     }
 
-    /** Returns the same lookup. If a statement is given, it locks the partition in which the row would be. */
+    /** Like {@link #rowsWith(byte[])}, but a statement that is not null locks the partition for the key. */
     RowLookup rowsWith(byte[] referencedKey, @Nullable RunningStatement statement) {
         if (!referenced.isPartitioned()) {
             return new RowLookup(referenced, referencedIndex, referencedKey);

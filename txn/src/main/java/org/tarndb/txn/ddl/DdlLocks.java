@@ -14,8 +14,8 @@ import org.tarndb.txn.lock.LockMode;
  * The locks that a catalog change needs, whichever statement makes it (invariant M1).
  *
  * <p>A change to a relation needs ACCESS EXCLUSIVE, unless it is listed here with a weaker mode. A new kind of change
- * therefore locks too much rather than too little. A foreign key is part of both of its tables, and a partition is part of
- * its parent.
+ * therefore locks too much rather than too little. A foreign key is part of both of its tables, and a partition is part
+ * of its parent.
  */
 public final class DdlLocks {
     private DdlLocks() {}

@@ -7,8 +7,9 @@ import org.tarndb.txn.commit.WriteDelayControl;
 import org.tarndb.txn.ddl.CatalogChange;
 
 /**
- * One attempt of the job of an UPDATE, a DELETE or DDL on a partitioned table. The SQL layer runs the statement as a migration on the job thread, and
- * reports its work to this object, which paces it until the cut-over has its locks. Not thread-safe.
+ * One attempt of the job of an UPDATE, a DELETE or DDL on a partitioned table. The SQL layer runs the statement as a
+ * migration on the job thread, and reports its work to this object, which paces it until the cut-over has its locks.
+ * Not thread-safe.
  */
 public final class StatementJob {
     private final Job job;

@@ -26,7 +26,8 @@ import org.tarndb.storage.metrics.Metrics;
  * The lock manager of a database. Thread-safe, provided that calls for one {@link LockOwner} are not concurrent.
  *
  * <p>The latch order is the {@link WaitGraph}, needed only to begin or end a wait, or the {@link LockedRanges}, and
- * then one {@link LockStripe}. None is held while blocking or running a callback. Callers of {@link #acquire} must not hold a latch.
+ * then one {@link LockStripe}. None is held while blocking or running a callback. Callers of {@link #acquire} must not
+ * hold a latch.
  */
 @ThreadSafe
 public final class LockTable {

@@ -12,8 +12,8 @@ import org.tarndb.storage.tree.Keys;
 /**
  * The intervals of the {@linkplain LockKey#range range keys} that are locked. No two groups hold overlapping ones.
  *
- * <p>A key is recorded only for the pieces of its interval that its group does not hold yet. This suffices because locks
- * are released newest first. The pieces are thus disjoint, and a sorted map finds the overlaps. Thread-safe.
+ * <p>A key is recorded only for the pieces of its interval that its group does not hold yet. This suffices because
+ * locks are released newest first. The pieces are thus disjoint, and a sorted map finds the overlaps. Thread-safe.
  */
 final class LockedRanges {
     @SuppressWarnings("ArrayRecordComponent")

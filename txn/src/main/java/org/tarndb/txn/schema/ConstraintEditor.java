@@ -132,8 +132,7 @@ public final class ConstraintEditor {
                         throw new TarnException(
                                         ErrorCode.CHECK_VIOLATION,
                                         message.apply(leaf.name().name()))
-                                .withSubject(new TarnException.Subject(
-                                        leaf.name().schema(), leaf.name().name(), null, null));
+                                .withSubject(leaf.name().tableSubject());
                     }
                 }
 
@@ -183,7 +182,7 @@ public final class ConstraintEditor {
         statement.changeCatalog(new CatalogChange.AddForeignKey(table.id(), key.withDeferral(deferral)));
     }
 
-    /** Adds a UNIQUE or exclusion constraint, blocking writers. Throws its violation, DUPLICATE_TABLE or DUPLICATE_OBJECT. */
+    /** Adds a UNIQUE or exclusion constraint, blocking writers. Throws if rows conflict or the name is taken. */
     public IndexDef addUnique(TableDef planned, IndexSpec spec) {
         schema.lockToScan(planned);
         if (spec.shape().primary()) {

@@ -121,7 +121,7 @@ public final class SchemaEditor {
         }
     }
 
-    /** Keeps other DDL from changing a table and its partitions, whose rows a stage will write. Restarts like {@link #lock}. */
+    /** Keeps other DDL away from a table and its partitions, which a stage will write. Restarts like {@link #lock}. */
     public void reservePartitions(TableDef table) {
         recorder().deferLock(table, LockMode.SHARE_ROW_EXCLUSIVE);
         statement.catalog().partitionsOf(statement.requireUnaltered(table)).forEach(this::reservePartitions);

@@ -28,8 +28,8 @@ final class PartitionedRows {
     private PartitionedRows() {}
 
     /**
-     * Returns a version in which each partitioned table among some holds the rows of its partitions. The caller must keep
-     * the stores pinned while it uses that version.
+     * Returns a version in which each partitioned table among some holds the rows of its partitions. The caller must
+     * keep the stores pinned while it uses that version.
      *
      * @throws TarnException OBJECT_NOT_IN_STATE if a partition lacks the primary key
      */

@@ -16,7 +16,7 @@ public interface Partitioning {
     record Of(QualifiedName parent, List<AlterTableAction> actions, Bound bound, Position position) implements Node {}
 
     /**
-     * {@code DEFAULT}, or {@code FOR VALUES} with {@code IN (values)}, {@code FROM (values) TO (upper)} or {@code WITH}.
+     * {@code DEFAULT}, or {@code FOR VALUES {IN (values) | FROM (values) TO (upper) | WITH (...)}}.
      *
      * @param modulus -1 unless the bound has {@code WITH}
      */

@@ -42,7 +42,7 @@ public sealed interface TableConstraint extends Node {
         }
     }
 
-    /** {@code EXCLUDE [USING method] (key WITH operator, ...) [INCLUDE (included)] [WITH (options)] [WHERE (where)]}. */
+    /** {@code EXCLUDE [USING method] (key WITH operator, ...) [INCLUDE (...)] [WITH (...)] [WHERE (...)]}. */
     record Exclusion(
             @Nullable Identifier name,
             @Nullable Identifier method,

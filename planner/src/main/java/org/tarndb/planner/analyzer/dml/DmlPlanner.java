@@ -127,7 +127,7 @@ public final class DmlPlanner {
         return new DmlPlanner(planner, node, WriteTarget.of(table)).insert(node);
     }
 
-    /** Plans an UPDATE or DELETE of a partitioned table as a statement on one partition, which keeps the table's name. */
+    /** Plans an UPDATE or DELETE of a partitioned table for one partition, with the table's name as its alias. */
     public static TableModify planInPartition(Statement statement, long partitionId, QueryPlanner planner) {
         if (statement instanceof WithStatement with) {
             planner.with(with.with());

@@ -92,7 +92,7 @@ public final class TargetTable {
 
     /** Binds the generated columns and returns the table's row assembler. */
     public RowAssembler assembler() {
-        if (!table.isPartitioned() && table.partitionBound() == null) {
+        if (!table.isInPartitionTree()) {
             return assembler(null);
         }
         Catalog catalog = context.names().catalog();

@@ -302,16 +302,14 @@ final class CommonTableDefinition {
         RelNode both = combined.input();
         List<Object> overall = declaredTypes(OutputColumn.columns(combined.columns()));
         if (!overall.equals(declaredTypes(columns))) {
+            boolean onlyCollationsDiffer = overall.toString()
+                            .equals(declaredTypes(columns).toString())
+                    && Lists.anyMatch(
+                            combined.columns(),
+                            column -> !Collation.of(column.expr().type()).isDefault());
             throw errorAt(
                             node,
-                            overall.toString().equals(declaredTypes(columns).toString())
-                                            && Lists.anyMatch(
-                                                    combined.columns(),
-                                                    column -> !Collation.of(column.expr()
-                                                                    .type())
-                                                            .isDefault())
-                                    ? ErrorCode.COLLATION_MISMATCH
-                                    : ErrorCode.DATATYPE_MISMATCH,
+                            onlyCollationsDiffer ? ErrorCode.COLLATION_MISMATCH : ErrorCode.DATATYPE_MISMATCH,
                             "recursive query \"" + node.name() + "\" has types " + declaredTypes(columns)
                                     + " in non-recursive term but types " + overall + " overall")
                     .withHint("Cast the output of the non-recursive term to the correct type.");

@@ -318,7 +318,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
         return new FromItem(rows, target.scanScope(node), false);
     }
 
-    /** Applies the policies of a statement's target. There are no rows until {@link RowPolicies#restrictScan} is called. */
+    /** Applies the policies of a statement's target. No row passes before {@link RowPolicies#restrictScan}. */
     private static RelNode restrict(RelNode rows, @Nullable RowPolicies policies) {
         if (policies == null) {
             return rows;

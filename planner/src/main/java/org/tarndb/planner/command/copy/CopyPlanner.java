@@ -73,16 +73,8 @@ public final class CopyPlanner {
                 .map(ordinal -> table.columns().get(ordinal).name())
                 .toList();
         if (node.from()) {
-            context.privileges()
-                    .add(
-                            view != null ? view : table,
-                            Privilege.INSERT,
-                            Lists.map(
-                                    ordinals,
-                                    ordinal -> RowScope.references(table)
-                                            .get(ordinal)
-                                            .column()),
-                            null);
+            List<ResultColumn> assigned = Lists.map(ordinals, RowScope.columnsOf(table)::get);
+            context.privileges().add(view != null ? view : table, Privilege.INSERT, assigned, null);
             RowExpr filter = filter(node.where(), table, context);
             return new CopyFromPlan(
                     target.assembler(),

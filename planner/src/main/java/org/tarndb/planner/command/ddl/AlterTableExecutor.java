@@ -144,8 +144,7 @@ final class AlterTableExecutor {
         Runnable restore = null;
         for (AlterTableAction action; (action = pending.poll()) != null; ) {
             Set<Long> oldIndexIds = Set.of();
-            if (ddl.current(target) instanceof TableDef table
-                    && (table.isPartitioned() || table.partitionBound() != null)) {
+            if (ddl.current(target) instanceof TableDef table && table.isInPartitionTree()) {
                 PartitionedActions.check(ddl.catalog(), table, action, only);
                 oldIndexIds = PartitionParts.indexIds(table);
             }
@@ -408,16 +407,10 @@ final class AlterTableExecutor {
                 PartitionParts.setIdentity(ddl, partition, column);
             }
             if (!before.nullable() && column.nullable()) {
-                int own = partition.ordinalOf(column.name());
-                ddl.schema()
-                        .alterTable(
-                                ddl.current(partition),
-                                new TableAlteration.ChangeColumn(
-                                        own,
-                                        ddl.current(partition)
-                                                .columns()
-                                                .get(own)
-                                                .withNullable(true)));
+                TableDef level = ddl.current(partition);
+                int own = level.ordinalOf(column.name());
+                ColumnDef nullable = level.columns().get(own).withNullable(true);
+                ddl.schema().alterTable(level, new TableAlteration.ChangeColumn(own, nullable));
             }
         }
     }

@@ -95,7 +95,7 @@ public final class CollationHandler extends ObjectHandler<CollationDef> {
         return value;
     }
 
-    /** Changes the version that {@code pg_collation} reports. Columns and indexes keep theirs until they are rebuilt. */
+    /** Changes the version in {@code pg_collation}. Columns and indexes keep theirs until they are rebuilt. */
     public static void refresh(DdlContext ddl, RefreshCollation node) {
         Collation named = ddl.names().requireCollation(node.name());
         Collation old = named.isUserDefined()

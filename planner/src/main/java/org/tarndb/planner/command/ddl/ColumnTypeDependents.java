@@ -62,7 +62,7 @@ final class ColumnTypeDependents {
 
     private ColumnTypeDependents() {}
 
-    /** Acts like {@link #prepare} on a table and its partitions, whose inherited parts are suspended with the parent's. */
+    /** Runs {@link #prepare} on a table and its partitions. Inherited parts are suspended with the parent's. */
     static Runnable prepareAll(DdlContext ddl, TableDef table, List<AlterTableAction> actions) {
         List<Runnable> steps = new ArrayList<>();
         for (TableDef level : ddl.catalog().withPartitions(table)) {

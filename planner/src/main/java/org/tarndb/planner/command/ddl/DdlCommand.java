@@ -79,8 +79,8 @@ public abstract class DdlCommand implements CommandPlan {
     }
 
     /**
-     * Returns the statement's table if the ONLINE form must read the rows of partitions, and otherwise null. Its job then
-     * runs the statement as a migration.
+     * Returns the statement's table if the ONLINE form must read the rows of partitions, and otherwise null. Its job
+     * then runs the statement as a migration.
      */
     @Nullable
     TableDef tableWithPartitions(SessionControl session) {
@@ -110,7 +110,7 @@ public abstract class DdlCommand implements CommandPlan {
         }
     }
 
-    /** Does the work of a job that {@link SessionControl#startDdl} has started on a table, except for the cut-over. */
+    /** Does the work of a job that {@link SessionControl#startDdl} has started, except for the cut-over. */
     public void runInJob(SessionControl session, long tableId) {
         TableDef table = tableWithPartitions(session);
         if (table == null || table.id() != tableId) {

@@ -13,7 +13,6 @@ import java.util.regex.Matcher;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgConstraint;
 import org.tarndb.planner.catalog.PgNames;
@@ -120,7 +119,7 @@ public final class DdlGenerator {
         DomainDef.Use domain = column.domain();
         return (domain == null ? type(column.type()) : name(domain.definition()) + (domain.array() ? "[]" : ""))
                 + "[]".repeat(Math.max(0, column.dimensions() - 1))
-                + (collation.isDefault() ? "" : " COLLATE " + NameResolver.print(collation));
+                + (collation.isDefault() ? "" : " COLLATE " + Definitions.STORED.collation(collation));
     }
 
     /** Returns the name of a type that is valid under every search path. */

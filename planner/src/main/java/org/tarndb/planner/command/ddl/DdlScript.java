@@ -81,9 +81,9 @@ public final class DdlScript {
     private final SortedMap<Long, String> activeKeys = new TreeMap<>();
     private final SortedMap<Long, String> buildingKeys = new TreeMap<>();
 
-    // ATTACH PARTITION and a parent's foreign key adopt the equal parts of a partition, which must therefore exist
-    // first.
+    /** The indexes in partition trees. They must exist first, so that ATTACH PARTITION adopts them. */
     private final SortedMap<Long, String> partitionIndexes = new TreeMap<>();
+
     private final List<String> attachments = new ArrayList<>();
 
     /** The other constraints in partition trees, by the negated depth of their table. */
@@ -264,7 +264,7 @@ public final class DdlScript {
         } else {
             separate.add(part);
             TableDef table = catalog.table(part.id());
-            if (!active || table == null || (!table.isPartitioned() && table.partitionBound() == null)) {
+            if (!active || table == null || !table.isInPartitionTree()) {
                 (active ? activeKeys : buildingKeys).put(part.part(), statement);
             } else if (part.kind() == ObjectKind.INDEX) {
                 partitionIndexes.put(part.part(), statement);

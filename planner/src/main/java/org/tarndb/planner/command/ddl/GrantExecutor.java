@@ -182,7 +182,8 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
     }
 
     /**
-     * Applies the statement to one object or column. The user acts as the owner, or as its role with the most grant options.
+     * Applies the statement to one object or column. The user acts as the owner, or as its role with the most grant
+     * options.
      *
      * @param whole the list of a column's relation, whose grant options also count, or else {@code acl}
      */

@@ -113,7 +113,7 @@ final class IndexShapeBuilder {
                 .withFill(routines.isEmpty() ? null : new IndexFill(0, values, buildSettings(), false));
     }
 
-    /** Validates a partition key and returns it in the form of a B-tree's key. The method selects the operator classes. */
+    /** Validates a partition key and returns it as a B-tree's key. The method selects the operator classes. */
     IndexShape shape(List<CreateIndex.Key> keys, IndexMethod method) {
         return new IndexShape(Lists.map(keys, key -> column(key, method)), false)
                 .withUses(uses)

@@ -35,9 +35,10 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.ConstraintEditor;
 
 /**
- * The copies that a partition has of its parent's checks, indexes, foreign keys and row triggers. This class enforces one
- * invariant: a partition has a copy of each of these parts, in at least the same state of validation. The only exception
- * is an index that was created ON ONLY the parent. An equal part that the partition already has becomes the copy.
+ * The copies that a partition has of its parent's checks, indexes, foreign keys and row triggers. This class enforces
+ * one invariant: a partition has a copy of each of these parts, in at least the same state of validation. The only
+ * exception is an index that was created ON ONLY the parent. An equal part that the partition already has becomes the
+ * copy.
  */
 final class PartitionParts {
     private final DdlContext ddl;
@@ -80,9 +81,7 @@ final class PartitionParts {
     /** Checks that equal keys of a unique index are always in the same partition. */
     private static void requireKeyColumns(TableDef table, IndexDef index) {
         IndexShape shape = index.shape();
-        String kind = shape.isExclusion()
-                ? "EXCLUDE"
-                : shape.primary() || index.id() == ForeignKeyDef.PRIMARY_KEY ? "PRIMARY KEY" : "UNIQUE";
+        String kind = shape.isExclusion() ? "EXCLUDE" : isPrimary(index) ? "PRIMARY KEY" : "UNIQUE";
         List<IndexColumn> compared =
                 shape.columns().subList(0, shape.columns().size() - (shape.excludesOverlaps() ? 1 : 0));
         for (IndexColumn part :
@@ -158,15 +157,9 @@ final class PartitionParts {
     static void setIdentity(DdlContext ddl, TableDef partition, ColumnDef source) {
         TableDef table = ddl.current(partition);
         int ordinal = table.ordinalOf(source.name());
-        ddl.schema()
-                .alterTable(
-                        table,
-                        new TableAlteration.ChangeColumn(
-                                ordinal,
-                                table.columns()
-                                        .get(ordinal)
-                                        .withGeneration(source.generation())
-                                        .withDefault(source.expression())));
+        ColumnDef column =
+                table.columns().get(ordinal).withGeneration(source.generation()).withDefault(source.expression());
+        ddl.schema().alterTable(table, new TableAlteration.ChangeColumn(ordinal, column));
     }
 
     private @Nullable CheckDef find(CheckDef check) {
@@ -184,19 +177,15 @@ final class PartitionParts {
         for (CheckDef check : parent.checks()) {
             CheckDef own = find(check);
             if (own == null || !own.sql().equals(check.sql())) {
-                throw new TarnException(
-                        ErrorCode.DATATYPE_MISMATCH,
-                        check.notNull()
-                                ? "column \""
-                                        + parent.columns()
-                                                .get(check.column(parent))
-                                                .name() + "\" in child " + table().describe()
-                                        + " must be marked NOT NULL"
-                                : own == null
-                                        ? "child table is missing constraint \"" + check.name() + "\""
-                                        : "child " + table().describe()
-                                                + " has different definition for check constraint \"" + check.name()
-                                                + "\"");
+                String child = "child " + table().describe();
+                if (check.notNull()) {
+                    String column = parent.columns().get(check.column(parent)).name();
+                    throw new TarnException(
+                            ErrorCode.DATATYPE_MISMATCH,
+                            "column \"" + column + "\" in " + child + " must be marked NOT NULL");
+                }
+                String problem = own == null ? "child table is missing" : child + " has different definition for check";
+                throw new TarnException(ErrorCode.DATATYPE_MISMATCH, problem + " constraint \"" + check.name() + "\"");
             }
             if (check.validated() && !own.validated()) {
                 throw new TarnException(
@@ -277,7 +266,7 @@ final class PartitionParts {
         return signature(parent, index).equals(signature(table(), own)) && (isPrimary(own) || !isPrimary(index));
     }
 
-    /** Returns what two indexes must share to stand for each other. As in PostgreSQL, the sort order may differ. */
+    /** Returns the properties in which an index and its copy agree. As in PostgreSQL, the sort order may differ. */
     private static List<?> signature(TableDef table, IndexDef index) {
         IndexShape shape = index.shape();
         return Arrays.asList(
@@ -287,9 +276,7 @@ final class PartitionParts {
                 shape.operators(),
                 shape.deferral(),
                 shape.predicate(),
-                Lists.map(
-                        shape.included(),
-                        ordinal -> table.columns().get(ordinal).name()),
+                names(table, shape.included()),
                 Lists.map(
                         shape.columns(),
                         part -> Arrays.asList(
@@ -299,6 +286,10 @@ final class PartitionParts {
                                 part.expression(),
                                 part.operatorClass(),
                                 part.collation())));
+    }
+
+    private static List<String> names(TableDef table, List<Integer> ordinals) {
+        return Lists.map(ordinals, ordinal -> table.columns().get(ordinal).name());
     }
 
     /** Runs ALTER INDEX ... ATTACH PARTITION. */
@@ -380,16 +371,10 @@ final class PartitionParts {
 
     private ForeignKeyDef create(ForeignKeyDef key, TableDef table, List<Integer> columns) {
         TableDef referenced = ddl.catalog().requireTable(key.referencedTableId());
-        IndexDef index =
-                Objects.requireNonNullElseGet(referenced.index(key.referencedIndexId()), referenced::primaryKeyIndex);
+
         List<Integer> declared = key.inDeclaredOrder(columns);
         String name = table.hasConstraint(key.name())
-                ? new ConstraintNames(table.name(), ddl.catalog())
-                        .generate(
-                                Lists.map(
-                                        declared,
-                                        ordinal -> table.columns().get(ordinal).name()),
-                                "fkey")
+                ? new ConstraintNames(table.name(), ddl.catalog()).generate(names(table, declared), "fkey")
                 : key.name();
         ddl.schema()
                 .constraints()
@@ -399,12 +384,7 @@ final class PartitionParts {
                                 name,
                                 declared,
                                 referenced.name(),
-                                key.inDeclaredOrder(Lists.map(
-                                        index.columns(),
-                                        part -> referenced
-                                                .columns()
-                                                .get(part.ordinal())
-                                                .name())),
+                                key.inDeclaredOrder(names(referenced, referenced.referencedColumns(key))),
                                 key.onDelete(),
                                 key.onUpdate(),
                                 key.deferrable(),

@@ -170,9 +170,7 @@ public final class TriggerCommands {
                 ErrorCode.WRONG_OBJECT_TYPE,
                 "a trigger on a view cannot have transition tables");
         reject(
-                node.forEachRow()
-                        && relation instanceof TableDef table
-                        && (table.isPartitioned() || table.partitionBound() != null),
+                node.forEachRow() && relation instanceof TableDef table && table.isInPartitionTree(),
                 ErrorCode.FEATURE_NOT_SUPPORTED,
                 "ROW triggers with transition tables are not supported on partitioned tables and partitions");
         reject(timing != Timing.AFTER, invalid, "only an AFTER trigger can have transition tables");

@@ -128,8 +128,7 @@ public record KeyBounds(
                     case SMALLINT, INTEGER, BIGINT, DECIMAL -> from.isNumeric() && !from.isApproximate();
                     case REAL, DOUBLE_PRECISION -> from.isNumeric();
                     case CHAR -> from == TypeKind.CHAR || from == TypeKind.VARCHAR;
-                    // A numeric array must already fit the key's type, because the search does not rescale its
-                    // elements.
+                    // The search does not rescale elements, so a numeric array must already fit the key's type.
                     case ARRAY ->
                         Casts.isIdentity(
                                 value, part.element().kind() == TypeKind.DECIMAL ? part : part.unconstrained());

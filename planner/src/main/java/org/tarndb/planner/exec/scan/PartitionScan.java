@@ -20,15 +20,15 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.view.ReadView;
 
 /**
- * A scan of the direct partitions of a table that may hold some partition keys. Each partition has its own plan, which is
- * made when an execution first needs it, so the cost of a statement does not depend on the partitions that it skips.
+ * A scan of the direct partitions of a table that may hold some partition keys. Each partition has its own plan, which
+ * is made when an execution first needs it, so the cost of a statement does not depend on the partitions that it skips.
  * Thread-safe.
  */
 public final class PartitionScan implements Plan {
     /** The number of partitions that {@link #planAll} plans. */
     private static final int MAX_PLANNED_AHEAD = 64;
 
-    /** The planner of the scans of single partitions. Cached plans retain it, so it must not refer to a read snapshot. */
+    /** The planner for single partitions. Cached plans retain it, so it must not refer to a read snapshot. */
     public interface Inputs {
         /** Returns a plan with the output of the whole scan, based on the statistics in a view. */
         Plan plan(TableDef partition, ReadView view);

@@ -50,8 +50,8 @@ public interface SessionControl {
     void write(Consumer<StatementScope> body);
 
     /**
-     * Cuts over if the transaction has stages. A command calls this before it writes rows of tables that its plan has not
-     * opened, because a statement would take the rows of a cut-over in its midst for its own.
+     * Cuts over if the transaction has stages. A command calls this before it writes rows of tables that its plan has
+     * not opened, because a statement would take the rows of a cut-over in its midst for its own.
      */
     void adoptStages();
 

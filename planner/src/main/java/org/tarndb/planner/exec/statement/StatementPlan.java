@@ -43,7 +43,7 @@ public sealed interface StatementPlan permits QueryPlan, LockingPlan, DmlPlan, E
         return null;
     }
 
-    /** Returns the lines of EXPLAIN output. If there are none, EXPLAIN shows the name of the command. */
+    /** Returns the tree for EXPLAIN. If it is null, EXPLAIN shows the name of the command. */
     default Explainer.@Nullable Node explain() {
         Plan root = operators();
         return root == null ? null : Explainer.Node.of(root);

@@ -141,7 +141,7 @@ public final class OperatorClasses {
         Set<IndexMethod> trees = Set.of(BTREE, HASH);
         words(SCALAR_FAMILIES + " bool enum array record range multirange jsonb tsvector tsquery")
                 .forEach(family -> classes.add(new Ordered(family + "_ops", trees, true, family)));
-        // Strings compare by code point, so a pattern class has the same order.
+        // A pattern class sorts by code point, whatever the collation. See IndexColumn.keyType.
         words("text bpchar citext")
                 .forEach(family -> classes.add(new Ordered(family + "_pattern_ops", trees, false, family)));
         words("varchar_ops varchar_pattern_ops").forEach(name -> classes.add(new Ordered(name, trees, false, "text")));

@@ -25,12 +25,7 @@ final class PointFunctions implements FunctionLibrary {
                 "~=(point, point) -> boolean",
                 "Whether the coordinates differ by at most 1e-6.",
                 a -> isSame(point(a, 0), point(a, 1)));
-        d.scalar(
-                        "[](point, integer) -> float8",
-                        "Implements `point[0]` and `point[1]`.",
-                        a -> a.integer(1) == 0
-                                ? (Object) point(a, 0).x()
-                                : a.integer(1) == 1 ? (Object) point(a, 0).y() : null)
+        d.scalar("[](point, integer) -> float8", "Implements `point[0]` and `point[1]`.", PointFunctions::coordinate)
                 .mayReturnNull();
         d.scalar("[]=(point, integer, float8) -> point", "Assignment to a coordinate.", PointFunctions::assign)
                 .acceptsNulls();
@@ -38,6 +33,13 @@ final class PointFunctions implements FunctionLibrary {
 
     private static Point point(Arguments a, int index) {
         return (Point) a.value(index);
+    }
+
+    private static @Nullable Object coordinate(Arguments a) {
+        if (a.integer(1) != 0 && a.integer(1) != 1) {
+            return null;
+        }
+        return a.integer(1) == 0 ? point(a, 0).x() : point(a, 0).y();
     }
 
     /** Uses PostgreSQL's formula, whose last digit can differ from that of {@link StrictMath#hypot}. */

@@ -53,8 +53,8 @@ public final class JoinOrder {
     }
 
     /**
-     * Returns whether each join adds one input to a single row that keys identify. No other order has fewer intermediate
-     * rows, so none is estimated. MySQL treats its {@code const} tables in the same way.
+     * Returns whether each join adds one input to a single row that keys identify. No other order has fewer
+     * intermediate rows, so none is estimated. MySQL treats its {@code const} tables in the same way.
      */
     private static boolean extendsOneRow(Join join) {
         if (join.getJoinType().generatesNullsOnLeft()

@@ -145,7 +145,7 @@ public final class LogicalRules {
                 : CalciteRules.applyFirst(filter);
     }
 
-    /** Returns whether a filter overrides a nondeterministic collation, by which its input may have grouped the rows. */
+    /** Returns whether a filter overrides a nondeterministic collation by which its input may be grouped. */
     private static boolean splitsEqualValues(LogicalFilter filter) {
         return Exprs.contains(
                 Rexes.toExpr(filter.getCondition()),
