@@ -22,7 +22,7 @@ import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.TearDown;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** A benchmark of random lookups and inserts in an in-memory table of 200,000 rows, with and without partitions. */
+/** A benchmark of lookups, inserts and DROP TABLE in an in-memory table of 200,000 rows, with and without partitions. */
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 @Warmup(iterations = 6, time = 1)
@@ -78,5 +78,31 @@ public class PartitionBenchmark {
     public int insert() throws SQLException {
         insert.setLong(1, random.nextInt(ROWS) * GAP + ++inserted);
         return insert.executeUpdate();
+    }
+
+    /** A further partition, which is created before each iteration. */
+    @State(Scope.Benchmark)
+    public static class Extra {
+        @Param({"1000", "1000000"})
+        public int rows;
+
+        @Setup(Level.Iteration)
+        public void create(PartitionBenchmark outer) throws SQLException {
+            try (Statement statement = outer.connection.createStatement()) {
+                statement.execute("CREATE TABLE extra "
+                        + (outer.partitions > 0 ? "PARTITION OF t FOR VALUES FROM (MINVALUE) TO (0)" : "(LIKE t)"));
+                statement.execute("INSERT INTO extra SELECT -n, n FROM generate_series(1, " + rows + ") n");
+            }
+        }
+    }
+
+    @Benchmark
+    @BenchmarkMode(Mode.SingleShotTime)
+    @Warmup(iterations = 10)
+    @Measurement(iterations = 10)
+    public boolean drop(Extra extra) throws SQLException {
+        try (Statement statement = connection.createStatement()) {
+            return statement.execute("DROP TABLE extra");
+        }
     }
 }
