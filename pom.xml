@@ -40,6 +40,7 @@
     <module>extensions/micrometer</module>
     <module>extensions/snapshots</module>
     <module>extensions/icu</module>
+    <module>extensions/vector</module>
     <module>extensions/snapshots-dynamodb</module>
     <module>extensions/replication</module>
     <module>testing/interop</module>
@@ -219,6 +220,11 @@
       <dependency>
         <groupId>org.tarndb</groupId>
         <artifactId>tarn-icu</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-vector</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

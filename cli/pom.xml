@@ -25,6 +25,11 @@
     </dependency>
     <dependency>
       <groupId>org.tarndb</groupId>
+      <artifactId>tarn-vector</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
       <artifactId>tarn-snowball</artifactId>
       <scope>runtime</scope>
     </dependency>

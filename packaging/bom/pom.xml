@@ -52,6 +52,11 @@
       </dependency>
       <dependency>
         <groupId>org.tarndb</groupId>
+        <artifactId>tarn-vector</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
         <artifactId>tarn-snowball</artifactId>
         <version>${project.version}</version>
       </dependency>

@@ -62,7 +62,7 @@ public final class JdbcTypes {
             case UUID -> java.util.UUID.class;
             case ARRAY -> java.sql.Array.class;
             case UNKNOWN -> Object.class;
-            case EXTENSION -> ((ExtensionType) type).implementation().javaClass();
+            case EXTENSION -> ((ExtensionType) type).implementation().jdbcClass();
             default -> String.class;
         };
     }

@@ -566,6 +566,7 @@ public final class BindContext {
             SqlType added = ExtensionType.all()
                     .filter(type -> type.shortName().equals(name.name().last().text()))
                     .findFirst()
+                    .map(type -> type.withModifiers(name.modifiers()))
                     .orElse(null);
             if (added != null) {
                 return new ColumnDef("value", name.array() ? SqlType.array(added) : added, true, null);

@@ -379,7 +379,7 @@ final class ComparisonBinder {
             case REAL, DOUBLE_PRECISION, TIMESTAMP_WITH_TIME_ZONE -> type.kind() == common.kind();
             case CHAR -> type.kind() != TypeKind.TEXT;
             case VARCHAR, TEXT -> Coercions.isGeneralString(common) && type.kind() != TypeKind.CHAR;
-            case EXTENSION -> type.equals(common);
+            case EXTENSION -> type.unconstrained().equals(common.unconstrained());
             default -> true;
         };
     }

@@ -10,6 +10,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.catalog.SystemRelation;
+import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DomainDef;
@@ -53,7 +54,7 @@ public final class TypeNames {
             if (!names.path().hasUsage(schema, names.catalog())) {
                 throw errorAt(name, ErrorCode.INSUFFICIENT_PRIVILEGE, "permission denied for schema " + schema);
             }
-            if (!name.modifiers().isEmpty()) {
+            if (!name.modifiers().isEmpty() && !(found instanceof ExtensionDef)) {
                 throw errorAt(name, ErrorCode.SYNTAX_ERROR, "type modifier is not allowed for " + found.describe());
             }
             if (found instanceof DomainDef domain) {
@@ -63,7 +64,7 @@ public final class TypeNames {
             } else if (found instanceof RangeTypeDef range) {
                 type = range.type();
             } else if (found instanceof ExtensionDef extension) {
-                type = extension.type(name.name().last().text());
+                type = extension.type(name.name().last().text()).withModifiers(name.modifiers());
             } else {
                 type = found.rowType();
             }
@@ -150,6 +151,7 @@ public final class TypeNames {
             throw StatementErrors.unsupported("the row type of a system view", name);
         }
         if (type == null) {
+            AvailableExtension.rejectUnsupported("type " + name.name().last().text());
             throw errorAt(name, ErrorCode.UNDEFINED_OBJECT, "type \"" + name.name() + "\" does not exist")
                     .withHint(Suggestions.didYouMean(name.builtinName(), BuiltinTypes.names()));
         }

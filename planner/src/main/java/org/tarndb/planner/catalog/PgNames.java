@@ -15,6 +15,7 @@ import org.tarndb.parser.ast.Identifier;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.ColumnDef;
+import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.Namespace;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -179,7 +180,8 @@ public record PgNames(PgObjects objects, SearchPath path, boolean quotesAll) {
         }
         String name = type.name().name();
         if (type.definition() != null || type.isComposite() || type.oid() == PgObjects.ANY_OID) {
-            return isVisible(type) ? quote(name) : qualified(type.name());
+            boolean modified = modifier != null && modifier >= 0 && type.definition() instanceof ExtensionDef;
+            return (isVisible(type) ? quote(name) : qualified(type.name())) + (modified ? "(" + modifier + ")" : "");
         }
         if (!name.equals(type.type().shortName())) {
             return quoteBuiltIn(name);

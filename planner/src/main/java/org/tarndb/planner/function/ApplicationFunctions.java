@@ -53,7 +53,9 @@ record ApplicationFunctions(Supplier<Iterable<FunctionLibrary>> libraries) imple
         } else if (original.implementation instanceof SetReturningFunction function) {
             guarded = d.setReturning(original.signature, original.description, a -> rows(name, function, a));
         } else if (original.implementation == AggregateFunction.MIN
-                || original.implementation == AggregateFunction.MAX) {
+                || original.implementation == AggregateFunction.MAX
+                || original.implementation == AggregateFunction.SUM
+                || original.implementation == AggregateFunction.AVG) {
             guarded = d.aggregate(original.signature, original.description, original.implementation);
         } else {
             throw new IllegalArgumentException(name + " is not a scalar or set-returning function");

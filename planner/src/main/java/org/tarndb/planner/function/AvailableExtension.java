@@ -108,6 +108,14 @@ public final class AvailableExtension {
                 .orElse(null);
     }
 
+    /** Throws FEATURE_NOT_SUPPORTED if any extension lists a missing object as {@link Extension#unsupported}. */
+    public static void rejectUnsupported(String object) {
+        if (all().stream()
+                .anyMatch(extension -> extension.provider.unsupported().contains(object))) {
+            throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, object + " is not supported");
+        }
+    }
+
     public Extension provider() {
         return provider;
     }

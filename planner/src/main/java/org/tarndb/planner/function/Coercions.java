@@ -80,7 +80,7 @@ public final class Coercions {
         if (from.kind() == TypeKind.EXTENSION || to.kind() == TypeKind.EXTENSION) {
             DataType.CastContext declared = ExtensionType.castContext(from, to);
             if (declared != null || from.kind() == to.kind()) {
-                return from.equals(to)
+                return from.unconstrained().equals(to.unconstrained())
                         || (declared != null && Context.valueOf(declared.name()).compareTo(context) <= 0);
             }
         }

@@ -57,6 +57,11 @@ public interface Extension extends FunctionLibrary {
         return List.of();
     }
 
+    /** Returns the objects of the counterpart in PostgreSQL that are missing, as "type x" or "access method y". */
+    default List<String> unsupported() {
+        return List.of();
+    }
+
     @Override
     default void declare(Declarations declarations) {}
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.Parameters;
+import org.tarndb.planner.function.Coercions;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ExtensionType;
@@ -83,7 +84,12 @@ public final class ParameterTyping {
         if (from == to) {
             return to == TypeKind.ARRAY
                     ? fits(actual.element(), expected.element())
-                    : to != TypeKind.EXTENSION || actual.equals(expected);
+                    : to != TypeKind.EXTENSION || actual.unconstrained().equals(expected.unconstrained());
+        }
+        if (from == TypeKind.ARRAY && to == TypeKind.EXTENSION) {
+            // A Java array is the natural form of a type such as vector.
+            return !ExtensionType.isString(expected)
+                    && Coercions.isAllowed(actual, expected, Coercions.Context.ASSIGNMENT);
         }
         return (from.isCharacter()
                         && !ExtensionType.isString(expected)

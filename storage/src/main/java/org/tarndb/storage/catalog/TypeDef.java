@@ -67,7 +67,9 @@ public record TypeDef(@Stored(1) EnumDef definition) implements SchemaObject {
         SqlType current = found instanceof TypeDef definition
                 ? definition.type()
                 : found instanceof ExtensionDef extension
-                        ? extension.type(type.baseType().shortName())
+                        ? extension
+                                .type(type.baseType().shortName())
+                                .withModifier(type.baseType().precision())
                         : found.rowType();
         if (current.version().equals(type.baseType().version())) {
             return type;

@@ -1,8 +1,11 @@
 package org.tarndb.storage.type;
 
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.UnaryOperator;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 
 /**
  * A scalar type that an extension adds. Only the name and the text form are required: by default, values are stored,
@@ -19,8 +22,16 @@ public interface DataType {
         EXPLICIT
     }
 
-    /** An immutable conversion from or to a built-in type without modifiers. It never receives or returns null. */
+    /** An immutable conversion from or to another type without modifiers. It never receives or returns null. */
     record Cast(SqlType other, CastContext context, UnaryOperator<Object> function) {}
+
+    /** The state of {@code sum} or {@code avg} for one group. Not thread-safe. */
+    interface Total {
+        void add(Object value);
+
+        /** Returns the result so far. At least one value has been added. */
+        Object result();
+    }
 
     /** Returns the SQL name in lower case. */
     String name();
@@ -50,14 +61,47 @@ public interface DataType {
         return value;
     }
 
+    /** Returns the class of the results of {@link #toJava}. */
+    default Class<?> jdbcClass() {
+        return javaClass();
+    }
+
+    /** Validates the numbers in a type name such as {@code vector(3)}, and returns the modifier, which is not negative. */
+    default int modifier(List<Integer> written) {
+        throw new TarnException(ErrorCode.SYNTAX_ERROR, "type modifier is not allowed for type \"" + name() + "\"");
+    }
+
+    /** Throws a {@link TarnException} unless a value satisfies a {@link #modifier}. */
+    default void check(Object value, int modifier) {}
+
     /** Returns the form of a value in stored rows and in the binary wire format. */
     default byte[] encode(Object value) {
         return Utf8.encode(format(value));
     }
 
-    /** Reverses {@link #encode}. The bytes may come from a client, and any exception rejects them. */
+    /** Reverses {@link #encode}. By default, {@link #receive} relies on it to throw for invalid bytes. */
     default Object decode(byte[] bytes) {
         return parse(Utf8.decode(bytes, 0, bytes.length));
+    }
+
+    /** Decodes bytes from a client, and throws a {@link TarnException} if they are invalid. */
+    default Object receive(byte[] bytes) {
+        Object value;
+        try {
+            value = decode(bytes);
+        } catch (RuntimeException e) {
+            throw new TarnException(
+                    ErrorCode.INVALID_BINARY_REPRESENTATION, "incorrect binary data format for type " + name(), e);
+        }
+        // Decoding replaces malformed UTF-8, which a client must not send.
+        String text = format(value);
+        if (text.contains("\0")
+                || (text.contains("\uFFFD")
+                        && !new String(bytes, StandardCharsets.ISO_8859_1).contains("\u00EF\u00BF\u00BD"))) {
+            throw new TarnException(
+                    ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"");
+        }
+        return value;
     }
 
     /** Returns the bytes whose unsigned order defines equality and the sort order. */
@@ -86,6 +130,11 @@ public interface DataType {
      */
     default boolean isString() {
         return false;
+    }
+
+    /** Returns an empty state. Required if the extension declares {@code sum} or {@code avg} for this type. */
+    default Total newTotal(boolean average) {
+        throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "values of type " + name() + " cannot be added");
     }
 
     /** Returns the casts to other types. Without one, a value converts to the string types on assignment. */

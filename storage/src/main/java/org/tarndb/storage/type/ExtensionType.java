@@ -50,8 +50,8 @@ public final class ExtensionType extends SqlType {
     private final DataType implementation;
     private final long id;
 
-    private ExtensionType(Name name, DataType implementation, long id) {
-        super(TypeKind.EXTENSION);
+    private ExtensionType(Name name, DataType implementation, long id, int modifier) {
+        super(TypeKind.EXTENSION, modifier, 0);
         this.name = name;
         this.identity = List.of(name.extension, name.type);
         this.implementation = implementation;
@@ -76,10 +76,10 @@ public final class ExtensionType extends SqlType {
         List<DataType> types = FinderHolder.FINDER.types().getOrDefault(name.extension, List.of());
         for (int i = 0; i < types.size(); i++) {
             if (types.get(i).name().equals(name.type)) {
-                return new ExtensionType(name, types.get(i), idOf(name.extension) + 1 + i);
+                return new ExtensionType(name, types.get(i), idOf(name.extension) + 1 + i, UNSPECIFIED);
             }
         }
-        return new ExtensionType(name, new Missing(name.extension, name.type), idOf(name.extension));
+        return new ExtensionType(name, new Missing(name.extension, name.type), idOf(name.extension), UNSPECIFIED);
     }
 
     /** Throws FILE_FORMAT_UNKNOWN unless the class path has an extension with some types. */
@@ -128,6 +128,21 @@ public final class ExtensionType extends SqlType {
 
     public DataType implementation() {
         return implementation;
+    }
+
+    /** Returns this type with a valid {@linkplain DataType#modifier modifier}, or with {@link #UNSPECIFIED}. */
+    public ExtensionType withModifier(int modifier) {
+        return modifier == precision() ? this : new ExtensionType(name, implementation, id, modifier);
+    }
+
+    /** Returns this type with the modifiers that follow its name in SQL, if there are any. */
+    public ExtensionType withModifiers(List<Integer> written) {
+        return written.isEmpty() ? this : withModifier(implementation.modifier(written));
+    }
+
+    @Override
+    public SqlType unconstrained() {
+        return withModifier(UNSPECIFIED);
     }
 
     long id() {
@@ -194,7 +209,7 @@ public final class ExtensionType extends SqlType {
     /** See {@link DataType#parse(String, Runnable)}. */
     public Object parse(String text, Runnable poll) {
         try {
-            return Objects.requireNonNull(implementation.parse(text, poll));
+            return constrain(Objects.requireNonNull(implementation.parse(text, poll)), false);
         } catch (IllegalArgumentException e) {
             throw invalidInput(text).withDetail(e.getMessage());
         } catch (RuntimeException e) {
@@ -209,17 +224,25 @@ public final class ExtensionType extends SqlType {
 
     @Override
     boolean canConvert(SqlType from) {
-        return equals(from) || implementation.isString();
+        return identity.equals(from.identity()) || implementation.isString();
     }
 
     @Override
     Object convert(Object value, SqlType from, ZoneId zone) {
-        return equals(from) ? value : input((String) TEXT.convert(value, from, zone), zone);
+        return identity.equals(from.identity()) ? value : input((String) TEXT.convert(value, from, zone), zone);
+    }
+
+    @Override
+    Object constrain(Object value, boolean truncate) {
+        if (precision() != UNSPECIFIED) {
+            implementation.check(value, precision());
+        }
+        return value;
     }
 
     @Override
     boolean includes(SqlType other) {
-        return equals(other);
+        return equals(other) || equals(other.unconstrained());
     }
 
     @Override
@@ -256,22 +279,7 @@ public final class ExtensionType extends SqlType {
     public Object receive(ByteBuffer data) {
         byte[] bytes = new byte[data.remaining()];
         data.get(bytes);
-        Object value;
-        try {
-            value = implementation.decode(bytes);
-        } catch (RuntimeException e) {
-            throw new TarnException(
-                    ErrorCode.INVALID_BINARY_REPRESENTATION, "incorrect binary data format for type " + this, e);
-        }
-        // Decoding replaces malformed UTF-8, which a client must not send.
-        String text = implementation.format(value);
-        if (text.contains("\0")
-                || (text.contains("\uFFFD")
-                        && !new String(bytes, StandardCharsets.ISO_8859_1).contains("\u00EF\u00BF\u00BD"))) {
-            throw new TarnException(
-                    ErrorCode.CHARACTER_NOT_IN_REPERTOIRE, "invalid byte sequence for encoding \"UTF8\"");
-        }
-        return value;
+        return constrain(implementation.receive(bytes), false);
     }
 
     @Override
@@ -296,7 +304,7 @@ public final class ExtensionType extends SqlType {
 
     @Override
     public Object version() {
-        return name;
+        return List.of(name, precision());
     }
 
     @Override
@@ -306,6 +314,7 @@ public final class ExtensionType extends SqlType {
 
     @Override
     public String toString() {
-        return printName(name.schema.isEmpty() || name.schema.equals("pg_catalog") ? "public" : name.schema, name.type);
+        return printName(name.schema.isEmpty() || name.schema.equals("pg_catalog") ? "public" : name.schema, name.type)
+                + precisionSuffix();
     }
 }

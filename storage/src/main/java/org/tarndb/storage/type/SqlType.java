@@ -126,7 +126,7 @@ public abstract class SqlType {
                 return TextType.of(kind, modifier - 1, collation);
             }
             if (extension != null) {
-                return ExtensionType.of(extension);
+                return ExtensionType.of(extension).withModifier(modifier - 1);
             }
             if (range != null) {
                 return range.type(multirange);

@@ -157,6 +157,7 @@ public final class TypeOids {
         }
         return switch (base.kind()) {
             case CHAR, VARCHAR -> base.precision() == SqlType.UNSPECIFIED ? -1 : base.precision() + HEADER;
+            case EXTENSION -> base.precision();
             case DECIMAL -> ((base.precision() << 16) | (base.scale() & SCALE_MASK)) + HEADER;
             case INTERVAL -> (INTERVAL_MASKS.get(base.scale()) << 16) | (base.precision() & NO_PRECISION);
             default -> base.kind().hasFractionalSeconds() || base.kind().isBitString() ? base.precision() : -1;
@@ -171,6 +172,7 @@ public final class TypeOids {
                     ? type
                     : switch (kind) {
                         case CHAR, VARCHAR -> SqlType.of(kind, modifier - HEADER, 0);
+                        case EXTENSION -> ((ExtensionType) type).withModifier(modifier);
                         case DECIMAL ->
                             SqlType.decimal(
                                     (modifier - HEADER) >> 16,

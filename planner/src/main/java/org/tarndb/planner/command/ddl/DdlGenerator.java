@@ -132,7 +132,8 @@ public final class DdlGenerator {
         }
         if (type instanceof ExtensionType added) {
             return (added.name().schema().isEmpty() ? "" : quote(added.name().schema()) + ".")
-                    + quote(added.shortName());
+                    + quote(added.shortName())
+                    + (added.precision() == SqlType.UNSPECIFIED ? "" : "(" + added.precision() + ")");
         }
         if (type.kind() == TypeKind.RANGE) {
             return name(new RangeTypeDef(type));

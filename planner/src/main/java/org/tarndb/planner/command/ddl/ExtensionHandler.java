@@ -61,7 +61,10 @@ public final class ExtensionHandler extends ObjectHandler<ExtensionDef> {
         AvailableExtension available = AvailableExtension.find(name);
         if (available == null) {
             throw new TarnException(ErrorCode.FEATURE_NOT_SUPPORTED, "extension \"" + name + "\" is not available")
-                    .withHint("pg_available_extensions lists the extensions on the class path.");
+                    .withHint(
+                            name.equals("vector")
+                                    ? "Add org.tarndb:tarn-vector to the class path."
+                                    : "pg_available_extensions lists the extensions on the class path.");
         }
         Extension provider = available.provider();
         if (provider.isTrusted()) {

@@ -194,8 +194,10 @@ final class IndexShapeBuilder {
         IndexMethod method = Arrays.stream(IndexMethod.values())
                 .filter(known -> known.sqlName().equals(name.text()))
                 .findFirst()
-                .orElseThrow(() ->
-                        errorAt(name, ErrorCode.UNDEFINED_OBJECT, "access method \"" + name + "\" does not exist"));
+                .orElseThrow(() -> {
+                    AvailableExtension.rejectUnsupported("access method " + name.text());
+                    return errorAt(name, ErrorCode.UNDEFINED_OBJECT, "access method \"" + name + "\" does not exist");
+                });
         if (node.keys().size() > InvertedKeys.MAX_COLUMNS) {
             throw errorAt(
                     node,

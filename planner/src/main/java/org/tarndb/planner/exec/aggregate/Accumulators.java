@@ -42,7 +42,10 @@ public final class Accumulators {
         }
         return switch (call.function()) {
             case COUNT_STAR, COUNT, REGR_COUNT -> new CountAccumulator();
-            case SUM, AVG -> SumAccumulator.of(call, types.get(0));
+            case SUM, AVG ->
+                types.get(0).kind() == TypeKind.EXTENSION
+                        ? new TotalAccumulator(call, memory)
+                        : SumAccumulator.of(call, types.get(0));
             case MIN -> minMax(types.get(0), -1, memory);
             case MAX -> minMax(types.get(0), 1, memory);
             case STDDEV_POP, STDDEV_SAMP, VAR_POP, VAR_SAMP ->
