@@ -105,6 +105,14 @@ class OnlinePartitionTest {
     }
 
     @Test
+    void conversionCanNameRowTypeOfPartition() {
+        try (Node node = withPartitions(0)) {
+            node.run("ALTER TABLE t ALTER v TYPE bigint USING (ROW(id, v + 1)::A).v ONLINE");
+            node.expect("[[3000]]", "SELECT count(*) FROM t WHERE v = id + 1");
+        }
+    }
+
+    @Test
     void attachValidatesRowsThatAreWrittenMeanwhile() {
         try (Node node = withPartitions(0)) {
             node.run("ALTER TABLE t DETACH PARTITION c", "SET online_ddl = require", "BEGIN");

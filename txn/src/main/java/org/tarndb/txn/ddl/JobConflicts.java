@@ -1,13 +1,16 @@
 package org.tarndb.txn.ddl;
 
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.Dependency;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -39,10 +42,13 @@ public final class JobConflicts {
     }
 
     private static boolean hasNewDependent(Catalog before, Catalog after, ObjectAddress object) {
+        // A table may have thousands of partitions, and the caller may hold the commit latch.
+        Map<ObjectAddress, Set<Dependency>> old = new HashMap<>();
         return Stream.concat(Stream.of(object), after.partsOf(object).stream())
                 .flatMap(part -> after.dependentsOf(part).stream())
                 .anyMatch(edge -> edge.dependent().id() != 0 // A publication follows any change.
-                        && !before.dependentsOf(edge.referenced()).contains(edge));
+                        && !old.computeIfAbsent(edge.referenced(), part -> new HashSet<>(before.dependentsOf(part)))
+                                .contains(edge));
     }
 
     private static boolean affects(Catalog before, Catalog after, JobDef job) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -208,6 +209,15 @@ final class TableEditor {
         return true;
     }
 
+    /** Rules out the locked partitions, so that the job of each one does not store the row types of all others. */
+    private boolean mayName(@Nullable String sql, long objectId) {
+        return !(statement.catalog().object(objectId) instanceof TableDef table)
+                || table.partitionBound() == null
+                || (sql != null
+                        && sql.toLowerCase(Locale.ROOT)
+                                .contains(table.name().name().toLowerCase(Locale.ROOT)));
+    }
+
     /**
      * Changes the row format, and converts the rows now or in a job.
      *
@@ -225,7 +235,11 @@ final class TableEditor {
         DdlRecorder recorder = statement.recorder();
         JobDef.Environment environment = JobPlanner.environment(
                 statement,
-                recorder == null || using == null ? List.of() : recorder.locks().keySet());
+                recorder == null || using == null
+                        ? List.of()
+                        : recorder.locks().keySet().stream()
+                                .filter(id -> mayName(using.sql(), id))
+                                .toList());
         schema.changeTable(table.id(), change);
         for (IndexEntries index : table.filledIndexes()) {
             if (changed != null && index.usesInExpression(changed.ordinal())) {
