@@ -169,8 +169,10 @@ DROP TABLE r;
 SELECT tablename::text FROM pg_tables WHERE schemaname = current_schema();
 --> n
 -- Several levels, expressions and dependencies
-CREATE DOMAIN code AS text;
+CREATE DOMAIN code AS text CHECK (VALUE <> '');
 CREATE TABLE l (k code, x int, y date) PARTITION BY LIST (k);
+CREATE TABLE bad PARTITION OF l FOR VALUES IN ('');
+--> ERROR 23514
 CREATE TABLE l1 PARTITION OF l FOR VALUES IN ('a', NULL, 'it''s') PARTITION BY RANGE ((x + 1), y);
 DO $$ BEGIN EXECUTE 'CREATE TABLE l11 PARTITION OF l1 FOR VALUES FROM (1, MINVALUE) TO (3, ''2020-01-01'')'; END $$;
 CREATE TABLE bad PARTITION OF l1 FOR VALUES FROM (MINVALUE, '2020-01-01') TO (0, MAXVALUE);

@@ -20,10 +20,12 @@ import org.tarndb.parser.ast.statement.ColumnTuning;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.Partitioning;
+import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.planner.constraint.RowExpressionService;
+import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
@@ -394,14 +396,14 @@ final class PartitionCommands {
         Expr value = new ExpressionBinder(ddl.newBindContext(), new RowScope(), "partition bound")
                 .bindAssigned(node, column);
         StatementContext context = ddl.session().context();
-        return Datum.of(
-                type,
-                Casts.assign(
-                        ExprCompiler.compile(value).value(context),
-                        value.type(),
-                        column.type(),
-                        column.name(),
-                        context.session().zone(),
-                        context.session().style()));
+        Object assigned = Casts.assign(
+                ExprCompiler.compile(value).value(context),
+                value.type(),
+                column.type(),
+                column.name(),
+                context.session().zone(),
+                context.session().style());
+        new RowExpr(DomainBinder.checkColumn(column, ddl.newBindContext())).evaluate(unused -> assigned, context);
+        return Datum.of(type, assigned);
     }
 }
