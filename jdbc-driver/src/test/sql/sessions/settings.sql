@@ -231,6 +231,11 @@ BEGIN ISOLATION LEVEL SERIALIZABLE READ ONLY DEFERRABLE;
 COMMIT;
 SET SESSION CHARACTERISTICS AS TRANSACTION NOT DEFERRABLE;
 
+-- Job queues read the thresholds of autovacuum.
+SELECT current_setting('autovacuum_naptime'), current_setting('autovacuum_vacuum_threshold'),
+    current_setting('autovacuum_vacuum_scale_factor');
+--> 1min|50|0.2
+
 -- The other columns of pg_settings.
 RESET ALL;
 SELECT name, category, context, vartype, unit, min_val, max_val, enumvals, boot_val, pending_restart FROM pg_settings
