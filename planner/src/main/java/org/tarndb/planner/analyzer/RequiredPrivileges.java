@@ -15,6 +15,7 @@ import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.ViewDef;
 
 /**
  * The privileges that a plan needs. Plans are shared between users, so each execution checks them. Immutable.
@@ -101,6 +102,16 @@ public record RequiredPrivileges(
         return Lists.filter(
                 Lists.map(requirements, Requirement::object),
                 object -> object.kind().hasRows() && catalog.object(object.id()) == object);
+    }
+
+    /** Returns whether a newer catalog has another definition of a view that the plan uses. */
+    public boolean usesViewChangedIn(Catalog newer) {
+        for (int i = 0; i < requirements.size(); i++) {
+            if (requirements.get(i).object instanceof ViewDef view && !view.equals(newer.object(view.id()))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean callsRoutines() {

@@ -215,9 +215,15 @@ final class SessionIdentity {
                 session.engine().database());
     }
 
-    void authorize(RequiredPrivileges privileges) {
+    /** Checks a plan that is bound to a catalog, which may be that of an older read snapshot. */
+    void authorize(RequiredPrivileges privileges, Catalog bound) {
         if (!current().isBuiltIn() || privileges.usesViews()) {
-            privileges.check(authorizer());
+            Authorizer user = authorizer();
+            privileges.check(user);
+            if (privileges.usesViewChangedIn(user.catalog())) {
+                // A later grant or owner is meant for the new query, and the earlier one may show more.
+                privileges.check(new Authorizer(bound, user.userId()));
+            }
         }
     }
 

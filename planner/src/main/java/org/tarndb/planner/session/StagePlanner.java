@@ -192,7 +192,7 @@ final class StagePlanner {
             TableModify plan = statement.plan(compilation);
             PlannedStatement planned = PlannedStatement.of(
                     plan, Map.of(), view, List.of(), privileges.result(), List.of(), new PlanVariants());
-            session.identity().authorize(planned.privileges());
+            session.identity().authorize(planned.privileges(), view.catalog());
             if (guards.hidesRows()) { // A repair would evaluate its conditions for all changed rows.
                 throw new BlockingRequiredException("Row-level security or a security barrier hides rows from it.");
             }

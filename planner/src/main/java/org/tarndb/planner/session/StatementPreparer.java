@@ -190,7 +190,7 @@ final class StatementPreparer {
         planned = forValues(prepared.parsed(), planned, view, context);
         prepared.setVariant(planned);
         session.identity().authorize(prepared.parsed().statement(), view);
-        session.identity().authorize(planned.privileges());
+        session.identity().authorize(planned.privileges(), view.catalog());
         session.transaction().requireNoRewrite(planned);
         context.setTables(planned::usesTable);
         return planned;

@@ -110,12 +110,15 @@ class RowSecurityTest {
 
     /** CVE-2017-7484, CVE-2019-10130 and CVE-2025-8713. */
     @ParameterizedTest
-    @ValueSource(strings = {"t", "fenced"})
+    @ValueSource(strings = {"t", "fenced", "parted"})
     void plansUseIndexesButDoNotDependOnHiddenValues(String relation) {
         run(admin, """
                 INSERT INTO t SELECT g, 'bob', g, CASE WHEN g % 2 = 0 THEN 7 ELSE g END FROM generate_series(10, 2000) g;
                 CREATE VIEW fenced WITH (security_barrier) AS SELECT * FROM t WHERE who = current_user;
-                GRANT SELECT ON fenced TO eve""");
+                CREATE TABLE parted (LIKE t, PRIMARY KEY (id)) PARTITION BY RANGE (id);
+                CREATE TABLE part PARTITION OF parted (UNIQUE (secret)) DEFAULT;
+                CREATE INDEX ON part (n); INSERT INTO parted TABLE t; ALTER TABLE parted ENABLE ROW LEVEL SECURITY;
+                CREATE POLICY own ON parted USING (who = current_user); GRANT SELECT ON fenced, parted TO eve""");
         String query = "SELECT id FROM " + relation + " WHERE ";
         for (String explain : List.of("EXPLAIN ", "EXPLAIN (ANALYZE, TIMING OFF) ")) {
             for (String condition : List.of("n = 7", "n BETWEEN 7 AND 7")) {
@@ -135,7 +138,7 @@ class RowSecurityTest {
                 "id = (SELECT 1)",
                 "id IN (SELECT g FROM generate_series(1, 2) g LIMIT 2)")) {
             String plan = run(eve, "EXPLAIN " + query + condition).toString();
-            assertTrue(plan.matches(".*(KeyLookup t|Scan t .*key).*"), plan);
+            assertTrue(plan.matches(".*(KeyLookup (t|part)|Scan (t|part) .*key).*"), plan);
         }
         run(admin, "CREATE INDEX by_lower ON t (lower(secret))");
         assertFalse(run(eve, "EXPLAIN " + query + "lower(secret) = 'own'")
@@ -189,6 +192,21 @@ class RowSecurityTest {
         run(eve, "BEGIN ISOLATION LEVEL REPEATABLE READ; TABLE t");
         run(admin, "ALTER TABLE t RENAME n TO m; ALTER TABLE t ADD n int; ALTER POLICY own ON t USING (n > 0)");
         assertEquals(ErrorCode.SCHEMA_CHANGED, failure("TABLE t").code());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            SELECT 1 | GRANT SELECT ON v TO eve
+            ALTER VIEW v OWNER TO eve; REVOKE ALL ON t FROM public | ALTER VIEW v OWNER TO tarn; GRANT SELECT ON v TO eve
+            """)
+    void newPrivilegeDoesNotCoverEarlierQueryOfView(String before, String after) {
+        run(admin, "CREATE VIEW v AS SELECT secret FROM t; CREATE VIEW kept AS SELECT 1; " + before);
+        run(eve, "BEGIN ISOLATION LEVEL REPEATABLE READ; SELECT 1");
+        run(admin, "CREATE OR REPLACE VIEW v AS SELECT secret FROM t WHERE id = 1; GRANT ALL ON kept TO eve; " + after);
+        assertEquals(List.of("1"), run(eve, "TABLE kept"));
+        assertEquals(ErrorCode.INSUFFICIENT_PRIVILEGE, failure("TABLE v").code());
+        run(eve, "ROLLBACK");
+        assertEquals(List.of("own"), run(eve, "TABLE v"));
     }
 
     @Test

@@ -139,7 +139,14 @@ public final class TableStatistics {
      */
     public Function<ReadView, TableStatistics> withoutValues() {
         Function<TableDef, TableTerms> known = terms;
-        return view -> new TableStatistics(view, List.of(), known, PlanGuards.withoutValues(view));
+        boolean hidesRows = guards.hidesRows();
+        return view -> {
+            PlanGuards own = PlanGuards.withoutValues(view);
+            if (hidesRows) {
+                own.hideRows();
+            }
+            return new TableStatistics(view, List.of(), known, own);
+        };
     }
 
     /** Returns the read snapshot that contains a table's definition. */
