@@ -35,6 +35,7 @@ public record RequiredPrivileges(
      * @param columns the columns that the SQL reads or assigns, on which the privilege may be held instead. Those of
      *     other relations do not count.
      * @param policies the policies that the plan applies, or null
+     * @param onlyForOwnerOf the view whose owner alone is subject to the requirement, or null if all users are
      */
     public record Requirement(
             SchemaObject object,
@@ -42,7 +43,14 @@ public record RequiredPrivileges(
             @Nullable SchemaObject view,
             boolean isNamed,
             List<ResultColumn> columns,
-            @Nullable List<PolicyDef> policies) {
+            @Nullable List<PolicyDef> policies,
+            @Nullable SchemaObject onlyForOwnerOf) {
+        private boolean appliesTo(Authorizer user) {
+            return onlyForOwnerOf == null
+                    || user.inheritedRoles()
+                            .contains(user.asOwnerOf(onlyForOwnerOf).userId());
+        }
+
         private List<String> columnNames() {
             return columns.stream()
                     .filter(column -> object.name().equals(column.table()))
@@ -62,7 +70,7 @@ public record RequiredPrivileges(
         for (Requirement required : requirements) {
             if (required.privilege == Privilege.EXECUTE) {
                 user.require(ObjectAddress.of(required.object), Privilege.EXECUTE); // Binding has checked the schema.
-            } else {
+            } else if (required.appliesTo(user)) {
                 Authorizer holder = required.view == null ? user : user.asOwnerOf(required.view);
                 if (required.isNamed) {
                     user.requireUsage(required.object);

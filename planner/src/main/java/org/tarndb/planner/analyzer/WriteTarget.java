@@ -271,6 +271,25 @@ public record WriteTarget(
                 tree.reads(), column -> policies == null ? origin.equals(column.table()) : origin == column.table());
     }
 
+    /** Returns whether this is a view that tests the rows of its base. */
+    public boolean hasCondition() {
+        return !(condition instanceof Literal);
+    }
+
+    /**
+     * Requires SELECT on the base of each view with a condition that the current user owns. A user could otherwise read
+     * any row that it may change, through the condition of its own view.
+     */
+    public void requireForConditions(PrivilegeCollector privileges) {
+        for (WriteTarget level : Lists.filter(views(), WriteTarget::hasCondition)) {
+            WriteTarget below = Objects.requireNonNull(level.base);
+            privileges.inView(level.relation, () -> {
+                privileges.forOwnerOf(level.relation, () -> below.require(Privilege.SELECT, level.reads, privileges));
+                return true;
+            });
+        }
+    }
+
     /** Records that the statement needs a privilege on some columns. The owner of each view needs it on its base. */
     public void require(Privilege privilege, List<ResultColumn> used, PrivilegeCollector privileges) {
         privileges.add(relation, privilege, used, base == null ? policies : null);

@@ -66,6 +66,8 @@ class RowSecurityTest {
             CREATE POLICY blind ON t FOR UPDATE USING (id = 2); ALTER TABLE t ADD CHECK (n < 9 OR id = 1 OR secret::int > 0) | UPDATE t SET n = 9 | 22P02
             CREATE TABLE p (n int PRIMARY KEY); INSERT INTO p VALUES (1), (2); GRANT ALL ON p TO eve; ALTER TABLE t ADD FOREIGN KEY (n) REFERENCES p ON UPDATE CASCADE | UPDATE p SET n = -2 WHERE n = 2 | 23514
             ALTER TABLE t DROP CONSTRAINT t_secret_key, ADD EXCLUDE (secret WITH =) | INSERT INTO t VALUES (3, 'eve', 'hunter2', 1) | 23P01
+            CREATE VIEW v WITH (security_barrier) AS SELECT * FROM t WHERE id = 1; GRANT ALL ON v TO eve | INSERT INTO v VALUES (2) ON CONFLICT (id) DO UPDATE SET n = 1 RETURNING secret | 42501
+            CREATE VIEW v AS SELECT id FROM t WHERE secret::int > 0; ALTER VIEW v OWNER TO eve; REVOKE SELECT ON t FROM public; GRANT SELECT (id) ON t TO eve | DELETE FROM v | 42501
             SELECT 1 | COPY t FROM STDIN | 0A000
             REVOKE ALL ON t FROM public; GRANT SELECT (id) ON t TO eve | COPY t (id, secret) TO STDOUT | 42501
             REVOKE ALL ON t FROM public; GRANT INSERT (id) ON t TO eve; ALTER TABLE t DISABLE ROW LEVEL SECURITY | COPY t FROM STDIN | 42501
@@ -76,6 +78,15 @@ class RowSecurityTest {
         TarnException error = failure(sql);
         assertEquals(state, error.code().sqlState(), error::toString);
         assertFalse((error + " " + error.detail()).contains("hunter"), error::toString);
+    }
+
+    @Test
+    void conditionOfViewSeesOnlySelectableRows() {
+        run(admin, "CREATE POLICY blind ON t FOR DELETE USING (true)");
+        run(
+                eve,
+                "CREATE VIEW v AS SELECT id FROM t WHERE CASE id WHEN 1 THEN true ELSE secret::int > 0 END; DELETE FROM v");
+        assertEquals(List.of("2"), run(admin, "SELECT id FROM t"));
     }
 
     /** Neither a cheaper condition nor one that an index covers may see a hidden row. */

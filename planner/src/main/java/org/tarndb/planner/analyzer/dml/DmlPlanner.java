@@ -355,7 +355,7 @@ public final class DmlPlanner {
             actions = bindActions.apply(scope, binder);
             RowPolicies policies = relation.policies();
             if (policies != null) {
-                policies.restrictScan(new PolicyChecks(policies, table, operation, selects()).filter());
+                policies.restrictScan(policyChecks(policies, operation).filter());
             }
             if (relation.triggeredView() != null) {
                 return scope.sourceColumnsAndRow(table);
@@ -428,16 +428,42 @@ public final class DmlPlanner {
                 || Lists.allMatch(actions, action -> action.kind() == Action.Kind.NOTHING);
     }
 
+    private PolicyChecks policyChecks(RowPolicies policies, Operation operation) {
+        boolean filters = operation != Operation.INSERT && Lists.anyMatch(relation.views(), WriteTarget::hasCondition);
+        return new PolicyChecks(policies, table, operation, filters || selects());
+    }
+
+    /** Keeps ON CONFLICT DO UPDATE from the rows that a {@code security_barrier} view hides, which PostgreSQL does not. */
+    private void addBarrierChecks(List<ModifyCheck> checks) {
+        int first = checks.size();
+        ModifyLayout layout = new ModifyLayout(table.columns().size());
+        boolean fenced = false;
+        for (WriteTarget level = relation; level.base() != null; level = level.base()) {
+            fenced |= level.view().isSecurityBarrier();
+            if (fenced) {
+                Expr condition =
+                        Exprs.remapColumns(level.condition(), ordinal -> layout.column(ModifyLayout.OLD, ordinal));
+                String message =
+                        "conflicting row is not visible through " + level.view().describe();
+                checks.add(first, new ModifyCheck(ModifyCheck.Point.FOUND, new RowExpr(condition), message));
+            }
+        }
+    }
+
     private TableModify finish(Operation operation, @Nullable Plan source) {
         actions.forEach(this::requirePrivilege);
         if (selects()) {
             require(Privilege.SELECT);
+        } else if (operation != Operation.INSERT) {
+            relation.requireForConditions(planner.context().privileges());
         }
         List<ModifyCheck> checks = viewChecks();
         RowPolicies policies = relation.policies();
         if (policies != null) {
-            checks.addAll(new PolicyChecks(policies, table, operation, selects())
-                    .of(actions, onConflict, !returning.isEmpty()));
+            checks.addAll(policyChecks(policies, operation).of(actions, onConflict, !returning.isEmpty()));
+        }
+        if (onConflict != null) {
+            addBarrierChecks(checks);
         }
         List<SubPlan> subPlans = planner.subPlans();
         Plan operators = subPlans.isEmpty()
