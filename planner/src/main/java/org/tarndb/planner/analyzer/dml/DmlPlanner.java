@@ -433,7 +433,7 @@ public final class DmlPlanner {
         return new PolicyChecks(policies, table, operation, filters || selects());
     }
 
-    /** Keeps ON CONFLICT DO UPDATE from the rows that a {@code security_barrier} view hides, which PostgreSQL does not. */
+    /** Keeps ON CONFLICT DO UPDATE from the rows that a {@code security_barrier} view hides, unlike PostgreSQL. */
     private void addBarrierChecks(List<ModifyCheck> checks) {
         int first = checks.size();
         ModifyLayout layout = new ModifyLayout(table.columns().size());
