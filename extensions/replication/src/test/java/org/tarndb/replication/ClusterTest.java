@@ -154,6 +154,29 @@ class ClusterTest {
 
     @Test
     @Tag("slow")
+    void partitionedJobStartsAgainOnNewLeader() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        cluster.run(leader, """
+                CREATE TABLE t (id int PRIMARY KEY, v int) PARTITION BY RANGE (id);
+                CREATE TABLE a PARTITION OF t FOR VALUES FROM (0) TO (1000); CREATE TABLE b PARTITION OF t DEFAULT;
+                INSERT INTO t SELECT id, id FROM generate_series(1, 2000) id""");
+        cluster.run(
+                leader, "ALTER TABLE t ALTER v TYPE text USING 'v' || v ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+        cluster.run(leader, "UPDATE t SET id = 3000, v = 3000 WHERE id = 1");
+        awaitBuildOnAllNodes(leader, "name = 't'");
+
+        cluster.stop(leader);
+        String next = cluster.leader();
+        cluster.run(next, "ALTER JOB t SET (max_rows_per_second = DEFAULT)");
+        cluster.run(next, "ALTER JOB t WAIT");
+        cluster.start(leader, "abc", PATIENT);
+        for (String node : List.of("a", "b", "c")) {
+            cluster.assertReads("1002", node, "SELECT count(*) FROM t WHERE id >= 1000 AND v::text = 'v' || id");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void dataMigrationsSurviveHandover() throws Exception {
         interruptDataMigrations((leader, followers, disks) -> {
             disks.forEach(TestDisk.Hang::close);
