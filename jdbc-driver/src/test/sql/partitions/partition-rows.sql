@@ -141,7 +141,7 @@ COMMIT;
 --> ERROR 23503
 -- Privileges and policies are those of the table that a statement names.
 ALTER TABLE p ENABLE ROW LEVEL SECURITY;
-CREATE POLICY odd ON p USING (id % 2 = 1);
+CREATE POLICY odd ON p USING ((SELECT id % 2 = 1));
 GRANT SELECT, UPDATE ON p TO pg_monitor;
 GRANT USAGE ON SCHEMA public TO pg_monitor;
 SET ROLE pg_monitor;

@@ -93,10 +93,21 @@ public final class QueryParentheses {
         int before = type(open - 1);
         return switch (before) {
             case TarnLexer.COPY -> open > 1;
+            case TarnLexer.USING -> isInPolicy(open);
             case TarnLexer.VALUES, TarnLexer.CHECK, TarnLexer.LEFT, TarnLexer.RIGHT, TarnLexer.CAST -> true;
             case TarnLexer.EXPLAIN, TarnLexer.EXISTS, TarnLexer.MATERIALIZED -> false;
             default -> Keywords.canBeIdentifier(before) && !isTargetOfInsert(open - 1);
         };
+    }
+
+    /** Returns whether a token is part of CREATE POLICY or ALTER POLICY, whose USING clause has its own parentheses. */
+    private boolean isInPolicy(int index) {
+        int start = index;
+        while (start > 0 && type(start - 1) != TarnLexer.SEMICOLON) {
+            start--;
+        }
+        return (type(start) == TarnLexer.CREATE || type(start) == TarnLexer.ALTER)
+                && type(start + 1) == TarnLexer.POLICY;
     }
 
     /** Returns whether the qualified name that ends at this token follows INTO. */
