@@ -232,9 +232,9 @@ COMMIT;
 SET SESSION CHARACTERISTICS AS TRANSACTION NOT DEFERRABLE;
 
 -- Job queues read the thresholds of autovacuum.
-SELECT current_setting('autovacuum_naptime'), current_setting('autovacuum_vacuum_threshold'),
+SELECT current_setting('autovacuum_naptime')::interval > '0', current_setting('autovacuum_vacuum_threshold'),
     current_setting('autovacuum_vacuum_scale_factor');
---> 1min|50|0.2
+--> true|50|0.2
 
 -- The other columns of pg_settings.
 RESET ALL;

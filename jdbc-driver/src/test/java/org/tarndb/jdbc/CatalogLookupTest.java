@@ -52,6 +52,9 @@ class CatalogLookupTest {
                 CREATE VIEW codes AS SELECT code, 'sad'::mood AS mood FROM parent, pg_namespace;
                 CREATE MATERIALIZED VIEW totals AS SELECT count(*) FROM child;
                 CREATE TEMPORARY TABLE scratch (id int PRIMARY KEY);
+                CREATE TABLE log (id int PRIMARY KEY) PARTITION BY RANGE (id);
+                CREATE TABLE log_rest PARTITION OF log DEFAULT;
+                CREATE POLICY recent ON log USING (id > 0);
                 ALTER TABLE _child RENAME TO _renamed;
                 COMMENT ON SCHEMA other IS 'a'; COMMENT ON TABLE parent IS 'b'; COMMENT ON COLUMN parent.code IS 'c';
                 COMMENT ON INDEX child_code IS 'd'; COMMENT ON CONSTRAINT shared ON child IS 'e';
