@@ -44,12 +44,12 @@ prefixOperator
 // After an operand, a question mark cannot be a parameter, so it need not be doubled.
 infixOperator
     : operatorSymbol
-    | QUESTION (BAR | AMPERSAND)?
+    | QUESTION (BAR | AMPERSAND | OTHER_OPERATOR)?
     | qualifiedOperator
     ;
 
 qualifiedOperator
-    : OPERATOR LPAREN (identifier DOT)? (operatorSymbol | QUESTION (BAR | AMPERSAND)?) RPAREN
+    : OPERATOR LPAREN (identifier DOT)? (operatorSymbol | QUESTION (BAR | AMPERSAND | OTHER_OPERATOR)?) RPAREN
     ;
 
 operatorSymbol
