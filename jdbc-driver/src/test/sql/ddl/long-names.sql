@@ -25,3 +25,7 @@ SELECT length(n) FROM r;
 --> 63
 SELECT to_json(1::oid), jsonb_build_array(2::oid), json_typeof(to_json(oid)) FROM pg_namespace WHERE nspname = 'public';
 --> "1"|["2"]|string
+
+-- Any non-ASCII character can be part of an identifier or of the tag of a string.
+SELECT €, x°c, 🐘, $§$a$§$ AS tagged FROM (VALUES (1, 2, 3)) v (€, X°C, 🐘);
+--> 1|2|3|a

@@ -23,7 +23,7 @@ final class EscapeTranslator {
     private static final int END_OF_INPUT = -1;
     private static final int MAX_NESTING = 200;
     private static final Pattern WORD = Pattern.compile("[\\p{L}_][\\p{L}\\d_$]*");
-    private static final Pattern DOLLAR_TAG = Pattern.compile("\\$([\\p{L}_][\\p{L}\\d_]*)?\\$");
+    private static final Pattern DOLLAR_TAG = Pattern.compile("\\$(?!\\d)[\\w\\P{ASCII}]*\\$");
 
     private static final Map<String, String> NO_ARGUMENT_FUNCTIONS = Map.of(
             "CURDATE", "CURRENT_DATE",

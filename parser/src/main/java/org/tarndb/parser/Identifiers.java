@@ -2,7 +2,6 @@ package org.tarndb.parser;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -44,7 +43,7 @@ public final class Identifiers {
 
     /** Returns an identifier that is quoted only if necessary. */
     public static Identifier of(String name) {
-        boolean plain = PLAIN.matcher(name).matches() && !Keywords.reserved().contains(name.toUpperCase(Locale.ROOT));
+        boolean plain = PLAIN.matcher(name).matches() && !Keywords.isReserved(Keywords.type(name));
         return new Identifier(name, !plain, Position.NONE);
     }
 

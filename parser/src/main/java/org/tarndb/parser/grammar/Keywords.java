@@ -1,9 +1,9 @@
 package org.tarndb.parser.grammar;
 
-import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.antlr.v4.runtime.Vocabulary;
+import org.antlr.v4.runtime.CharStreams;
+import org.antlr.v4.runtime.IntStream;
 import org.antlr.v4.runtime.misc.IntervalSet;
 import org.jspecify.annotations.Nullable;
 
@@ -12,13 +12,30 @@ public final class Keywords {
 
     private static final IntervalSet NON_RESERVED =
             TarnParser._ATN.nextTokens(TarnParser._ATN.ruleToStartState[TarnParser.RULE_nonReserved]);
-    private static final SortedSet<String> RESERVED = words(true);
+
+    /** The text of each keyword, by token type. The grammar declares the keywords consecutively. */
+    private static final String[] TEXTS = new String[TarnLexer.LPAREN];
+
+    /** The token types of the keywords, in a hash table with linear probing. */
+    private static final int[] TYPES = new int[2048];
+
+    static {
+        for (int type = TarnLexer.ALL; type < TEXTS.length; type++) {
+            String name = TarnLexer.VOCABULARY.getSymbolicName(type);
+            TEXTS[type] = name.endsWith("_") ? name.substring(0, name.length() - 1) : name;
+            int hash = TEXTS[type].hashCode();
+            while (TYPES[hash & (TYPES.length - 1)] != 0) {
+                hash++;
+            }
+            TYPES[hash & (TYPES.length - 1)] = type;
+        }
+    }
 
     private Keywords() {}
 
     /** Returns the keywords that must be quoted to be used as identifiers, in upper case. */
     public static SortedSet<String> reserved() {
-        return RESERVED;
+        return words(true);
     }
 
     /** Returns the keywords that can be used as unquoted identifiers, in upper case. */
@@ -28,7 +45,7 @@ public final class Keywords {
 
     /** Returns whether a token type is a reserved or non-reserved keyword. */
     public static boolean isKeyword(int tokenType) {
-        return isReserved(tokenType) || NON_RESERVED.contains(tokenType);
+        return tokenType >= TarnLexer.ALL && tokenType < TEXTS.length;
     }
 
     /** Returns whether a token type is a non-reserved keyword that cannot name a function, type or parameter. */
@@ -39,8 +56,7 @@ public final class Keywords {
     }
 
     public static boolean isReserved(int tokenType) {
-        String word = text(tokenType);
-        return word != null && Character.isLetter(word.charAt(0)) && !NON_RESERVED.contains(tokenType);
+        return isKeyword(tokenType) && !NON_RESERVED.contains(tokenType);
     }
 
     /** Returns whether a token type is an identifier or a non-reserved keyword. */
@@ -56,32 +72,49 @@ public final class Keywords {
      */
     public static @Nullable String text(int tokenType) {
         String quoted = TarnLexer.VOCABULARY.getLiteralName(tokenType);
-        return quoted == null ? null : quoted.substring(1, quoted.length() - 1);
+        return isKeyword(tokenType)
+                ? TEXTS[tokenType]
+                : quoted == null ? null : quoted.substring(1, quoted.length() - 1);
     }
 
-    /**
-     * Returns the token type of an upper-case keyword.
-     *
-     * @throws IllegalArgumentException if the word is not a keyword
-     */
+    /** Returns the token type of a word in any case, which is IDENTIFIER unless the word is a keyword. */
     public static int type(String word) {
-        for (int type = 1; type <= TarnLexer.VOCABULARY.getMaxTokenType(); type++) {
-            if (word.equals(text(type))) {
+        IntStream input = CharStreams.fromString(word);
+        input.seek(input.size());
+        return typeOfLast(input, input.size());
+    }
+
+    /** Returns the token type of the word that ends at the position of a stream. */
+    static int typeOfLast(IntStream input, int length) {
+        int hash = 0;
+        for (int i = -length; i < 0; i++) {
+            hash = 31 * hash + toUpperCase(input.LA(i));
+        }
+        for (int type; (type = TYPES[hash & (TYPES.length - 1)]) != 0; hash++) {
+            int equal = 0;
+            while (equal < length
+                    && TEXTS[type].length() == length
+                    && TEXTS[type].charAt(equal) == toUpperCase(input.LA(equal - length))) {
+                equal++;
+            }
+            if (equal == length) {
                 return type;
             }
         }
-        throw new IllegalArgumentException("not a keyword: " + word);
+        return TarnLexer.IDENTIFIER;
+    }
+
+    private static int toUpperCase(int c) {
+        return c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c;
     }
 
     private static SortedSet<String> words(boolean reserved) {
-        Vocabulary vocabulary = TarnLexer.VOCABULARY;
         SortedSet<String> words = new TreeSet<>();
-        for (int type = 1; type <= vocabulary.getMaxTokenType(); type++) {
-            String word = text(type);
-            if (word != null && isKeyword(type) && isReserved(type) == reserved) {
-                words.add(word);
+        for (int type = TarnLexer.ALL; type < TEXTS.length; type++) {
+            if (isReserved(type) == reserved) {
+                words.add(TEXTS[type]);
             }
         }
-        return Collections.unmodifiableSortedSet(words);
+        return words;
     }
 }

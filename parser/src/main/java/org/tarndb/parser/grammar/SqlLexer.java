@@ -74,6 +74,8 @@ public abstract class SqlLexer extends Lexer {
         // The grammar declares the operator tokens consecutively.
         if (getType() >= TarnLexer.EQUAL && getType() <= TarnLexer.OTHER_OPERATOR) {
             extendOperator();
+        } else if (getType() == TarnLexer.IDENTIFIER) {
+            setType(Keywords.typeOfLast(_input, _input.index() - _tokenStartCharIndex));
         }
         return super.emit();
     }

@@ -104,7 +104,7 @@ class ScriptTest {
 
     @Test
     void highlightsInvalidInput() {
-        String text = "\uD83D\uDC18 \u0000 'open";
+        String text = "\u201C \uD83D\uDC18 \u0000 'open";
         List<Highlighter.Span> spans = Highlighter.highlight(text);
         assertEquals(text.length(), spans.get(spans.size() - 1).end());
         assertEquals(TokenClass.ERROR, spans.get(0).kind());

@@ -1,7 +1,5 @@
 package org.tarndb.planner.analyzer;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import java.util.function.Supplier;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.planner.expr.Expr;
@@ -11,10 +9,6 @@ import org.tarndb.storage.catalog.TableDef;
 
 /** The bound index expressions and partial index predicates of tables. Thread-safe. */
 public final class IndexTerms {
-    /** Entries are dropped when their table definition is collected, so values must not refer to it. */
-    private static final Cache<TableDef, TableTerms> CACHE =
-            CacheBuilder.newBuilder().weakKeys().build();
-
     private IndexTerms() {}
 
     /**
@@ -36,12 +30,9 @@ public final class IndexTerms {
                     .build();
             return TableTerms.of(usable, sql -> bind(table, sql, BindContext.of(names.catalog(), names.path())));
         }
-        TableTerms terms = CACHE.getIfPresent(table);
-        if (terms == null) {
-            terms = TableTerms.of(table, sql -> bind(table, sql, BindContext.ofStoredSql(names.catalog())));
-            CACHE.put(table, terms);
-        }
-        return terms;
+        return table.derive(
+                IndexTerms.class,
+                same -> TableTerms.of(table, sql -> bind(table, sql, BindContext.ofStoredSql(names.catalog()))));
     }
 
     /** Binds an expression or the predicate of an index. */

@@ -2,8 +2,6 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -131,9 +129,6 @@ public final class RowScope implements Scope {
                     && (schema == null || other.schema == null || schema.equals(other.schema));
         }
     }
-
-    private static final Cache<TableDef, List<OutputColumn>> REFERENCES =
-            CacheBuilder.newBuilder().weakKeys().build();
 
     private static final Set<String> TABLE_COLUMNS = Set.of("ctid", "tableoid", "xmin");
 
@@ -413,12 +408,7 @@ public final class RowScope implements Scope {
 
     /** Returns references to the columns of a table. All statements share them. */
     public static List<OutputColumn> references(TableDef table) {
-        List<OutputColumn> references = REFERENCES.getIfPresent(table);
-        if (references == null) {
-            references = List.copyOf(OutputColumn.references(columnsOf(table), 0));
-            REFERENCES.put(table, references);
-        }
-        return references;
+        return table.derive(RowScope.class, same -> List.copyOf(OutputColumn.references(columnsOf(same), 0)));
     }
 
     private static boolean isTableColumn(QualifiedName name) {

@@ -1,7 +1,5 @@
 package org.tarndb.planner.constraint;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -20,6 +18,7 @@ import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.expr.LruCache;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
 import org.tarndb.planner.function.SessionInfo;
@@ -65,10 +64,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
             List<TypeDef> definitions,
             @Nullable String locale) {}
 
-    private static final Cache<String, Parsed> PARSED =
-            CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(CAPACITY).build();
-    private static final Cache<Key, CompiledRowExpression> COMPILED =
-            CacheBuilder.newBuilder().concurrencyLevel(1).maximumSize(CAPACITY).build();
+    private static final LruCache<String, Parsed> PARSED = new LruCache<>(CAPACITY, key -> 1);
+    private static final LruCache<Key, CompiledRowExpression> COMPILED = new LruCache<>(CAPACITY, key -> 1);
 
     /** Creates the compiler. Called by {@link java.util.ServiceLoader}. */
     public RowExpressionService() {}
@@ -185,7 +182,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     }
 
     private static Parsed parseCached(String sql) {
-        Parsed cached = PARSED.getIfPresent(sql);
+        Parsed cached = PARSED.get(sql);
         if (cached == null) {
             Expression node = new SqlParser().parseExpression(sql);
             cached = new Parsed(node, columnNames(node));
@@ -206,7 +203,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
      * blocks a thread that holds the commit latch.
      */
     private static CompiledRowExpression compileCached(TableDef table, Key key) {
-        CompiledRowExpression cached = COMPILED.getIfPresent(key);
+        CompiledRowExpression cached = COMPILED.get(key);
         if (cached == null) {
             cached = new RowExpressionBinder(tableOf(table, key), "index expression", parseCached(key.sql).node)
                     .bind()

@@ -26,7 +26,7 @@ import org.tarndb.txn.statement.TriggerEvaluator;
  * The evaluator of check constraints, defaults and generated columns for one session. Confined to the session's thread.
  */
 public final class SessionRowEvaluator implements RowEvaluator {
-    private final TableChecks.Cache checks;
+
     private final BooleanSupplier inReplicaRole;
     private final TriggerEvaluator triggers;
     private final Supplier<Settings> settings;
@@ -43,7 +43,6 @@ public final class SessionRowEvaluator implements RowEvaluator {
      * @param context supplies the context of the running statement
      */
     public SessionRowEvaluator(
-            TableChecks.Cache checks,
             Supplier<? extends EvaluationContext> context,
             BooleanSupplier inReplicaRole,
             TriggerEvaluator triggers,
@@ -51,7 +50,7 @@ public final class SessionRowEvaluator implements RowEvaluator {
             Supplier<Settings> settings) {
         this.settings = settings;
         this.indexes = indexes;
-        this.checks = checks;
+
         this.context = context;
         this.inReplicaRole = inReplicaRole;
         this.triggers = triggers;
@@ -100,7 +99,7 @@ public final class SessionRowEvaluator implements RowEvaluator {
 
     @Override
     public RowCheck checkOf(TableDef table) {
-        return checks.of(table, context.get());
+        return TableChecks.of(table, context.get());
     }
 
     @Override

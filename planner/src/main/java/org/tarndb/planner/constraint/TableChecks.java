@@ -1,11 +1,11 @@
 package org.tarndb.planner.constraint;
 
-import com.google.common.cache.CacheBuilder;
 import java.lang.ref.WeakReference;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -120,8 +120,19 @@ public final class TableChecks {
         return keys;
     }
 
-    /** Returns the row validator. The table is passed in rather than stored because it is the weak key of the cache. */
-    RowCheck of(TableDef table, EvaluationContext context) {
+    /** Returns the row validator of a table. All sessions share the compiled constraints. */
+    static RowCheck of(TableDef table, EvaluationContext context) {
+        AtomicReference<@Nullable TableChecks> shared =
+                table.derive(TableChecks.class, same -> new AtomicReference<>());
+        TableChecks checks = shared.get();
+        if (checks == null || (checks.catalog != null && !checks.catalog.refersTo(CheckCondition.catalogOf(context)))) {
+            checks = new TableChecks(table, context);
+            shared.set(checks);
+        }
+        return checks.validator(table, context);
+    }
+
+    private RowCheck validator(TableDef table, EvaluationContext context) {
         return new RowCheck() {
             @Override
             public void check(byte[] key, byte[] row) {
@@ -160,22 +171,5 @@ public final class TableChecks {
                                 + check.def.name() + "\"")
                 .withSubject(table.name().constraintSubject(check.def.name()))
                 .withDetail(table.describeFailingRow(values));
-    }
-
-    /** A cache of compiled constraints. An entry lives as long as its table definition. Thread-safe. */
-    public static final class Cache {
-        private final com.google.common.cache.Cache<TableDef, TableChecks> compiled =
-                CacheBuilder.newBuilder().weakKeys().build();
-
-        /** Returns the row validator for a table definition, which is looked up by identity. */
-        public RowCheck of(TableDef table, EvaluationContext context) {
-            TableChecks checks = compiled.getIfPresent(table);
-            if (checks == null
-                    || (checks.catalog != null && !checks.catalog.refersTo(CheckCondition.catalogOf(context)))) {
-                checks = new TableChecks(table, context);
-                compiled.put(table, checks);
-            }
-            return checks.of(table, context);
-        }
     }
 }

@@ -18,6 +18,17 @@ public record ParameterRef(int index, SqlType type) implements Expr {
         return true;
     }
 
+    // Written out, because the generated methods are slow to link and to interpret.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof ParameterRef that && index == that.index && type.equals(that.type);
+    }
+
+    @Override
+    public int hashCode() {
+        return ~index;
+    }
+
     @Override
     public String toString() {
         return "?" + (index + 1);

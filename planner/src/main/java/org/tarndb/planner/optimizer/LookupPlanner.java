@@ -50,12 +50,10 @@ final class LookupPlanner {
     private final Map<RelNode, Integer> variables = new HashMap<>();
 
     /** The filtered relations. Equal searches share one node, so that it is planned once. */
-    private final Map<Search, RelNode> searches = new HashMap<>();
+    private final Map<Map.Entry<RelNode, List<Expr>>, RelNode> searches = new HashMap<>();
 
     private final Map<Join, RelNode> restrictedLeft = new HashMap<>();
     private final Map<Join, RelNode> restrictedRight = new HashMap<>();
-
-    private record Search(RelNode rel, List<Expr> conditions) {}
 
     LookupPlanner(PhysicalPlanner planner, Cancellation cancellation) {
         this.planner = planner;
@@ -107,7 +105,7 @@ final class LookupPlanner {
 
     /** Filters a relation, and pushes the conditions that cannot fail as far down as possible. */
     private RelNode search(RelNode rel, List<Expr> conditions) {
-        return searches.computeIfAbsent(new Search(rel, conditions), unused -> {
+        return searches.computeIfAbsent(Map.entry(rel, conditions), unused -> {
             if (Rels.isSingleTable(rel)) {
                 return filterTable(rel, Logical.and(conditions));
             }

@@ -52,9 +52,7 @@ public final class PhysicalPlanner {
     private final AggregatePlanner aggregates;
     private final SortPlanner sorts;
     private final Cancellation cancellation;
-    private final Map<Request, Candidate> memo = new HashMap<>();
-
-    private record Request(RelNode rel, RequiredProperties required) {}
+    private final Map<Map.Entry<RelNode, RequiredProperties>, Candidate> memo = new HashMap<>();
 
     public PhysicalPlanner(
             TableStatistics statistics, RowEstimator estimator, AccessPaths allowedPaths, Cancellation cancellation) {
@@ -94,7 +92,7 @@ public final class PhysicalPlanner {
      * Returns the cheapest plan. If {@link Candidate#ordered} is false, the caller must add a sort to get the order.
      */
     Candidate plan(RelNode rel, RequiredProperties required) {
-        Request request = new Request(rel, required);
+        Map.Entry<RelNode, RequiredProperties> request = Map.entry(rel, required);
         Candidate candidate = memo.get(request);
         if (candidate == null) {
             cancellation.throwIfCancelled();

@@ -1,10 +1,9 @@
 package org.tarndb.planner.prepare;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.LruCache;
 import org.tarndb.planner.function.Variables;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
@@ -38,21 +37,18 @@ public final class PlanCache {
         }
     }
 
-    private final Cache<Key, ParsedStatement> statements;
+    private final LruCache<Key, ParsedStatement> statements;
 
     public PlanCache(int capacity) {
-        // More segments would each have only a part of the capacity. Reads take no lock.
-        statements = CacheBuilder.newBuilder()
-                .concurrencyLevel(1)
-                .maximumWeight(capacity)
-                .weigher((Key key, ParsedStatement value) -> slots(
+        statements = new LruCache<>(
+                capacity,
+                key -> slots(
                         key.path,
                         key.sql,
                         key.parameterTypes.size()
                                 + (key.variables == null
                                         ? 0
-                                        : key.variables.names().size())))
-                .build();
+                                        : key.variables.names().size())));
     }
 
     /** Returns how much of a cache's capacity a statement takes. */
@@ -61,7 +57,7 @@ public final class PlanCache {
     }
 
     public @Nullable ParsedStatement get(SearchPath path, String sql, List<@Nullable ColumnDef> parameterTypes) {
-        return statements.getIfPresent(new Key(path, sql, parameterTypes, null));
+        return statements.get(new Key(path, sql, parameterTypes, null));
     }
 
     /** Adds a statement and returns it, or returns the existing entry if another thread added one first. */
@@ -70,8 +66,7 @@ public final class PlanCache {
             return statement;
         }
         Key key = new Key(statement.path(), statement.sql(), statement.parameterTypes(), statement.variables());
-        ParsedStatement existing = statements.asMap().putIfAbsent(key, statement);
-        return existing == null ? statement : existing;
+        return statements.add(key, statement);
     }
 
     /** Returns the number of entries. */

@@ -1,12 +1,10 @@
 package org.tarndb.planner.session;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
+import java.lang.ref.WeakReference;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.ReadWriteLock;
@@ -41,8 +39,7 @@ final class DatabaseServer {
     private final SqlEngine main;
     private final ReentrantLock lock = new ReentrantLock();
     private final Map<Long, SqlEngine> others = new HashMap<>();
-    private final Cache<Long, ReadWriteLock> loginLocks =
-            CacheBuilder.newBuilder().weakValues().build();
+    private final Map<Long, WeakReference<ReadWriteLock>> loginLocks = new HashMap<>();
 
     DatabaseServer(SqlEngine main, Database database, Runnable shutdown) {
         this.main = main;
@@ -77,9 +74,15 @@ final class DatabaseServer {
     }
 
     /** Returns the lock whose write mode excludes {@link #logIn}. The holder must keep a reference to it. */
-    ReadWriteLock loginLock(DatabaseDef database) {
-        ReadWriteLock created = new ReentrantReadWriteLock();
-        return Objects.requireNonNullElse(loginLocks.asMap().putIfAbsent(database.oid(), created), created);
+    synchronized ReadWriteLock loginLock(DatabaseDef database) {
+        WeakReference<ReadWriteLock> known = loginLocks.get(database.oid());
+        ReadWriteLock found = known == null ? null : known.get();
+        if (found == null) {
+            found = new ReentrantReadWriteLock();
+            loginLocks.values().removeIf(unused -> unused.refersTo(null));
+            loginLocks.put(database.oid(), new WeakReference<>(found));
+        }
+        return found;
     }
 
     private SqlEngine engine(DatabaseDef definition) {

@@ -120,7 +120,6 @@ public final class DefaultSession implements Session {
                 processId,
                 retained,
                 new SessionRowEvaluator(
-                        engine.checks(),
                         () -> executor().currentContext(),
                         () -> settings().isReplica(),
                         triggers,

@@ -1,7 +1,5 @@
 package org.tarndb.planner.session;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +16,7 @@ import org.tarndb.planner.exec.scan.InvertedScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.scan.VirtualScan;
 import org.tarndb.planner.exec.statement.StatementPlan;
+import org.tarndb.planner.expr.LruCache;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.planner.prepare.PlannedStatement;
@@ -62,11 +61,8 @@ final class GenericPlans {
     private record Candidate(
             @Nullable ParsedStatement parsed, @Nullable PlannedStatement planned, int matches) {}
 
-    private final Cache<Key, Candidate> candidates = CacheBuilder.newBuilder()
-            .concurrencyLevel(1)
-            .maximumWeight(CAPACITY)
-            .weigher((Key key, Candidate value) -> PlanCache.slots(key.path, key.text, key.types.size()))
-            .build();
+    private final LruCache<Key, Candidate> candidates =
+            new LruCache<>(CAPACITY, key -> PlanCache.slots(key.path, key.text, key.types.size()));
 
     /** Prepares a statement whose text is not in the plan cache. */
     DefaultPreparedSql prepare(DefaultSession session, String sql, Cancellation cancellation) {
@@ -79,7 +75,7 @@ final class GenericPlans {
                 session.searchPath(),
                 shape.text(),
                 shape.values().stream().map(GenericPlans::typeOf).toList());
-        Candidate candidate = candidates.getIfPresent(key);
+        Candidate candidate = candidates.get(key);
         DefaultPreparedSql instance = candidate == null ? null : instantiate(candidate, session, sql, shape.values());
         if (instance != null) {
             session.engine().countPlanHit();

@@ -5,13 +5,11 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
 import org.tarndb.planner.analyzer.query.CalciteLoader;
-import org.tarndb.planner.constraint.TableChecks;
-import org.tarndb.planner.prepare.PlanCache;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Threads;
 
 /**
- * A short-lived thread that loads the caches, the parser and possibly the optimizer while the first database of the JVM
+ * A short-lived thread that loads the parser and possibly the optimizer while the first database of the JVM
  * opens. Class loading dominates the time of the first statements.
  */
 final class Preloader implements AutoCloseable {
@@ -31,9 +29,6 @@ final class Preloader implements AutoCloseable {
 
     private void load() {
         try {
-            // These run in the order in which the opening thread needs their classes.
-            new TableChecks.Cache();
-            new PlanCache(1);
             StatementTable.tag(new SqlParser().parse("SELECT a FROM t WHERE b = 1"));
             // On two processors, this would delay the first statements, whose compilation already occupies the second.
             if (!closed && Runtime.getRuntime().availableProcessors() > 2) {

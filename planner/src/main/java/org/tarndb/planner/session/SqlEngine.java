@@ -18,7 +18,6 @@ import org.tarndb.planner.analyzer.RequiredPrivileges;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.Server;
 import org.tarndb.planner.api.ServerSettings;
-import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
 import org.tarndb.planner.function.ClientConnection;
@@ -54,7 +53,7 @@ public final class SqlEngine implements AutoCloseable {
     private final boolean isMain;
     private final SqlParser parser = new SqlParser();
     private final QueryPlanners planners;
-    private final TableChecks.Cache checks = new TableChecks.Cache();
+
     private final PlanCache cache = new PlanCache(PLAN_CACHE_CAPACITY);
     private final GenericPlans genericPlans = new GenericPlans();
     private final StatementTimer timer;
@@ -294,11 +293,6 @@ public final class SqlEngine implements AutoCloseable {
     /** Returns the number of open sessions. */
     int sessionCount() {
         return sessions.size();
-    }
-
-    /** Returns the cache of compiled CHECK constraints. */
-    TableChecks.Cache checks() {
-        return checks;
     }
 
     InformationSchema systemViews() {

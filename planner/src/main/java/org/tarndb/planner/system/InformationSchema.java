@@ -4,8 +4,6 @@ import static org.tarndb.planner.system.ViewBuilder.optional;
 import static org.tarndb.planner.system.ViewBuilder.view;
 import static org.tarndb.storage.type.SqlType.BIGINT;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,6 +23,7 @@ import org.tarndb.planner.catalog.PgRelation;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.catalog.TypeFacet;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.expr.LruCache;
 import org.tarndb.planner.system.ViewBuilder.Key;
 import org.tarndb.storage.catalog.AccessControl;
 import org.tarndb.storage.catalog.Acl;
@@ -84,10 +83,7 @@ public final class InformationSchema {
             @Nullable IndexColumn part) {}
 
     private final Map<String, VirtualTable> tables = new LinkedHashMap<>();
-    private final Cache<Catalog, PgObjects> descriptions = CacheBuilder.newBuilder()
-            .concurrencyLevel(1)
-            .maximumSize(CACHED_CATALOGS)
-            .build();
+    private final LruCache<Catalog, PgObjects> descriptions = new LruCache<>(CACHED_CATALOGS, catalog -> 1);
 
     /**
      * Creates the views.
@@ -139,7 +135,7 @@ public final class InformationSchema {
 
     /** Returns the objects of a catalog, together with the system views, as {@code pg_catalog} presents them. */
     public PgObjects describe(Catalog catalog) {
-        PgObjects objects = descriptions.getIfPresent(catalog);
+        PgObjects objects = descriptions.get(catalog);
         if (objects == null) {
             objects = describeUncached(catalog);
             descriptions.put(catalog, objects);

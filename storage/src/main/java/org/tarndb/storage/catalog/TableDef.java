@@ -11,6 +11,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.StringJoiner;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -74,6 +76,8 @@ public final class TableDef implements SchemaObject {
     volatile @Nullable Partitions partitions;
     /** The result of {@link #primaryKeyIndex()}, once computed. */
     private volatile @Nullable IndexDef primaryKeyIndex;
+
+    private final Map<Object, Object> derived = new ConcurrentHashMap<>(4);
 
     private final RowSchemas schemas;
     private final KeyCodec keyCodec;
@@ -154,6 +158,22 @@ public final class TableDef implements SchemaObject {
                 index -> !index.index().unique() || !index.index().deferral().isDeferrable());
         this.filledIndexes = without(entries, index -> index.fillId() == 0);
         this.hasComputedUniqueIndex = computedUnique;
+    }
+
+    /**
+     * Returns the result of a function of this definition, which is kept for as long as the definition. Concurrent
+     * callers may each compute it.
+     *
+     * @param key a constant that identifies the result
+     */
+    @SuppressWarnings("unchecked") // Each key belongs to one function.
+    public <T> T derive(Object key, Function<TableDef, T> function) {
+        Object result = derived.get(key);
+        if (result == null) {
+            result = function.apply(this);
+            derived.put(key, result);
+        }
+        return (T) result;
     }
 
     public boolean hasComputedUniqueIndex() {

@@ -23,7 +23,7 @@ public final class ByteReader {
 
     /** Creates a reader. {@code source} describes the data in error messages. */
     public ByteReader(byte[] bytes, String source) {
-        this(List.of(bytes), source);
+        this(List.of(bytes), bytes.length, source);
     }
 
     /** Creates a reader over the concatenation of the parts. {@code source} describes the data in error messages. */

@@ -59,8 +59,10 @@ final class BlockingIndexBuild {
                 rows.size() * Changes.INDEX_ENTRY_BYTES,
                 transaction.context().stores.space(index).privateHeapBytes()));
         SortedStore own = transaction.changes().writeSet().changesOf(table.id());
-        SortedStore loaded = IndexLoader.entries(
-                index, rows, own, true, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
+        SortedStore loaded = rows == SortedStore.empty()
+                ? rows
+                : IndexLoader.entries(
+                        index, rows, own, true, transaction.context().sorts, sortBytes, statement::throwIfCancelled);
         statement.changeCatalog(change);
         if (!rows.isEmpty() || transaction.changes().builtIndexes().containsKey(def.id())) {
             transaction.setChanges(transaction.changes().withEntries(def.id(), loaded));

@@ -1,7 +1,5 @@
 package org.tarndb.planner.optimizer.statistics;
 
-import com.google.common.cache.Cache;
-import com.google.common.cache.CacheBuilder;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -72,10 +70,6 @@ public final class TableStatistics {
 
     /** The relative change of a count at which a sample is taken again. */
     private static final double MAX_DRIFT = 0.125;
-
-    /** The samples of all statements. Entries are dropped with their table definition. */
-    private static final Cache<TableDef, Map<PrefixKey, Sample>> SAMPLES_BY_TABLE =
-            CacheBuilder.newBuilder().weakKeys().build();
 
     private final ReadView current;
     private final PlanGuards guards;
@@ -521,11 +515,7 @@ public final class TableStatistics {
 
     /** Returns the sample of an earlier statement unless the data has changed noticeably since. */
     private Sample currentSample(TableDef table, @Nullable IndexDef index, PrefixKey key) {
-        Map<PrefixKey, Sample> samples = SAMPLES_BY_TABLE.getIfPresent(table);
-        if (samples == null) {
-            samples = new ConcurrentHashMap<>();
-            SAMPLES_BY_TABLE.put(table, samples);
-        }
+        Map<PrefixKey, Sample> samples = table.derive(Sample.class, same -> new ConcurrentHashMap<>());
         Sample sample = samples.get(key);
         if (sample == null
                 || Math.abs(rows(table) - sample.tableRows) > MAX_DRIFT * sample.tableRows
