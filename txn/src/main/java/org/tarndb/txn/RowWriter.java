@@ -146,23 +146,30 @@ public final class RowWriter {
      * @throws TarnException CHECK_VIOLATION if no partition accepts the row
      */
     public TableDef route(TableDef table, Partitions.Row row) {
-        TableDef level = table;
-        for (Catalog catalog = view.catalog(); level.isPartitioned(); catalog = statement.catalog()) {
-            Partitions partitions = catalog.partitions(level);
-            long id = partitions.find(table, row);
-            if (id == Partitions.NONE) {
-                throw partitions.noPartitionError(table, row);
-            }
-            lockedPartitions = lockedPartitions == null ? new HashMap<>(2) : lockedPartitions;
-            level = lockedPartitions.get(id);
-            if (level == null) {
-                // A snapshot that lacks the partition would not show the row.
-                level = statement.lockToInsert(
-                        Objects.requireNonNullElse(view.catalog().table(id), catalog.table(id)));
-                lockedPartitions.put(id, level);
-            }
+        if (!table.isPartitioned()) {
+            return table;
         }
-        return level;
+        return Objects.requireNonNull(lockedPartitions()
+                .get(Partitions.requireLeaf(table, row, id -> id == table.id() ? view.catalog() : lockPartition(id))
+                        .id()));
+    }
+
+    private Map<Long, TableDef> lockedPartitions() {
+        lockedPartitions = lockedPartitions == null ? new HashMap<>(2) : lockedPartitions;
+        return lockedPartitions;
+    }
+
+    private Catalog lockPartition(long id) {
+        if (!lockedPartitions().containsKey(id)) {
+            // A snapshot that lacks the partition would not show the row.
+            lockedPartitions()
+                    .put(
+                            id,
+                            statement.lockToInsert(Objects.requireNonNullElse(
+                                    view.catalog().table(id),
+                                    statement.catalog().table(id))));
+        }
+        return statement.catalog();
     }
 
     /** Returns whether a row of a table is within its partition bounds. */

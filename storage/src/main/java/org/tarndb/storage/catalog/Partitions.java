@@ -19,6 +19,7 @@ import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyWriter;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.tree.KeyPrefix;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.tree.Keys;
 
@@ -62,20 +63,22 @@ public final class Partitions {
             @Nullable Object[] values = codec().decode(key);
             List<Integer> columns =
                     index == null ? table.primaryKey() : index.index().shape().ordinals();
-            long id = catalogs.apply(table.id())
-                    .partitions(table)
-                    .find(table, ordinal -> values[columns.indexOf(ordinal)]);
-            TableDef partition = id == NONE ? null : catalogs.apply(id).table(id);
-            if (partition == null) {
+            TableDef leaf = route(table, ordinal -> values[columns.indexOf(ordinal)], catalogs);
+            if (leaf.isPartitioned()) {
                 return this;
             }
             if (index == null) {
-                return new UniqueKey(partition, null, key).inPartition(catalogs);
+                return new UniqueKey(leaf, null, key);
             }
             // The copy of an index may have another sort order.
-            long indexId = partition.inheritedPart(index.index().id());
-            return of(partition, indexId, of(partition, indexId, key).codec().encode(values))
-                    .inPartition(catalogs);
+            long indexId = copyIn(leaf, index.index().id(), catalogs.apply(leaf.id()));
+            return of(leaf, indexId, of(leaf, indexId, key).codec().encode(values));
+        }
+
+        private long copyIn(TableDef level, long indexId, Catalog catalog) {
+            return level.id() == table.id()
+                    ? indexId
+                    : level.inheritedPart(copyIn(Objects.requireNonNull(catalog.parentOf(level)), indexId, catalog));
         }
     }
 
@@ -96,6 +99,8 @@ public final class Partitions {
     private final IndexEntries key;
     private final List<Integer> inputs;
     private final Range[] ranges;
+    /** The abbreviated ends of the ranges, which a search reads without following references. */
+    private final long[] ends;
 
     /** The hash partitions by modulus and remainder. */
     private final SortedMap<Integer, SortedMap<Integer, Long>> hashed = new TreeMap<>();
@@ -132,6 +137,7 @@ public final class Partitions {
         }
         all.sort((a, b) -> Keys.compare(a.from, b.from));
         this.ranges = all.toArray(new Range[0]);
+        this.ends = all.stream().mapToLong(range -> KeyPrefix.of(range.to, 0)).toArray();
         this.defaultId = fallback;
         Set<Long> ordered = new LinkedHashSet<>();
         boolean interleaved = false;
@@ -210,13 +216,40 @@ public final class Partitions {
                 : key.codec().encode(values);
     }
 
+    /**
+     * Returns the leaf partition for a row of a table, or else the partitioned table whose partitions all reject it.
+     *
+     * @param catalogs returns the catalog in which to look up the table with an ID, which it may lock first
+     */
+    public static TableDef route(TableDef table, Row row, LongFunction<Catalog> catalogs) {
+        TableDef level = table;
+        for (Catalog catalog = catalogs.apply(table.id()); level.isPartitioned(); ) {
+            long id = catalog.partitions(level).find(table, row);
+            catalog = id == NONE ? catalog : catalogs.apply(id);
+            TableDef partition = id == NONE ? null : catalog.table(id);
+            if (partition == null) {
+                break;
+            }
+            level = partition;
+        }
+        return level;
+    }
+
+    /** Acts like {@link #route}, but throws CHECK_VIOLATION unless it finds a leaf. */
+    public static TableDef requireLeaf(TableDef table, Row row, LongFunction<Catalog> catalogs) {
+        TableDef found = route(table, row, catalogs);
+        if (found.isPartitioned()) {
+            throw catalogs.apply(found.id()).partitions(found).noPartitionError(table, row);
+        }
+        return found;
+    }
+
     /** Returns the partition for a row of any table in the tree, or {@link #NONE}. */
     public long find(TableDef source, Row row) {
         return find(keyOf(source, row));
     }
 
-    /** Creates the error for a row for which {@link #find} has returned {@link #NONE}. */
-    public TarnException noPartitionError(TableDef source, Row row) {
+    private TarnException noPartitionError(TableDef source, Row row) {
         return new TarnException(
                         ErrorCode.CHECK_VIOLATION, "no partition of " + keyTable.describeRelation() + " found for row")
                 .withSubject(keyTable.name().tableSubject())
@@ -245,10 +278,11 @@ public final class Partitions {
     }
 
     private int firstEndingAfter(byte[] encoded) {
+        long prefix = KeyPrefix.of(encoded, 0);
         int low = 0;
         for (int high = ranges.length; low < high; ) {
             int middle = (low + high) >>> 1;
-            if (Keys.compare(ranges[middle].to, encoded) > 0) {
+            if (ends[middle] == prefix ? Keys.compare(ranges[middle].to, encoded) > 0 : ends[middle] > prefix) {
                 high = middle;
             } else {
                 low = middle + 1;

@@ -1,7 +1,7 @@
 package org.tarndb.storage.tree;
 
 /** Abbreviated keys: eight key bytes packed into a long whose signed order matches the unsigned byte order. */
-final class KeyPrefix {
+public final class KeyPrefix {
 
     private KeyPrefix() {}
 
@@ -9,7 +9,7 @@ final class KeyPrefix {
      * Returns the eight bytes at {@code offset}, padded with zeros. Because of the padding, "a" and "a\0" have equal
      * prefixes and need a full comparison.
      */
-    static long of(byte[] key, int offset) {
+    public static long of(byte[] key, int offset) {
         return of(key, offset, key.length);
     }
 

@@ -66,16 +66,7 @@ final class PartitionStage extends Stage {
         }
 
         private TableDef partitionOf(byte[] row) {
-            Partitions.Row values = ordinal -> table.layout().get(row, ordinal);
-            TableDef level = table;
-            while (level.isPartitioned()) {
-                long id = catalog.partitions(level).find(table, values);
-                if (id == Partitions.NONE) {
-                    throw catalog.partitions(level).noPartitionError(table, values);
-                }
-                level = catalog.requireTable(id);
-            }
-            return level;
+            return Partitions.requireLeaf(table, ordinal -> table.layout().get(row, ordinal), id -> catalog);
         }
     }
 

@@ -22,7 +22,7 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.ParameterRef;
-import org.tarndb.storage.catalog.Partitions.UniqueKey;
+import org.tarndb.storage.catalog.Partitions;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.LargeValue;
@@ -95,26 +95,25 @@ public final class PointQuery implements QueryPlan {
 
     @Override
     public Rows open(ReadView view, StatementContext context) {
-        byte[] encoded = key.encode(context.parameters());
-        if (encoded == null) {
+        @Nullable Object[] values = key.values(context.parameters());
+        if (values == null) {
             return fallback.open(view, context);
         }
-        return table.isPartitioned()
-                ? openPartition(encoded, view, context)
-                : open(table, encoded, ordinals, view, context);
-    }
-
-    private Rows openPartition(byte[] encoded, ReadView view, StatementContext context) {
-        UniqueKey found = new UniqueKey(table, null, encoded).inPartition(id -> view.catalog());
-        if (view.tracksReads()) {
-            view.catalog().withAncestors(found.table()).forEach(view::table); // It has read their sets of partitions.
+        byte[] encoded = key.codec.encode(values);
+        if (!table.isPartitioned()) {
+            return open(table, encoded, ordinals, view, context);
         }
-        if (found.table().isPartitioned() || found.index() != null) {
+        TableDef leaf =
+                Partitions.route(table, ordinal -> values[table.primaryKey().indexOf(ordinal)], id -> view.catalog());
+        if (view.tracksReads()) {
+            view.catalog().withAncestors(leaf).forEach(view::table); // It has read their sets of partitions.
+        }
+        if (leaf.isPartitioned()) {
             return fallback.open(view, context);
         }
         int[] translated = new int[ordinals.length];
-        Arrays.setAll(translated, i -> found.table().ordinalOf(table, ordinals[i]));
-        return open(found.table(), found.key(), translated, view, context);
+        Arrays.setAll(translated, i -> leaf.ordinalOf(table, ordinals[i]));
+        return open(leaf, encoded, translated, view, context);
     }
 
     private Rows open(TableDef table, byte[] encoded, int[] ordinals, ReadView view, StatementContext context) {
@@ -147,7 +146,7 @@ public final class PointQuery implements QueryPlan {
         return fallback.explain();
     }
 
-    /** An encoder for a lookup key that consists of constants and parameters. Immutable and thread-safe. */
+    /** A lookup key that consists of constants and parameters. Immutable and thread-safe. */
     private static final class KeyTemplate {
         private final KeyCodec codec;
         /** The parameter index of each key column, or -1 for a constant. */
@@ -181,8 +180,9 @@ public final class PointQuery implements QueryPlan {
             return new KeyTemplate(codec, parameters, constants);
         }
 
-        /** Encodes the key. Returns null if a parameter is NULL, is out of range or needs conversion. */
-        byte @Nullable [] encode(Parameters arguments) {
+        /** Returns the values of the key, or null if a parameter is NULL, is out of range or needs conversion. */
+        @Nullable
+        Object @Nullable [] values(Parameters arguments) {
             @Nullable Object[] values = constants.clone();
             for (int i = 0; i < values.length; i++) {
                 int parameter = parameters[i];
@@ -194,7 +194,7 @@ public final class PointQuery implements QueryPlan {
                     values[i] = value;
                 }
             }
-            return codec.encode(values);
+            return values;
         }
 
         /** Returns whether SQL equality with the column is equivalent to equality of the encoded keys for this value. */
