@@ -100,6 +100,13 @@ public final class DeterministicScheduler implements Waits, Threads, Clock, Auto
         throw new AssertionError("No background thread has a name containing \"" + namePart + "\"" + report());
     }
 
+    /** Returns the number of background actors that have not ended. */
+    public long backgroundCount() {
+        return actors.stream()
+                .filter(actor -> actor.isBackground() && !actor.ended().isSet())
+                .count();
+    }
+
     /** Applies {@link Actor#hold()} to future background actors with matching names. */
     public void holdFutureActors(Predicate<String> names) {
         heldFromStart = names;

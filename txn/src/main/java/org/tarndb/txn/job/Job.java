@@ -560,6 +560,15 @@ public final class Job {
         pacer.wake();
     }
 
+    boolean isProvisional() {
+        return target instanceof JobTarget.Alteration change && change.job().isProvisional();
+    }
+
+    /** Returns whether the job is provisional, and its transaction ran on another node or before a restart. */
+    boolean isForeign() {
+        return resumed && isProvisional();
+    }
+
     /** Marks a job that this node has found in the catalog rather than registered. */
     void setResumed() {
         resumed = true;
@@ -569,10 +578,7 @@ public final class Job {
 
     /** Stops a provisional job after a crash or a leader change. This also retries a removal that has rolled back. */
     private void cancelIfOrphaned() {
-        if (resumed
-                && target instanceof JobTarget.Alteration change
-                && change.job().isProvisional()
-                && pipeline.isLeader()) {
+        if (isForeign() && pipeline.isLeader()) {
             cancel("its transaction has ended");
         }
     }

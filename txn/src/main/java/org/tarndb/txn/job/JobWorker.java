@@ -44,7 +44,7 @@ final class JobWorker implements Runnable {
 
     private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
     private static final long QUORUM_POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(20);
-    private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
+    static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     /** The errors that end an attempt to run a statement but not its job. The SQL layer closes before the jobs do. */
     private static final Set<ErrorCode> INTERRUPTIONS = Set.of(
@@ -85,13 +85,36 @@ final class JobWorker implements Runnable {
         this.stop = job.pacer().cancellation();
     }
 
+    Job job() {
+        return job;
+    }
+
+    /** Returns whether a provisional job must run again. Installing another node's checkpoint can move a cursor back. */
+    boolean hasWork() {
+        return stop.isCancelled()
+                || job.cancellation().isCancelled()
+                || (pipeline.isReplicated()
+                        && !job.indexesIn(pipeline.confirmed()).stream().allMatch(this::isFinished));
+    }
+
+    /** Runs the job to its end, or a provisional one until it needs only its cut-over. */
     @Override
     public void run() {
         try (Cancellation.Registration registration = stop.follow(job.cancellation())) {
+            if (job.isProvisional()) {
+                progress.endWait();
+                stop.throwIfCancelled();
+            }
             while (!attempt()) {
                 stop.throwIfCancelled();
             }
-
+            if (job.isProvisional() && !isCompleted()) {
+                if (!job.isForeign()) {
+                    progress.setPhase(JobPhase.READY);
+                }
+                progress.startWait(job.isForeign() ? JobWait.Reason.LEADER : JobWait.Reason.COMMIT, JobWait.NO_CSN);
+                return;
+            }
             job.end(JobPhase.DONE, null);
         } catch (RuntimeException | Error e) {
             end(asJobError(e));
@@ -112,12 +135,14 @@ final class JobWorker implements Runnable {
                 stop.throwIfCancelled();
             }
             buildIndexes();
-            List<Long> keyIds = job.target().foreignKeyIds();
+            List<Long> keyIds = job.isForeign() ? List.of() : job.target().foreignKeyIds();
             for (int i = 0; i < keyIds.size(); i++) {
                 startScan(keyIds.size() - i);
                 validate(keyIds.get(i));
             }
-            while (job.target() instanceof JobTarget.Alteration change && !cutOver(change.job())) {
+            while (job.target() instanceof JobTarget.Alteration change
+                    && !job.isProvisional()
+                    && !cutOver(change.job())) {
                 stop.throwIfCancelled();
             }
             while (job.target() instanceof JobTarget.Statement statement && !execute(statement.job())) {
@@ -287,7 +312,7 @@ final class JobWorker implements Runnable {
         }
     }
 
-    /** Attempts the cut-over, or waits if another transaction or node performs it. Returns true once it is confirmed. */
+    /** Attempts the cut-over, or waits if another node performs it. Returns true once it is confirmed. */
     private boolean cutOver(JobDef definition) {
         if (isCompleted()) {
             return true;
@@ -297,11 +322,7 @@ final class JobWorker implements Runnable {
             job.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
             return false;
         }
-        if (definition.isProvisional()) {
-            progress.setPhase(JobPhase.READY);
-            job.pacer().idle(JobWait.Reason.COMMIT, RETRY_NANOS);
-            return false;
-        }
+
         job.pacer().awaitResume();
         progress.setPhase(JobPhase.ACTIVATING);
         StepOutcome outcome;

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -40,10 +41,13 @@ import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.lock.LockOwner;
 import org.tarndb.txn.lock.LockTable;
 
-/** The manager of a database's online jobs. It registers jobs and runs each on its own thread. Thread-safe. */
+/** The manager of a database's online jobs. It registers jobs and starts their threads. Thread-safe. */
 public final class Jobs implements AutoCloseable {
     /** The number of finished jobs kept for monitoring. */
     private static final int HISTORY_SIZE = 100;
+
+    /** The number of threads from which the provisional jobs that this node has not registered queue for a shared one. */
+    private static final int BUSY_THREADS = 8;
 
     private final ReentrantLock lock = new ReentrantLock();
     private final CommitPipeline pipeline;
@@ -52,6 +56,7 @@ public final class Jobs implements AutoCloseable {
     private final JobContext context;
     private final LongSupplier objectIds;
     private final RunningJobs running;
+
     private final Cancellation shutdown = new Cancellation();
     private volatile @Nullable Consumer<StatementJob> statementRunner;
 
@@ -64,6 +69,12 @@ public final class Jobs implements AutoCloseable {
 
     @GuardedBy("lock")
     private boolean closed;
+
+    /** The provisional jobs without a thread of their own. The thread in {@link #serveParked} runs them in turn. */
+    @GuardedBy("lock")
+    private final Set<JobWorker> parked = new LinkedHashSet<>();
+
+    private volatile Signal parkedChange = new Signal();
 
     /** The number of registrations in progress, which launch their own jobs. */
     @GuardedBy("lock")
@@ -453,13 +464,70 @@ public final class Jobs implements AutoCloseable {
             job.cancelIfDropped(pipeline.confirmed()); // Covers a drop confirmed before running.add().
             JobWorker worker = worker(job);
             try {
-                startThread(job.name().name(), () -> {
-                    worker.run();
-                    completeIndexes();
-                });
+                if (!job.isForeign()
+                        || threads.stream()
+                                        .filter(thread -> !thread.ended().isSet())
+                                        .count()
+                                < BUSY_THREADS) {
+                    startThread(job.name().name(), () -> {
+                        worker.run();
+                        completeIndexes();
+                        if (!job.isEnded() && park(worker)) {
+                            serveParked();
+                        }
+                    });
+                } else if (park(worker)) {
+                    startThread(job.name().name(), this::serveParked);
+                }
             } catch (TarnException e) {
+                parked.remove(worker);
                 worker.end(e);
             }
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Adds a job to {@link #parked}. Returns true if it is the only one, so that the caller must serve it. */
+    private boolean park(JobWorker worker) {
+        lock.lock();
+        try {
+            parked.add(worker);
+            worker.job().cancellation().onCancel(() -> parkedChange.set());
+            parkedChange.set();
+            return parked.size() == 1;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Runs the parked jobs that have work, until all have ended. A table can have one for each of its partitions. */
+    private void serveParked() {
+        try (Cancellation.Registration closing = shutdown.onCancel(() -> parkedChange.set())) {
+            while (true) {
+                Signal changed = new Signal();
+                parkedChange = changed;
+                List<JobWorker> workers = remainingParked();
+                if (workers.isEmpty()) {
+                    return;
+                }
+                for (JobWorker worker : workers) {
+                    if (worker.hasWork()) {
+                        worker.run();
+                        completeIndexes();
+                        changed.set();
+                    }
+                }
+                env.waits().awaitUninterruptibly(changed, env.clock().deadlineAfter(JobWorker.RETRY_NANOS));
+            }
+        }
+    }
+
+    private List<JobWorker> remainingParked() {
+        lock.lock();
+        try {
+            parked.removeIf(worker -> worker.job().isEnded());
+            return List.copyOf(parked);
         } finally {
             lock.unlock();
         }
