@@ -34,7 +34,7 @@ public final class PrivilegeCollector {
     private List<Long> expanding = List.of();
 
     private @Nullable SchemaObject view;
-    private @Nullable SchemaObject onlyForOwnerOf;
+
     /** The number of enclosing views and policies. */
     private int depth;
     /** The session for which the plan is made, or null if the plan never runs. */
@@ -68,19 +68,12 @@ public final class PrivilegeCollector {
             if (known.object() == object
                     && known.privilege() == privilege
                     && known.view() == view
-                    && known.onlyForOwnerOf() == onlyForOwnerOf
                     && known.columns() == columns) {
                 return;
             }
         }
         requirements.add(new Requirement(
-                object,
-                privilege,
-                view,
-                depth == 0,
-                columns,
-                applied == null ? null : applied.definitions(),
-                onlyForOwnerOf));
+                object, privilege, view, depth == 0, columns, applied == null ? null : applied.definitions()));
     }
 
     /**
@@ -118,20 +111,13 @@ public final class PrivilegeCollector {
         }
     }
 
-    /** Records requirements that apply only if the current user owns a view. */
-    void forOwnerOf(SchemaObject owned, Runnable recording) {
-        onlyForOwnerOf = owned;
-        recording.run();
-        onlyForOwnerOf = null;
-    }
-
     void addSchema(String schema) {
         schemas.add(schema);
     }
 
     /** Records the call of a routine. Even in a view, it is the current user who needs the privilege. */
     void addCall(RoutineDef routine) {
-        Requirement required = new Requirement(routine, Privilege.EXECUTE, null, false, List.of(), null, null);
+        Requirement required = new Requirement(routine, Privilege.EXECUTE, null, false, List.of(), null);
         if (requirements.stream().noneMatch(known -> known.object() == routine)) {
             requirements.add(required);
         }

@@ -35,7 +35,6 @@ public record RequiredPrivileges(
      * @param columns the columns that the SQL reads or assigns, on which the privilege may be held instead. Those of
      *     other relations do not count.
      * @param policies the policies that the plan applies, or null
-     * @param onlyForOwnerOf the view whose owner alone is subject to the requirement, or null if all users are
      */
     public record Requirement(
             SchemaObject object,
@@ -43,13 +42,7 @@ public record RequiredPrivileges(
             @Nullable SchemaObject view,
             boolean isNamed,
             List<ResultColumn> columns,
-            @Nullable List<PolicyDef> policies,
-            @Nullable SchemaObject onlyForOwnerOf) {
-        private boolean appliesTo(Authorizer user) {
-            return onlyForOwnerOf == null
-                    || user.inheritedRoles()
-                            .contains(user.asOwnerOf(onlyForOwnerOf).userId());
-        }
+            @Nullable List<PolicyDef> policies) {
 
         private List<String> columnNames() {
             return columns.stream()
@@ -70,7 +63,7 @@ public record RequiredPrivileges(
         for (Requirement required : requirements) {
             if (required.privilege == Privilege.EXECUTE) {
                 user.require(ObjectAddress.of(required.object), Privilege.EXECUTE); // Binding has checked the schema.
-            } else if (required.appliesTo(user)) {
+            } else {
                 Authorizer holder = required.view == null ? user : user.asOwnerOf(required.view);
                 if (required.isNamed) {
                     user.requireUsage(required.object);

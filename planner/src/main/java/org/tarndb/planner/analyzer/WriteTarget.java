@@ -277,17 +277,20 @@ public record WriteTarget(
     }
 
     /**
-     * Requires SELECT on the base of each view with a condition that the current user owns. A user could otherwise read
-     * any row that it may change, through the condition of its own view.
+     * Requires SELECT of the owner of each view with a condition. The owner could otherwise read any row that it may
+     * change, through that condition. PostgreSQL omits this check.
      */
     public void requireForConditions(PrivilegeCollector privileges) {
         for (WriteTarget level : Lists.filter(views(), WriteTarget::hasCondition)) {
-            WriteTarget below = Objects.requireNonNull(level.base);
-            privileges.inView(level.relation, () -> {
-                privileges.forOwnerOf(level.relation, () -> below.require(Privilege.SELECT, level.reads, privileges));
-                return true;
-            });
+            level.requireOfOwner(Privilege.SELECT, level.reads, privileges);
         }
+    }
+
+    private void requireOfOwner(Privilege privilege, List<ResultColumn> used, PrivilegeCollector privileges) {
+        privileges.inView(relation, () -> {
+            Objects.requireNonNull(base).require(privilege, used, privileges);
+            return true;
+        });
     }
 
     /** Records that the statement needs a privilege on some columns. The owner of each view needs it on its base. */
@@ -301,10 +304,7 @@ public record WriteTarget(
                             column -> base.columns
                                     .get(baseOrdinal(relation.ordinalOf(column.name())))
                                     .column());
-            privileges.inView(relation, () -> {
-                base.require(privilege, below, privileges);
-                return true;
-            });
+            requireOfOwner(privilege, below, privileges);
         }
     }
 }

@@ -68,6 +68,8 @@ class RowSecurityTest {
             ALTER TABLE t DROP CONSTRAINT t_secret_key, ADD EXCLUDE (secret WITH =) | INSERT INTO t VALUES (3, 'eve', 'hunter2', 1) | 23P01
             CREATE VIEW v WITH (security_barrier) AS SELECT * FROM t WHERE id = 1; GRANT ALL ON v TO eve | INSERT INTO v VALUES (2) ON CONFLICT (id) DO UPDATE SET n = 1 RETURNING secret | 42501
             CREATE VIEW v AS SELECT id FROM t WHERE secret::int > 0; ALTER VIEW v OWNER TO eve; REVOKE SELECT ON t FROM public; GRANT SELECT (id) ON t TO eve | DELETE FROM v | 42501
+            CREATE VIEW v AS SELECT id FROM t WHERE secret::int > 0; ALTER VIEW v OWNER TO staff; GRANT ALL ON v TO eve; REVOKE SELECT ON t FROM public | DELETE FROM v | 42501
+            CREATE VIEW v AS SELECT id FROM t WHERE secret > 'h'; ALTER VIEW v OWNER TO staff; GRANT ALL ON v TO eve; REVOKE SELECT ON t FROM public; GRANT SELECT (id) ON t TO staff | UPDATE v SET id = 3 | 42501
             SELECT 1 | COPY t FROM STDIN | 0A000
             REVOKE ALL ON t FROM public; GRANT SELECT (id) ON t TO eve | COPY t (id, secret) TO STDOUT | 42501
             REVOKE ALL ON t FROM public; GRANT INSERT (id) ON t TO eve; ALTER TABLE t DISABLE ROW LEVEL SECURITY | COPY t FROM STDIN | 42501
