@@ -25,6 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.storage.testkit.PostgresServer;
+import org.tarndb.storage.testkit.Sweep;
 
 /**
  * Runs migrations that move data under {@code online_ddl = require}, with random writes after each statement. The result
@@ -37,6 +38,16 @@ class BackfillTest {
     private static final int LARGE = 2_200;
 
     private static final int SMALL = 60;
+
+    /** Replaces the table {@code $} with two levels of partitions, of which one has its columns in another order. */
+    private static final String PARTITION = """
+        ALTER TABLE $ RENAME TO old; CREATE TABLE $ (LIKE old, CONSTRAINT $_key PRIMARY KEY (id)) PARTITION BY RANGE (id);
+        CREATE TABLE $_low PARTITION OF $ FOR VALUES FROM (MINVALUE) TO (12);
+        CREATE TABLE $_high PARTITION OF $ DEFAULT PARTITION BY HASH (id);
+        CREATE TABLE $_even PARTITION OF $_high FOR VALUES WITH (MODULUS 2, REMAINDER 0);
+        CREATE TABLE $_odd (LIKE $); ALTER TABLE $_odd DROP id, ADD id int NOT NULL;
+        ALTER TABLE $_high ATTACH PARTITION $_odd FOR VALUES WITH (MODULUS 2, REMAINDER 1);
+        INSERT INTO $ TABLE old; DROP TABLE old CASCADE""";
 
     @TempDir
     Path directory;
@@ -76,6 +87,34 @@ class BackfillTest {
             String options = (migration.toString().length() + SEED) % 2 == 0 ? ";memtable_size=256B" : "";
             check(migration, "jdbc:tarn:mem:backfill" + UUID.randomUUID() + options, SMALL, reference);
         }
+    }
+
+    /** Returns the migrations that only read some tables, with a first step that partitions those. */
+    static List<Migration> migrationsOfPartitions() throws IOException {
+        return Sweep.sample(
+                migrations()
+                        .flatMap(migration -> {
+                            String sql = String.join("\n", migration.lines());
+                            List<String> steps = Stream.of("users", "orders", "tags")
+                                    .filter(table -> sql.matches("(?s).*(FROM|JOIN|USING) " + table + "\\b.*"))
+                                    .filter(table -> !sql.matches(
+                                            "(?s).*(UPDATE|DELETE FROM|INTO|TABLE|TRUNCATE|REFERENCES|ON|LIKE|VIEW [^\n]*FROM) "
+                                                    + table + "\\b.*"))
+                                    .map(table -> "-- before: " + PARTITION.replace("$", table))
+                                    .toList();
+                            List<String> lines = new ArrayList<>(migration.lines());
+                            lines.addAll(1, steps);
+                            return steps.isEmpty() ? Stream.empty() : Stream.of(new Migration(lines));
+                        })
+                        .toList(),
+                4);
+    }
+
+    @Tag("both-tiers")
+    @ParameterizedTest
+    @MethodSource("migrationsOfPartitions")
+    void partitionedSourcesMatchBlockingForm(Migration migration) throws SQLException {
+        smallTablesMatchBlockingForm(migration);
     }
 
     @Tag("interop")

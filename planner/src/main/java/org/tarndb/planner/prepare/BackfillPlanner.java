@@ -4,7 +4,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
@@ -29,6 +31,7 @@ import org.tarndb.planner.exec.modify.ModifyLayout;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
+import org.tarndb.planner.exec.scan.PartitionScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.expr.Call;
@@ -37,16 +40,17 @@ import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.InSet;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Intrinsic;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.RowConversion;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TriggerDef;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.codec.KeyPart;
-import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.type.Casts;
@@ -65,6 +69,9 @@ public final class BackfillPlanner {
     /** The reason why an ordered statement that numbers its rows cannot be repaired. */
     public static final String DEPENDS_ON_ORDER = "Its result depends on the order of all rows. Remove ORDER BY.";
 
+    /** The limit for the pairs of partitions that a join links, each of which every round visits. */
+    private static final int MAX_SOURCES = 10_000;
+
     private static final byte[] EMPTY = {};
 
     /** The tables whose rows may affect the whole result. Each constant includes the earlier ones. */
@@ -75,6 +82,7 @@ public final class BackfillPlanner {
     }
 
     private final TableModify plan;
+    private final Catalog catalog;
     private final TableLinks links;
     private final TableDef target;
     private final ToLongFunction<TableDef> sharedRows;
@@ -97,6 +105,7 @@ public final class BackfillPlanner {
      */
     public BackfillPlanner(
             TableModify plan,
+            Catalog catalog,
             TableLinks links,
             ToLongFunction<TableDef> sharedRows,
             EvaluationContext parameters,
@@ -104,7 +113,10 @@ public final class BackfillPlanner {
         this.plan = plan;
         this.links = links;
         this.target = plan.table();
-        this.sharedRows = sharedRows;
+        this.catalog = catalog;
+        this.sharedRows = table -> catalog.withPartitions(table).stream()
+                .mapToLong(sharedRows)
+                .reduce(-1, (a, b) -> a < 0 ? b : a + Math.max(0, b));
         this.parameters = parameters;
         this.context = context;
     }
@@ -137,11 +149,56 @@ public final class BackfillPlanner {
                 .anyMatch(trigger -> trigger.timing() == TriggerDef.Timing.BEFORE && trigger.forEachRow());
         return new DataStatement(
                 DataStatement.Kind.valueOf(plan.operation().name()),
-                List.copyOf(sources),
+                withPartitions(),
                 ordinal ->
                         assigns(ordinal) || (hasTrigger && !target.primaryKey().contains(ordinal)),
                 ordinal -> !isGenerated(ordinal),
                 body);
+    }
+
+    /**
+     * Returns the sources with one for each leaf in place of a partitioned table. A link then leads from each leaf of
+     * its parent to each leaf of its child. The partitioned tables remain as empty sources, which fixes their partitions.
+     */
+    private List<Source> withPartitions() {
+        List<Source> expanded = new ArrayList<>(sources.subList(0, 1));
+        List<List<Integer>> positions = new ArrayList<>(List.of(List.of(0)));
+        for (Source source : sources.subList(1, sources.size())) {
+            TableDef table = source.table();
+            if (plan.operation() != Operation.INSERT
+                    && table.isPartitioned()
+                    && catalog.withAncestors(target).contains(table)) {
+                throw new BlockingRequiredException("It also reads the partitioned table whose rows it changes.");
+            }
+            List<Integer> own = new ArrayList<>();
+            for (TableDef level : catalog.withPartitions(table)) {
+                if (level.isPartitioned()) {
+                    expanded.add(new Source(level, ordinal -> false, Source.UNLINKED, null, null, Extent.MATCHES));
+                    continue;
+                }
+                for (int parent : source.parent() == Source.UNLINKED
+                        ? List.of(Source.UNLINKED)
+                        : positions.get(source.parent())) {
+                    own.add(expanded.size());
+                    expanded.add(new Source(
+                            level,
+                            ordinal -> source.reads().test(table.ordinalOf(level, ordinal)),
+                            parent,
+                            linkIn(level, source.own()),
+                            linkIn(expanded.get(Math.max(0, parent)).table(), source.inParent()),
+                            source.extent()));
+                }
+                if (expanded.size() > MAX_SOURCES) {
+                    throw new BlockingRequiredException("It joins tables that have too many partitions.");
+                }
+            }
+            positions.add(own);
+        }
+        return expanded;
+    }
+
+    private static DataStatement.@Nullable Link linkIn(TableDef leaf, DataStatement.@Nullable Link link) {
+        return link instanceof RowLink whole && whole.table.isPartitioned() ? whole.inPartition(leaf) : link;
     }
 
     private boolean isGenerated(int ordinal) {
@@ -383,6 +440,9 @@ public final class BackfillPlanner {
             double rows = expectedRows(scan, sharedRows);
             return (limited && scan.filter() == null) || (rows < 0 ? scan.estimatedRows() : rows) <= SMALL_ROWS;
         }
+        if (node instanceof PartitionScan scan) {
+            return scan.lookup() != null || sharedRows.applyAsLong(scan.table()) <= SMALL_ROWS;
+        }
         boolean stops = node instanceof Limit limit
                 ? limit.offset() == null && limit.fetch() != null && limit.estimatedRows() <= 1
                 : limited && node instanceof Project;
@@ -512,12 +572,13 @@ public final class BackfillPlanner {
 
     /** The encoded values of some expressions, for the rows that pass some filters. */
     private final class RowLink implements DataStatement.Link {
-        private final RowLayout layout;
+        private final TableDef table;
         private final List<RowExpr> filters;
         private final List<RowExpr> parts;
         private final @Nullable KeyCodec codec;
         private final boolean matchesNulls;
         private final boolean isRowKey;
+        private final Map<Long, DataStatement.Link> inPartitions = new HashMap<>();
 
         RowLink(
                 TableDef table,
@@ -526,7 +587,7 @@ public final class BackfillPlanner {
                 @Nullable KeyCodec codec,
                 boolean matchesNulls,
                 boolean isRowKey) {
-            this.layout = table.layout();
+            this.table = table;
             this.filters = compile(filters);
             this.parts = compile(parts);
             this.codec = codec;
@@ -547,7 +608,27 @@ public final class BackfillPlanner {
 
         @Override
         public byte @Nullable [] valueOf(byte[] row) {
-            RowExpr.Input input = ordinal -> layout.get(row, ordinal);
+            return valueOf(ordinal -> table.layout().get(row, ordinal));
+        }
+
+        /** Returns the same instance for the same leaf, so that its sources can share an index. */
+        DataStatement.Link inPartition(TableDef leaf) {
+            return inPartitions.computeIfAbsent(leaf.id(), id -> new DataStatement.Link() {
+                @Override
+                public boolean isRowKey() {
+                    return isRowKey
+                            && leaf.primaryKey()
+                                    .equals(Lists.map(table.primaryKey(), ordinal -> leaf.ordinalOf(table, ordinal)));
+                }
+
+                @Override
+                public byte @Nullable [] valueOf(byte[] row) {
+                    return RowLink.this.valueOf(ordinal -> leaf.layout().get(row, leaf.ordinalOf(table, ordinal)));
+                }
+            });
+        }
+
+        private byte @Nullable [] valueOf(RowExpr.Input input) {
             EvaluationContext running = context.get();
             for (RowExpr filter : filters) {
                 if (!passes(filter, input, running)) {

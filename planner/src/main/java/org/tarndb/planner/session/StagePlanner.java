@@ -202,8 +202,9 @@ final class StagePlanner {
             }
             Body body = new Body(plan, prepared.sql(), parameters);
             TableLinks links = compilation.links();
-            DataStatement data =
-                    new BackfillPlanner(plan, links, this::sharedRows, context, executor::currentContext).plan(body);
+            DataStatement data = new BackfillPlanner(
+                            plan, view.catalog(), links, this::sharedRows, context, executor::currentContext)
+                    .plan(body);
             boolean inserts = data.kind() == DataStatement.Kind.INSERT;
             body.hasUnits = !inserts || data.sources().get(0).own() != null;
             body.mustNotDraw = inserts && body.hasUnits && links.isOrdered();

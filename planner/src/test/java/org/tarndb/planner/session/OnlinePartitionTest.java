@@ -1,5 +1,7 @@
 package org.tarndb.planner.session;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -51,6 +53,72 @@ class OnlinePartitionTest {
             node.expect("[[4]]", INDEXES);
             node.expect("[[1], [1001], [2001], [3500]]", "SELECT id FROM t WHERE v = -1 ORDER BY id");
             assertConsistent(node);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"COMMIT", "ROLLBACK", "crash"})
+    void readyJobsShareOneThread(String end) {
+        SimulatedFileSystem image;
+        try (Node node = new Node(new SimulatedFileSystem(), 0)) {
+            node.run("CREATE TABLE t (id int, v int) PARTITION BY LIST (id)");
+            for (int i = 0; i < 20; i++) {
+                node.run("CREATE TABLE t" + i + " PARTITION OF t FOR VALUES IN (" + i + ")");
+            }
+            long threads = node.scheduler.backgroundCount();
+            node.run("SET online_ddl = require", "BEGIN", "CREATE INDEX ON t (v)");
+            assertEquals(threads + 1, node.scheduler.backgroundCount());
+            if (!end.equals("crash")) {
+                node.run(end);
+                assertEquals(threads, node.scheduler.backgroundCount());
+                node.expect(
+                        end.equals("COMMIT") ? "[[DONE, 20]]" : "[[CANCELED, 20]]",
+                        "SELECT phase, count(*) FROM information_schema.tarn_jobs GROUP BY 1");
+            }
+            image = node.files.crash(0);
+        }
+        try (Node node = new Node(image, 0)) {
+            node.run("ALTER TABLE t ADD later int");
+            node.expect(end.equals("COMMIT") ? "[[21]]" : "[[0]]", INDEXES);
+        }
+    }
+
+    @Test
+    void exclusionConstraintCoversRowsThatAreWrittenMeanwhile() {
+        try (Node node = withPartitions(0)) {
+            String add = "ALTER TABLE t ADD CONSTRAINT apart EXCLUDE USING gist (id WITH =, r WITH &&)";
+            node.run(
+                    "CREATE EXTENSION btree_gist",
+                    "ALTER TABLE t DROP CONSTRAINT t_pkey, ADD r int4range DEFAULT '[1,5)'");
+            node.run(add + SLOWLY);
+            node.pass(1500);
+            node.run("INSERT INTO t VALUES (1, 0, '[5,9)'), (2500, 0, '[4,9)')"); // The job has yet to reach the last
+            // one.
+            node.expect("error 23P01", "ALTER JOB t WAIT");
+            node.run("DELETE FROM t WHERE r = '[4,9)'", add + SLOWLY);
+            node.pass(1500);
+            node.run("INSERT INTO t VALUES (2, 0, '[5,9)'), (2500, 0, '[5,9)')", "ALTER JOB t WAIT");
+            for (int id : List.of(1, 2, 2500)) {
+                node.expect("error 23P01", "INSERT INTO t VALUES (" + id + ", 0, '[8,10)')");
+            }
+            assertConsistent(node);
+        }
+    }
+
+    @Test
+    void backfillReadsPartitionedTable() {
+        try (Node node = withPartitions(0)) {
+            Client writer = new Client(node.engine);
+            node.call(() -> writer.run("SET lock_timeout = 1"));
+            node.run(
+                    "SET online_ddl = require",
+                    "BEGIN",
+                    "CREATE TABLE copy AS SELECT *, tableoid::regclass::text AS origin FROM t");
+            node.call(() -> writer.run("UPDATE t SET id = 3500 WHERE id = 1")
+                    + writer.run("UPDATE b SET v = -1 WHERE id = 1001"));
+            node.run("COMMIT");
+            node.expect("[[1001, -1, b], [3500, 1, c]]", "SELECT * FROM copy WHERE id <> v OR id = 1 ORDER BY id");
+            node.expect("error 0A000", "UPDATE t SET v = o.v FROM t o WHERE o.id = t.id - 1000");
         }
     }
 

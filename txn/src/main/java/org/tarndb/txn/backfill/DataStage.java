@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -75,16 +76,16 @@ final class DataStage extends Stage {
         this.target = inputs.table(statement.target().id());
         this.inserts = statement.kind() == Kind.INSERT;
         this.settings = settings;
+        Map<DataStatement.Link, LinkIndex> indexes = new HashMap<>(); // The sources of partitions share links.
+        BiFunction<Source, DataStatement.@Nullable Link, @Nullable LinkIndex> indexOf = (source, link) -> link == null
+                ? null
+                : indexes.computeIfAbsent(link, unused -> new LinkIndex(source.table(), source.reads(), link));
         for (Source source : sources) {
-            LinkIndex own = source.own() == null ? null : new LinkIndex(source.table(), source.reads(), source.own());
+            LinkIndex own = indexOf.apply(source, source.own());
             boolean needsOneRow = source.extent() == Extent.ANY_ROW || source.extent() == Extent.FIRST_ROW;
             ownIndexes.add(own);
             firstRows.add(own != null && needsOneRow ? new FirstRow(own) : null);
-            Source parent = sources.get(Math.max(0, source.parent()));
-            parentIndexes.add(
-                    source.inParent() == null
-                            ? null
-                            : new LinkIndex(parent.table(), parent.reads(), source.inParent()));
+            parentIndexes.add(indexOf.apply(sources.get(Math.max(0, source.parent())), source.inParent()));
         }
     }
 

@@ -299,9 +299,7 @@ public final class TableLinks {
             blockingReason = "It reads a system view or a table snapshot.";
             return Collections.nCopies(Rels.width(scan), Column.OPAQUE);
         }
-        if (stored.table().isPartitioned()) {
-            blockingReason = "It reads the partitioned " + stored.table().describe() + " instead of one partition.";
-        }
+
         Reference reference = new Reference(stored.table(), new BitSet(), false);
         references.add(reference);
         List<Column> columns = new ArrayList<>();
