@@ -58,3 +58,13 @@ b: CREATE TABLE p PARTITION OF t FOR VALUES IN (5)
 --> b waits
 a: COMMIT
 --> b: error 23514
+
+-- A statement that has already drawn from a sequence waits for a partition, and then reads its newest rows.
+a: CREATE TABLE t (k int) PARTITION BY LIST (k); CREATE TABLE a PARTITION OF t DEFAULT; CREATE TABLE log (n serial, k int); INSERT INTO t VALUES (1)
+--> a: 1
+a: BEGIN; TRUNCATE a; INSERT INTO a VALUES (2)
+--> a: 1
+b: INSERT INTO log (k) SELECT 0 UNION ALL SELECT k FROM t RETURNING k
+--> b waits
+a: COMMIT
+--> b: [[0], [2]]

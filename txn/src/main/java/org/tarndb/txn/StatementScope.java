@@ -12,6 +12,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.schema.SchemaEditor;
 import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.VersionReadView;
@@ -77,10 +78,14 @@ public final class StatementScope {
      */
     public void lockPartition(TableDef parent, long id, boolean withPartitions) {
         TableDef partition = rows.partition(id);
-        if (statement.writesTo(parent.id())) {
-            statement.lockForWriting(partition);
-        } else {
-            statement.lockForReading(partition);
+        try {
+            if (statement.writesTo(parent.id())) {
+                statement.lockForWriting(partition);
+            } else {
+                statement.lockForReading(partition);
+            }
+        } catch (StatementRestart e) {
+            throw StatementRestart.FOR_PARTITION;
         }
         if (withPartitions && partition.isPartitioned()) {
             view.catalog().partitions(partition).ids().forEach(below -> lockPartition(partition, below, true));

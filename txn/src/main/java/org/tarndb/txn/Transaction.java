@@ -697,7 +697,9 @@ public final class Transaction {
 
     /** Undoes an attempt, and returns the version for the next one. */
     private DatabaseVersion restart(StatementRestart cause, StatementScope scope, StatementFrame frame) {
-        if (scope.statement().hadSideEffects()) {
+        if (cause == StatementRestart.FOR_PARTITION
+                ? scope.statement().hadLastingSideEffects()
+                : scope.statement().hadSideEffects()) {
             throw new TarnException(
                             ErrorCode.OBJECT_IN_USE, "could not complete the statement due to a concurrent change")
                     .withHint("Retry the statement.");

@@ -8,6 +8,9 @@ public final class StatementRestart extends RuntimeException {
     /** Signals a restart after the statement has released its locks for a wait. Nothing need have changed. */
     public static final StatementRestart AFTER_WAIT = new StatementRestart();
 
+    /** Signals a restart for a partition, which is locked only once its scan starts. It may leave gaps in sequences. */
+    public static final StatementRestart FOR_PARTITION = new StatementRestart();
+
     private StatementRestart() {
         super(null, null, false, false);
     }
