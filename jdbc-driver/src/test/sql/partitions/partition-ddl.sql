@@ -208,3 +208,8 @@ DROP DOMAIN code;
 DROP DOMAIN code CASCADE;
 SELECT to_regclass('l11')::text;
 --> NULL
+
+-- Only OPTIONS can follow WITH.
+CREATE TABLE worded (a int) PARTITION BY LIST (a);
+CREATE TABLE worded_1 PARTITION OF worded (a WITH anything NOT NULL) FOR VALUES IN (1);
+--> ERROR 42601

@@ -73,6 +73,12 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
     /** Adds the actions that give a column of a new partition its options. */
     static void addActions(
             AstBuilder builders, TarnParser.PartitionElementContext context, List<AlterTableAction> actions) {
+        if (context.WITH() != null && !context.identifier(1).getText().equalsIgnoreCase("options")) {
+            throw builders.source.error(
+                    context.identifier(1),
+                    "syntax error at or near \"" + context.identifier(1).getText() + "\"",
+                    null);
+        }
         ColumnBuilder column = new ColumnBuilder(builders, builders.names.identifier(context.identifier(0)));
         context.columnOption().forEach(column::visit);
         Position at = builders.source.position(context);
