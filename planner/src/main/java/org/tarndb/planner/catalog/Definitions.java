@@ -41,9 +41,9 @@ public interface Definitions {
      */
     String expression(String sql, @Nullable SchemaObject owner, @Nullable ColumnDef target, boolean pretty);
 
-    /** Returns whether the text of an expression is the query in which a policy stores its condition. */
-    static boolean isPolicy(String sql) {
-        return sql.startsWith("SELECT ");
+    /** Prints the condition of a policy, given the query in which the policy stores it. */
+    default String policy(String sql, SchemaObject table, boolean pretty) {
+        return sql;
     }
 
     /** Prints the query of a view or materialized view. */

@@ -23,18 +23,20 @@ import org.tarndb.storage.type.TypeOids;
 /**
  * The values of type {@code pg_node_tree}. Their form is {@code {owner type,...} text, ...}: the OID of the object
  * whose columns the expressions read, the OID and modifier of the type that each is assigned to, and their stored text.
+ * The word {@code bound} or {@code policy} replaces the types for the owner's partition bound or a policy's query.
  */
 public final class PgExpressions {
-    private static final Pattern TREE = Pattern.compile("(?s)\\{(\\d+) ([-\\d,:]+)} (.*)");
-
-    /** The text that stands for the bound of the owner. */
-    private static final String BOUND = "FOR VALUES";
+    private static final Pattern TREE = Pattern.compile("(?s)\\{(\\d+) ([-\\d,:]+|bound|policy)} (.*)");
 
     private PgExpressions() {}
 
     /** Returns the tree of a partition's bound, or null if a table has none. */
     public static @Nullable String bound(TableDef table) {
-        return table.partitionBound() == null ? null : tree(table, List.of(BOUND));
+        return table.partitionBound() == null ? null : tree(table, List.of(""), List.of("bound"));
+    }
+
+    public static @Nullable String policy(TableDef table, String query) {
+        return tree(table, List.of(query), List.of("policy"));
     }
 
     /** Returns the tree of a list of expressions, or null if it is empty. */
@@ -75,7 +77,10 @@ public final class PgExpressions {
         if (owner == null && oid != 0) {
             return null;
         }
-        if (parts.group(3).equals(BOUND)) {
+        if (parts.group(2).equals("policy")) {
+            return definitions.policy(parts.group(3), Objects.requireNonNull(owner), pretty);
+        }
+        if (parts.group(2).equals("bound")) {
             TableDef parent = objects.catalog().parentOf(owner);
             return parent == null
                     ? null

@@ -88,22 +88,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
         if (SMALL_NUMBER.matcher(sql).matches()) {
             return sql;
         }
-        if (Definitions.isPolicy(sql) && owner != null) {
-            Select select = (Select) new SqlParser().parse(sql);
-            List<ObjectAddress> uses = RowSecurity.of(owner).policies().stream()
-                    .flatMap(PolicyDef::uses)
-                    .toList();
-            String printed = print(
-                    owner,
-                    new StoredSql("", uses, List.of()),
-                    select,
-                    null,
-                    new Layout(pretty, true, 0),
-                    out -> out.policy(select));
-            return printed != null
-                    ? printed
-                    : StoredSql.withoutIds(SqlPrinter.print(Objects.requireNonNull(select.where())));
-        }
+
         Expression node = new SqlParser().parseExpression(sql);
         BindContext context = context(owner);
         ExpressionBinder binder = new ExpressionBinder(context, scopeOf(owner), "a stored expression");
@@ -117,6 +102,24 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
             QueryDeparser out = new QueryDeparser(this, context, new Layout(pretty, true, 0), owner);
             return out.add(out.expressions.assigned(node, target)).toString();
         });
+    }
+
+    @Override
+    public String policy(String sql, SchemaObject table, boolean pretty) {
+        Select select = (Select) new SqlParser().parse(sql);
+        List<ObjectAddress> uses = RowSecurity.of(table).policies().stream()
+                .flatMap(PolicyDef::uses)
+                .toList();
+        String printed = print(
+                table,
+                new StoredSql("", uses, List.of()),
+                select,
+                null,
+                new Layout(pretty, true, 0),
+                out -> out.policy(select));
+        return printed != null
+                ? printed
+                : StoredSql.withoutIds(SqlPrinter.print(Objects.requireNonNull(select.where())));
     }
 
     @Override

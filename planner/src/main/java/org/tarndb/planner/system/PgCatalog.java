@@ -134,8 +134,8 @@ final class PgCatalog {
             String tree(@Nullable StoredSql sql, ViewBuilder.Scan scan) {
                 return sql == null
                         ? null
-                        : PgExpressions.tree(
-                                table, List.of(sql.resolve(scan.catalog()).text()));
+                        : PgExpressions.policy(
+                                table, sql.resolve(scan.catalog()).text());
             }
         }
         return view(

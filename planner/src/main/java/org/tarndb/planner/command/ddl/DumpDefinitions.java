@@ -38,8 +38,12 @@ record DumpDefinitions(Catalog catalog, SessionCatalog session, List<String> hid
 
     @Override
     public String expression(String sql, @Nullable SchemaObject owner, @Nullable ColumnDef target, boolean pretty) {
-        Supplier<String> deparsed = () -> deparser().expression(sql, owner, target, false);
-        return Definitions.isPolicy(sql) ? deparsed.get() : print(sql, deparsed);
+        return print(sql, () -> deparser().expression(sql, owner, target, false));
+    }
+
+    @Override
+    public String policy(String sql, SchemaObject table, boolean pretty) {
+        return deparser().policy(sql, table, false);
     }
 
     @Override

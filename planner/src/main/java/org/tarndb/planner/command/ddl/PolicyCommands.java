@@ -155,8 +155,8 @@ public final class PolicyCommands {
             BiFunction<String, @Nullable StoredSql, String> clause = (keywords, sql) -> sql == null
                     ? ""
                     : keywords + " ("
-                            + script.ddl.definitions.expression(
-                                    sql.resolve(script.catalog).text(), table, null, false) + ")";
+                            + script.ddl.definitions.policy(
+                                    sql.resolve(script.catalog).text(), table, false) + ")";
             script.addPolicy(
                     address,
                     "CREATE POLICY " + script.ddl.address(address) + (policy.permissive() ? "" : " AS RESTRICTIVE")
