@@ -64,6 +64,11 @@
     </dependency>
     <dependency>
       <groupId>org.tarndb</groupId>
+      <artifactId>tarn-icu</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
       <artifactId>tarn-storage</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

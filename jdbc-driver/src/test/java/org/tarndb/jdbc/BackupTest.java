@@ -62,6 +62,31 @@ class BackupTest {
         }
     }
 
+    @Test
+    void restoresPartitionsAndPoliciesFromBackupAndArchive() throws SQLException {
+        try (Connection connection = connect("db")) {
+            Sql.run(connection, "SET DATABASE archive '" + temporary.resolve("backups") + "'");
+            Sql.run(connection, """
+          CREATE TABLE t (id int PRIMARY KEY) PARTITION BY LIST (id); CREATE TABLE a PARTITION OF t FOR VALUES IN (1, 2);
+          CREATE TABLE b PARTITION OF t FOR VALUES IN (3); INSERT INTO t VALUES (1), (2), (3);
+          ALTER TABLE t ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON t USING (id > 1)""");
+            Sql.column(connection, "BACKUP TO '" + temporary.resolve("backups") + "'");
+            Sql.run(
+                    connection,
+                    "DROP TABLE b; CREATE TABLE c PARTITION OF t DEFAULT; UPDATE t SET id = 4 WHERE id = 2");
+            Sql.run(connection, "ALTER TABLE t ADD v text DEFAULT gen_random_uuid() ONLINE");
+        }
+        try (Connection connection = connect("other")) {
+            restore(connection, "backups", "copy", "");
+        }
+        try (Connection copy = connect("copy")) {
+            Sql.run(copy, "INSERT INTO t VALUES (2), (3); SET ROLE pg_read_all_data");
+            assertEquals(
+                    List.of("a2", "c3", "c4"),
+                    Sql.column(copy, "SELECT tableoid::regclass::text || id FROM t WHERE v > '' ORDER BY 1"));
+        }
+    }
+
     /** The query causes the cut-over, so that the shadow table exists while the migration is idle. */
     @ParameterizedTest
     @Tag("slow")

@@ -175,6 +175,39 @@ class ClusterTest {
         }
     }
 
+    /** The partitions outnumber the threads that a node starts for the jobs that it finds after a restart. */
+    @Test
+    @Tag("slow")
+    void followersEnforcePoliciesCollationsAndExclusionsOfPartitions() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        String late = cluster.followers().get(0);
+        cluster.run(leader, """
+         CREATE EXTENSION btree_gist; CREATE COLLATION ci (provider = icu, locale = 'sv-u-ks-level2', deterministic = false);
+         CREATE TABLE t (k int, name text COLLATE ci, r int4range) PARTITION BY LIST (k);
+         DO $$BEGIN FOR i IN 1..12 LOOP
+             EXECUTE format('CREATE TABLE t%s PARTITION OF t FOR VALUES IN (%s)', i, i); END LOOP; END$$;
+         INSERT INTO t VALUES (1, 'Öl', '[1,5)'), (1, 'zon', '[5,9)'), (12, 'äpple', '[1,5)'), (12, 'dold', '[5,9)');
+         ALTER TABLE t ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON t USING (name <> 'DOLD')""");
+        cluster.stop(late);
+        cluster.run(leader, "SET online_ddl = require; BEGIN");
+        cluster.run(leader, "ALTER TABLE t ADD UNIQUE (k, name), ADD EXCLUDE USING gist (k WITH =, r WITH &&)");
+        cluster.start(late, "abc", PATIENT);
+        cluster.assertReads("4", late, "SELECT count(*) FROM t");
+        cluster.run(leader, "COMMIT");
+        for (String node : List.of("a", "b", "c")) {
+            cluster.run(node, "SET ROLE pg_read_all_data");
+            cluster.assertReads("zon,äpple,Öl", node, "SELECT name FROM t ORDER BY name");
+            cluster.run(node, "RESET ROLE");
+            cluster.awaitIndexes(node);
+        }
+        cluster.run(leader, "SELECT tarn_cluster_transfer('" + late + "')");
+        cluster.write(
+                "INSERT INTO t VALUES (12, 'ÄPPLE', NULL), (1, 'x', '[4,6)'), (1, 'y', '[9,10)') ON CONFLICT DO NOTHING");
+        for (String node : List.of("a", "b", "c")) {
+            cluster.assertReads("dold,y,zon,äpple,Öl", node, "SELECT name FROM t ORDER BY name");
+        }
+    }
+
     @Test
     @Tag("slow")
     void dataMigrationsSurviveHandover() throws Exception {

@@ -1,6 +1,8 @@
 package org.tarndb.server;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -290,6 +292,28 @@ class CatalogComparisonTest {
                         "restored",
                         dump(restore(urlOf("features"), "control_" + format, format, directory)),
                         dump(restore(url, "restored_" + format, format, directory))));
+    }
+
+    @Test
+    void dumpAppliesPoliciesOrFails() throws IOException, SQLException {
+        for (String url : List.of(
+                urlOf("features"), server.url("user=tarn&password=" + TestServer.PASSWORD.replace(" ", "%20")))) {
+            try (Connection connection = DriverManager.getConnection(url)) {
+                TestServer.run(connection, """
+           CREATE SCHEMA hiding; CREATE TABLE hiding.t AS VALUES ('shown'), ('hidden');
+           ALTER TABLE hiding.t ENABLE ROW LEVEL SECURITY; CREATE POLICY p ON hiding.t USING (column1 = 'shown')""");
+                try {
+                    String role = "--role=pg_read_all_data";
+                    String error = assertThrows(IOException.class, () -> dump(url, "--schema=hiding", role))
+                            .getMessage();
+                    assertTrue(error.contains("would be affected by row-level security"), error);
+                    List<String> lines = dump(url, "--schema=hiding", role, "--enable-row-security");
+                    assertTrue(lines.contains("shown") && !lines.contains("hidden"), lines::toString);
+                } finally {
+                    TestServer.run(connection, "DROP SCHEMA hiding CASCADE");
+                }
+            }
+        }
     }
 
     /** The type is temporary, because the other tests would find that its constructors are written in SQL. */

@@ -143,6 +143,11 @@ final class DataMigrationWorkload implements MigrationSchedule.Workload {
             "UPDATE notes SET id = id + 1000 * $v WHERE id > 100",
             "CREATE INDEX ON notes_odd (id, body) | UPDATE notes SET body = 'all'",
             "UPDATE notes_odd SET body = 'odd' | $read((SELECT count(*) FROM notes WHERE body = 'odd'))",
+            "ALTER TABLE drafts ENABLE ROW LEVEL SECURITY | CREATE POLICY p$v ON drafts USING (id IN (SELECT id FROM notes) OR id % 2 = 0)"
+                    + " | SET LOCAL ROLE pg_read_all_data | SELECT set_config('m.seen', count(*)::text, true) FROM drafts"
+                    + " | RESET ROLE | $read(current_setting('m.seen')::int)",
+            "ALTER TABLE orders ENABLE ROW LEVEL SECURITY | CREATE POLICY p$v ON orders USING (id <> 11)"
+                    + " | SET LOCAL ROLE pg_read_all_data | SELECT count(*) FROM orders | RESET ROLE",
             "TRUNCATE notes_mid | $read(note_count())",
             "ALTER TABLE notes ADD CHECK (length(body) < 3)");
 

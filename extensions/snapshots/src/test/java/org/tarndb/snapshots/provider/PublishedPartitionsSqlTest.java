@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +13,44 @@ import org.tarndb.snapshots.testkit.SqlClient;
 
 /** Tests that a partitioned table is published as one table. */
 class PublishedPartitionsSqlTest {
+    @Test
+    void snapshotDoesNotBypassPolicies(@TempDir Path directory) throws SQLException {
+        try (SqlClient sql = new SqlClient()) {
+            String read = "SELECT * FROM snapshot('" + directory + "') s";
+            sql.run(
+                    "CREATE USER eve",
+                    "GRANT ALL ON SCHEMA public TO eve",
+                    "CREATE TABLE t AS SELECT 1 AS secret",
+                    "ALTER TABLE t OWNER TO eve",
+                    "ALTER TABLE t ENABLE ROW LEVEL SECURITY, FORCE ROW LEVEL SECURITY",
+                    "PUBLISH TABLE t TO '" + directory + "'",
+                    "CREATE VIEW given AS " + read,
+                    "ALTER VIEW given OWNER TO eve",
+                    "PREPARE cached AS " + read,
+                    "EXECUTE cached",
+                    read,
+                    "SET ROLE eve",
+                    "CREATE FUNCTION f() RETURNS int SECURITY DEFINER LANGUAGE plpgsql AS $$BEGIN RETURN (" + read
+                            + "); END$$");
+            for (String attack : List.of(
+                    read,
+                    "EXECUTE cached",
+                    "EXPLAIN " + read,
+                    "TABLE given",
+                    "SELECT f()",
+                    "CREATE TABLE c AS " + read,
+                    "CREATE VIEW v AS " + read,
+                    "CREATE VIEW v AS TABLE given",
+                    "CREATE MATERIALIZED VIEW m AS " + read + " WITH NO DATA",
+                    "PUBLISH TABLE t TO '" + directory.resolve("own") + "'")) {
+                sql.fails("42501", attack);
+            }
+            sql.run("RESET ROLE");
+
+            sql.fails("42501", "SELECT f()");
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"PRIMARY KEY", "NOT NULL"})
     void followsRowsAndPartitions(String key, @TempDir Path directory) throws SQLException {
