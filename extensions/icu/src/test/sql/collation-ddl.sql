@@ -104,3 +104,13 @@ DROP OWNED BY collation_user;
 DROP ROLE collation_user;
 SELECT to_regcollation('copied');
 --> NULL
+
+-- An unknown language is reported at the level that a setting chooses.
+CREATE COLLATION unknown_language (provider = icu, locale = 'zz');
+SET icu_validation_level = error;
+CREATE COLLATION rejected_language (provider = icu, locale = 'zz-Latn');
+--> ERROR 22023
+CREATE COLLATION root_language (provider = icu, locale = 'und-u-kn');
+CREATE DATABASE rejected_language TEMPLATE template0 LOCALE_PROVIDER icu ICU_LOCALE 'zz';
+--> ERROR 22023
+RESET icu_validation_level;

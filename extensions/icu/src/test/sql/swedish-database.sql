@@ -95,3 +95,37 @@ SELECT pg_get_indexdef(indexrelid), indcollation FROM pg_index WHERE indrelid = 
 --> CREATE INDEX t_expr_idx ON public.t USING btree (((j ->> 'k'::text)))|100
 --> CREATE UNIQUE INDEX t_pkey ON public.t USING btree (x)|100
 --> CREATE UNIQUE INDEX t_upper_idx ON public.t USING btree (upper((j ->> 'k'::text)))|100
+
+-- It also orders citext, and the strings in jsonb.
+CREATE EXTENSION citext;
+CREATE TABLE u (c citext PRIMARY KEY, j jsonb);
+INSERT INTO u VALUES ('Öl', '"Öl"'), ('äpple', '"äpple"'), ('År', '{"a": "År"}'), ('zon', '{"B": 1}'), ('Bil', '{"a": "b"}'), ('_', '["a"]'), ('a', '["B"]');
+--> COUNT 7
+SELECT c FROM u ORDER BY c;
+--> _
+--> a
+--> Bil
+--> zon
+--> År
+--> äpple
+--> Öl
+SELECT DISTINCT c FROM u WHERE c > 'Z' AND c <= 'ÄPPLE' ORDER BY c DESC;
+--> äpple
+--> År
+--> zon
+SELECT j, rank() OVER (ORDER BY c) FROM u ORDER BY j;
+--> "äpple"|6
+--> "Öl"|7
+--> ["a"]|1
+--> ["B"]|2
+--> {"a": "b"}|3
+--> {"a": "År"}|5
+--> {"B": 1}|4
+SELECT DISTINCT ON (j) j FROM u WHERE j < '["B"]' ORDER BY j;
+--> "äpple"
+--> "Öl"
+--> ["a"]
+SELECT array_agg(DISTINCT c ORDER BY c)::text, count(DISTINCT j), jsonb_agg(c ORDER BY j) FROM u;
+--> {_,a,Bil,zon,År,äpple,Öl}|7|["äpple", "Öl", "_", "a", "Bil", "År", "zon"]
+SELECT substring('x²' FROM '\w+'), substring('aÄ' FROM '[[:upper:]]');
+--> x|Ä

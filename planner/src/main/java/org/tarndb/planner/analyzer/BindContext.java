@@ -86,10 +86,6 @@ public final class BindContext {
             "pg_column_size",
             "pg_typeof");
 
-    /** The functions that order strings or convert their case, and so need the default collation of the database. */
-    private static final String USES_COLLATION =
-            "lower|upper|[lu]case|initcap|casefold|!?~~\\*|min|max|least|greatest|array_sort|width_bucket|!?~\\*?|regexp_.*";
-
     /** The maximum nesting of expressions, queries and joins. Every later phase recurses this deep. */
     public static final int MAX_DEPTH = 400;
     /** The maximum size of anything that the analyzer builds by copying, such as nested views. */
@@ -691,7 +687,13 @@ public final class BindContext {
             stateful |= call.function().hasSideEffects();
         }
         Collation fallback = names.catalog().collation();
-        return fallback.isIcu() && name.matches(USES_COLLATION) ? call.withCollation(fallback) : call;
+        if (!fallback.isIcu() || call.function() instanceof Intrinsic) {
+            return call;
+        }
+        if (call.definition().ordersArguments()) {
+            call.argumentTypes().forEach(coercer::requireCollatable);
+        }
+        return call.withCollation(fallback);
     }
 
     /** Calls a scalar function or operator, converting the arguments. */

@@ -40,6 +40,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.RegconfigType;
@@ -459,7 +460,7 @@ public final class Coercer {
      */
     Expr collate(Expr value, Collation derived, boolean orders) {
         if (derived.equals(Collation.DEFAULT)) {
-            return orders ? ordered(value) : value;
+            return orders ? sortKey(value) : value;
         }
         Collation own = Collation.of(value.type());
         // Like ComparisonType, a search gives a value without a collation that of the other operand.
@@ -473,6 +474,30 @@ public final class Coercer {
         Collation fallback = context.names().catalog().collation();
         SqlType type = fallback.isIcu() ? withCollation(value.type(), fallback) : value.type();
         return type.equals(value.type()) ? value : NormalForm.foldCast(new CastExpr(value, type));
+    }
+
+    /** Returns an expression whose order is that of a value under the default collation of the database. */
+    public Expr sortKey(Expr value) {
+        Collation fallback = context.names().catalog().collation();
+        if (fallback.isIcu() && ExtensionType.isString(value.type())) {
+            return context.call("lower", List.of(new CastExpr(value, SqlType.TEXT)));
+        } else if (fallback.isIcu() && value.type().kind() == TypeKind.JSONB) {
+            return context.call("_jsonb_sort_key", List.of(value, new Literal(SqlType.TEXT, "")));
+        }
+        requireCollatable(value.type());
+        return ordered(value);
+    }
+
+    /** Throws FEATURE_NOT_SUPPORTED if a type has strings that its own order would not sort by the default collation. */
+    public void requireCollatable(SqlType type) {
+        if (context.names().catalog().collation().isIcu()
+                && type.withNestedTypes()
+                        .anyMatch(part -> part.kind() == TypeKind.JSONB || ExtensionType.isString(part))) {
+            throw new TarnException(
+                            ErrorCode.FEATURE_NOT_SUPPORTED,
+                            "this ordering of type " + type + " is not supported with an ICU default collation")
+                    .withHint("Cast the value to text.");
+        }
     }
 
     private static SqlType withCollation(SqlType type, Collation collation) {

@@ -81,6 +81,7 @@ public final class Declarations {
         Volatility volatility = Volatility.IMMUTABLE;
         Input input = Input.TIME_ZONE;
         boolean random;
+        boolean ordersArguments;
 
         @Nullable
         String extension;
@@ -107,6 +108,12 @@ public final class Declarations {
         /** States that the function is called for NULL arguments, and never returns NULL. */
         public Declaration neverNull() {
             nullPolicy = NullPolicy.NEVER_NULL;
+            return this;
+        }
+
+        /** States that the result depends on the order of the arguments' type. */
+        public Declaration ordersArguments() {
+            ordersArguments = true;
             return this;
         }
 

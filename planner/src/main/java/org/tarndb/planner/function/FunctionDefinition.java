@@ -114,6 +114,12 @@ public final class FunctionDefinition implements Function {
                 : null;
     }
 
+    public boolean ordersArguments() {
+        return declaration.ordersArguments
+                || declaration.implementation == AggregateFunction.MIN
+                || declaration.implementation == AggregateFunction.MAX;
+    }
+
     @Override
     public boolean isRandom() {
         return declaration.random || Function.super.isRandom();

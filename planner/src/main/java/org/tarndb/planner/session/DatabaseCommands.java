@@ -22,6 +22,7 @@ import org.tarndb.parser.ast.statement.DatabaseStatement.DropDatabase;
 import org.tarndb.parser.ast.statement.SetVariable;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.command.ddl.CollationHandler;
 import org.tarndb.planner.command.ddl.DdlContext;
 import org.tarndb.planner.command.ddl.UserCommands;
 import org.tarndb.planner.exec.statement.SessionControl;
@@ -88,6 +89,10 @@ final class DatabaseCommands {
         }
         boolean icu = "icu".equalsIgnoreCase(options.get("locale_provider"));
         String icuLocale = icu ? icuLocale(options) : null;
+        if (icuLocale != null) {
+            CollationHandler.validateLanguage(
+                    icuLocale, control.context().session().services());
+        }
         options.entrySet().removeIf(option -> isFixed(option.getKey(), option.getValue()));
         changeFiles("CREATE DATABASE", (scope, pending) -> {
             requireCreateDb("create database");

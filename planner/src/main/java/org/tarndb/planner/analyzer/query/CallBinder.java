@@ -22,6 +22,7 @@ import org.tarndb.planner.analyzer.RoutineBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Fold;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
@@ -99,6 +100,9 @@ final class CallBinder {
         if (node.distinct() || !node.withinGroup().isEmpty()) {
             typed = Lists.map(typed, context.coercer()::ordered);
         }
+        if (!node.withinGroup().isEmpty()) {
+            Exprs.types(typed).forEach(context.coercer()::requireCollatable);
+        }
         List<OrderKey> order = new ArrayList<>();
         for (SortItem item : node.withinGroup()) {
             order.add(sortKey(typed.get(directArgumentCount + order.size()), item));
@@ -149,7 +153,7 @@ final class CallBinder {
     }
 
     private OrderKey sortKey(Expr key, SortItem item) {
-        return OrderKey.of(context.coercer().ordered(context.coercer().comparable(key, item)), item);
+        return OrderKey.of(context.coercer().sortKey(context.coercer().comparable(key, item)), item);
     }
 
     /** Gives each value of a hypothetical row the same type as the sort key that it is compared with. */
@@ -184,9 +188,9 @@ final class CallBinder {
 
     private void checkDistinct(FunctionCall node, List<Expr> arguments, List<OrderKey> order) {
         List<Expr> compared = arguments.stream()
-                .map(argument -> context.coercer().ordered(context.coercer().comparable(argument, node)))
+                .map(argument -> context.coercer().comparable(argument, node))
                 .toList();
-        if (!compared.containsAll(OrderKey.exprs(order))) {
+        if (!order.isEmpty() && !Lists.map(compared, context.coercer()::sortKey).containsAll(OrderKey.exprs(order))) {
             throw errorAt(
                     node,
                     ErrorCode.INVALID_COLUMN_REFERENCE,

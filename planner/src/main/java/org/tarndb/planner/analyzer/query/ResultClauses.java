@@ -84,7 +84,7 @@ final class ResultClauses {
                     "for SELECT DISTINCT, ORDER BY expressions must appear in select list");
         }
         Coercer coercer = environment.context().coercer();
-        order.replaceAll(key -> new OrderKey(coercer.ordered(key.expr()), key.descending(), key.nullsFirst()));
+        order.replaceAll(key -> new OrderKey(coercer.sortKey(key.expr()), key.descending(), key.nullsFirst()));
     }
 
     private void addOrder(OrderKey key) {

@@ -59,7 +59,7 @@ final class WindowBinder {
         // Repeated keys are removed, because RANGE with an offset requires exactly one key.
         Set<Expr> seen = new HashSet<>();
         List<OrderKey> order = node.orderBy().stream()
-                .map(item -> OrderKey.of(coercer.ordered(key(item.expression())), item))
+                .map(item -> OrderKey.of(coercer.sortKey(key(item.expression())), item))
                 .filter(key -> seen.add(key.expr()))
                 .toList();
         if (node.base() != null) {

@@ -13,11 +13,14 @@ import org.tarndb.parser.ast.statement.RefreshCollation;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.SettingValues;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.api.Notice;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
@@ -36,6 +39,9 @@ public final class CollationHandler extends ObjectHandler<CollationDef> {
     public static void create(DdlContext ddl, CreateCollation node) {
         ObjectName name = ddl.nameForCreate(node.name(), false);
         Collation source = node.from() == null ? define(node) : ddl.names().requireCollation(node.from());
+        if (node.from() == null && source.isIcu()) {
+            validateLanguage(source.locale(), ddl.session().context().session().services());
+        }
         if (source.isDefault()) {
             throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, "collation \"default\" cannot be copied");
         } else if (node.ifNotExists() && !ddl.schema().tryReserveCollation(name)) {
@@ -45,6 +51,26 @@ public final class CollationHandler extends ObjectHandler<CollationDef> {
                     .createObject(id ->
                             new CollationDef(source.withName(TypeOids.ofObject(id), name.schema(), name.name()))));
         }
+    }
+
+    /** Reports a language tag that would get the root order, at the level that {@code icu_validation_level} sets. */
+    public static void validateLanguage(String tag, SessionServices session) {
+        String language = tag.split("-", 2)[0];
+        String level = String.valueOf(session.setting("icu_validation_level"));
+        if (level.equals("disabled") || Collation.icu().locales().contains(language)) {
+            return;
+        }
+        String message = "ICU locale \"" + tag + "\" has unknown language \"" + language + "\"";
+        String hint = "To disable ICU locale validation, set the parameter \"icu_validation_level\" to \"disabled\".";
+        if (level.equals("error")) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, message).withHint(hint);
+        }
+        session.notice(new Notice(
+                Notice.Severity.valueOf(level.replaceFirst("\\d", "").toUpperCase(Locale.ROOT)),
+                ErrorCode.INVALID_PARAMETER_VALUE.sqlState(),
+                message,
+                null,
+                hint));
     }
 
     /** Returns a collation without a name. Ignores VERSION, because each column and index records its own. */

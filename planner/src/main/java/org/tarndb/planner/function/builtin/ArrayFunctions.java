@@ -129,9 +129,10 @@ final class ArrayFunctions implements FunctionLibrary {
                         a -> a.isNull(0) ? null : positions(a).toList())
                 .acceptsNulls();
         d.scalar(
-                "width_bucket(anycompatible, thresholds anycompatiblearray) -> integer",
-                "Returns the number of sorted thresholds that do not exceed a value.",
-                ArrayFunctions::bucket);
+                        "width_bucket(anycompatible, thresholds anycompatiblearray) -> integer",
+                        "Returns the number of sorted thresholds that do not exceed a value.",
+                        ArrayFunctions::bucket)
+                .ordersArguments();
     }
 
     private static void declareEditing(Declarations d) {
@@ -150,9 +151,10 @@ final class ArrayFunctions implements FunctionLibrary {
                 "Reverses the first dimension.",
                 a -> rearrange(a, Collections::reverse));
         d.scalar(
-                "array_sort(anyarray [, descending boolean [, nulls_first boolean]]) -> anyarray",
-                "Sorts the first dimension.",
-                a -> rearrange(a, items -> sort(items, a)));
+                        "array_sort(anyarray [, descending boolean [, nulls_first boolean]]) -> anyarray",
+                        "Sorts the first dimension.",
+                        a -> rearrange(a, items -> sort(items, a)))
+                .ordersArguments();
         d.scalar(
                         "array_shuffle(anyarray) -> anyarray",
                         "Shuffles the first dimension.",

@@ -5,6 +5,7 @@ import static org.tarndb.planner.function.builtin.AggregateFunctions.both;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.CollationProvider;
 import org.tarndb.storage.type.Json;
 import org.tarndb.storage.type.JsonText;
 import org.tarndb.storage.type.SqlType;
@@ -70,6 +72,10 @@ final class JsonFunctions implements FunctionLibrary {
                 both("json_typeof(json) -> text"),
                 "Returns object, array, string, number, boolean or null.",
                 a -> JsonValues.typeName(a.value(0)));
+        d.scalar(
+                "_jsonb_sort_key(jsonb, text) -> jsonb",
+                "Implements the order of `jsonb` in the collation of the second argument.",
+                a -> sortKey((Json) a.value(0), a));
         d.scalar(both("json_array_length(json) -> integer"), "Returns the number of elements.", a ->
                 (long) JsonValues.elements(a.value(0)).size());
         d.scalar(
@@ -429,5 +435,22 @@ final class JsonFunctions implements FunctionLibrary {
             out.add(i == 0 ? "" : ", ").key(keys.get(i), SqlType.TEXT).value(values.get(i + stride - 1), SqlType.TEXT);
         }
         return out.add("}").result();
+    }
+
+    /** Returns a value whose order by code point is the order of a value under the call's collation. */
+    private static Json sortKey(Json value, Arguments a) {
+        CollationProvider.Collator collator = a.collator();
+        if (value instanceof Json.JsonString string && collator != null) {
+            return new Json.JsonString(HexFormat.of().formatHex(collator.key(string.value())) + " " + string.value());
+        } else if (value instanceof Json.JsonArray array) {
+            return new Json.JsonArray(array.elements().stream()
+                    .map(element -> sortKey(element, a))
+                    .toList());
+        } else if (value instanceof Json.JsonObject object) { // An array keeps the order of the members.
+            List<Json> members = new ArrayList<>();
+            object.members().forEach((name, member) -> members.addAll(List.of(new Json.JsonString(name), member)));
+            return Json.JsonObject.of(Map.of("", sortKey(new Json.JsonArray(members), a)));
+        }
+        return value;
     }
 }

@@ -43,8 +43,10 @@ final class SystemFunctions implements FunctionLibrary {
                         a -> a.isNull(0) || a.isNull(1) || compare(a, 0, 1) != 0 ? a.get(0) : null)
                 .acceptsNulls();
         d.scalar("greatest(anycompatible...) -> anycompatible", "Largest non-null argument.", a -> extreme(a, 1))
+                .ordersArguments()
                 .acceptsNulls();
         d.scalar("least(anycompatible...) -> anycompatible", "Smallest non-null argument.", a -> extreme(a, -1))
+                .ordersArguments()
                 .acceptsNulls();
         d.scalar("num_nulls(any...) -> integer", "Number of null arguments.", SystemFunctions::countNulls)
                 .neverNull();
