@@ -12,6 +12,13 @@ final class DatabaseMetrics {
     static void register(DatabaseRuntime runtime, Metrics metrics) {
         metrics.counter("transactions.commits", "transactions", "Committed writers", runtime.context.commits::sum);
         metrics.counter("transactions.aborts", "transactions", "Rolled-back writers", runtime.context.aborts::sum);
+        metrics.counter(
+                "transactions.time", Metrics.NANOSECONDS, "Duration of writers", runtime.context.writerNanos::sum);
+        metrics.gauge(
+                "transactions.slowest",
+                Metrics.NANOSECONDS,
+                "Longest recent writer",
+                runtime.context::slowestWriterNanos);
         metrics.gauge(
                 "transactions.active", "transactions", "Open transactions", runtime.pipeline::activeTransactionCount);
         metrics.gauge("limbo.depth", "commits", "Prepared, unconfirmed commits", runtime.pipeline::limboSize);

@@ -825,6 +825,7 @@ public final class Transaction {
         try {
             Changes changes = state.changes();
             DatabaseVersion before = context.pipeline.confirmed();
+            boolean timed = !migration().isActive() && changes.catalogChanges().isEmpty();
             PendingCommit commit;
             try {
                 commit = prepare(cancellation);
@@ -844,6 +845,9 @@ public final class Transaction {
                 context.pipeline.recordEmptyCommit(state.id());
             }
             outcome = context.commits;
+            if (writing && timed) {
+                context.recordWriter(state.startNanos());
+            }
         } finally {
             try {
                 afterCommit(own, outcome);

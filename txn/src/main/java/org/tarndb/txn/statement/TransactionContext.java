@@ -1,9 +1,12 @@
 package org.tarndb.txn.statement;
 
+import static java.util.concurrent.TimeUnit.NANOSECONDS;
+
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +70,12 @@ public final class TransactionContext {
     public final LongAdder commits = new LongAdder();
     /** The number of writing transactions that have rolled back or failed to commit. */
     public final LongAdder aborts = new LongAdder();
+    /** The total duration of the committed writers, except for migrations and schema changes. */
+    public final LongAdder writerNanos = new LongAdder();
+    /** For the even and the odd seconds, the latest such second in the high half and its longest writer in the low. */
+    private final AtomicLongArray slowestWriterMicros = new AtomicLongArray(2);
+
+    private final long openedNanos;
 
     /** The server to which the database belongs. */
     public volatile DatabaseGroup group = new DatabaseGroup(this);
@@ -98,7 +107,7 @@ public final class TransactionContext {
         this.sorts = sorts;
         this.history = history;
         this.env = env;
-
+        this.openedNanos = env.clock().nanoTime();
         this.pipeline = pipeline;
         this.locks = locks;
         this.exclusiveCommits = new ExclusiveCommits(pipeline);
@@ -259,6 +268,29 @@ public final class TransactionContext {
 
     public TransactionStatus status(TransactionId id) {
         return pipeline.status(id, lastTransactionNumber.get());
+    }
+
+    /** Records the duration of a writer that has just committed. */
+    public void recordWriter(long startNanos) {
+        long nowNanos = env.clock().nanoTime();
+        writerNanos.add(nowNanos - startNanos);
+        long second = NANOSECONDS.toSeconds(nowNanos - openedNanos);
+        long entry = second << 32 | Math.min(NANOSECONDS.toMicros(nowNanos - startNanos), Integer.MAX_VALUE);
+        int slot = (int) (second & 1);
+        for (long old = slowestWriterMicros.get(slot); old < entry; old = slowestWriterMicros.get(slot)) {
+            slowestWriterMicros.compareAndSet(slot, old, entry);
+        }
+    }
+
+    /** Returns the longest duration that was recorded in this or the previous second, up to 35 minutes. */
+    public long slowestWriterNanos() {
+        long second = NANOSECONDS.toSeconds(env.clock().nanoTime() - openedNanos);
+        int micros = 0;
+        for (int slot = 0; slot < 2; slot++) {
+            long entry = slowestWriterMicros.get(slot);
+            micros = Math.max(micros, entry >> 32 >= second - 1 ? (int) entry : 0);
+        }
+        return micros * 1000L;
     }
 
     /** Returns a new catalog object ID. IDs are not reused after a rollback. */
