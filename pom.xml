@@ -38,6 +38,7 @@
     <module>jdbc-driver</module>
     <module>extensions/junit</module>
     <module>extensions/micrometer</module>
+    <module>extensions/console</module>
     <module>extensions/snapshots</module>
     <module>extensions/icu</module>
     <module>extensions/vector</module>
@@ -94,6 +95,7 @@
     <lz4.version>1.16.0</lz4.version>
     <caffeine.version>3.2.2</caffeine.version>
     <calcite.version>1.42.0</calcite.version>
+    <codemirror.version>5.65.19</codemirror.version>
     <commons-lang3.version>3.22.0</commons-lang3.version>
     <commons-text.version>1.15.0</commons-text.version>
     <fastcsv.version>4.4.0</fastcsv.version>
@@ -112,6 +114,7 @@
     <parquet.version>1.18.2</parquet.version>
     <picocli.version>4.7.7</picocli.version>
     <tpch.version>1.2</tpch.version>
+    <uplot.version>1.6.30</uplot.version>
 
     <!-- Hibernate and Flyway match Spring Boot. Liquibase 4.33 is the last release under the Apache License. -->
     <flyway.version>12.11.0</flyway.version>
@@ -215,6 +218,11 @@
       <dependency>
         <groupId>org.tarndb</groupId>
         <artifactId>tarn-micrometer</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -770,7 +778,7 @@
                 <overWriteReleases>true</overWriteReleases>
                 <fileMappers>
                   <org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
-                    <pattern>^META-INF/</pattern>
+                    <pattern>^META-INF/(resources/webjars/[^/]+/[^/]+/)?</pattern>
                     <replacement>./</replacement>
                   </org.codehaus.plexus.components.io.filemappers.RegExpFileMapper>
                 </fileMappers>
@@ -1257,6 +1265,7 @@
               </groups>
               <!-- The public API. PublicApiTest compares this list with docs/reference/compatibility.md. -->
               <sourceFileIncludes>
+                <include>org/tarndb/console/TarnConsole.java</include>
                 <include>org/tarndb/hibernate/TarnDialect.java</include>
                 <include>org/tarndb/jdbc/CopyStreams.java</include>
                 <include>org/tarndb/jdbc/JobWatcher.java</include>

@@ -20,6 +20,10 @@
     </dependency>
     <dependency>
       <groupId>org.tarndb</groupId>
+      <artifactId>tarn-console</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
       <artifactId>tarn-icu</artifactId>
       <scope>runtime</scope>
     </dependency>

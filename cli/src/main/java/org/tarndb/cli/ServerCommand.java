@@ -9,7 +9,6 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import org.jline.utils.Signals;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
@@ -71,11 +70,10 @@ final class ServerCommand extends BaseCommand {
     @Override
     public Integer call() throws SQLException, InterruptedException {
         require(port >= 0 && port <= 0xFFFF, "--port must be between 0 and 65535");
-        CountDownLatch stop = new CountDownLatch(1);
+        CountDownLatch stop;
         try (Connection connection = url().connect();
                 Statement statement = connection.createStatement()) {
-            Signals.register("TERM", stop::countDown);
-            Signals.register("INT", stop::countDown);
+            stop = Commands.stopSignal();
             for (SQLWarning warning = connection.getWarnings(); warning != null; warning = warning.getNextWarning()) {
                 console().println("Note: %s", String.valueOf(warning.getMessage()));
             }

@@ -12,6 +12,7 @@ import picocli.CommandLine.Command;
         description = "Tools for the Tarn database.",
         subcommands = {
             ShellCommand.class,
+            ConsoleCommand.class,
             ServerCommand.class,
             ClusterCommand.class,
             MigrateCommand.class,

@@ -29,6 +29,7 @@ class ArchitectureTest {
                 .dependOnClassesThat(resideInAPackage("org.tarndb..")
                         .and(resideOutsideOfPackages(
                                 "org.tarndb.cli..",
+                                "org.tarndb.console",
                                 "org.tarndb.jdbc",
                                 "org.tarndb.jdbc.error",
                                 "org.tarndb.storage.error",

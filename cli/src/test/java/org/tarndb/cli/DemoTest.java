@@ -177,6 +177,7 @@ class DemoTest {
                 "--crash --url jdbc:tarn:mem:",
                 "--crash --sync-failures 1",
                 "migrate --crash",
+                "--console --crash",
                 "upgrade",
                 "--sync-failures x",
                 "--sync-failures -1",

@@ -37,6 +37,7 @@ class LauncherTest {
     @ValueSource(
             strings = {
                 "shell",
+                "console",
                 "migrate",
                 "dump",
                 "backup",

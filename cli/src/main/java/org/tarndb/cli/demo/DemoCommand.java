@@ -4,11 +4,15 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.cli.support.BaseCommand;
+import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.Console;
+import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.cli.support.TemporaryDirectory;
 import org.tarndb.cli.workload.Ledger;
+import org.tarndb.cli.workload.Migration;
 import org.tarndb.cli.workload.OrderIndex;
 import org.tarndb.cli.workload.Orders;
 import org.tarndb.cli.workload.Orders.Schema;
@@ -17,6 +21,7 @@ import org.tarndb.cli.workload.RunResult;
 import org.tarndb.cli.workload.Target;
 import org.tarndb.cli.workload.Workload;
 import org.tarndb.cli.workload.WorkloadOptions;
+import org.tarndb.console.TarnConsole;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -54,6 +59,9 @@ public final class DemoCommand extends BaseCommand {
     @Option(names = "--crash", description = "Kill the process during a build, then recover and verify the database.")
     boolean crash;
 
+    @Option(names = "--console", description = "Keep the writers running, and let you migrate in the web console.")
+    boolean webConsole;
+
     @Option(names = "--tamper", description = "Change a row without recording it, so that verification fails.")
     boolean tamper;
 
@@ -79,6 +87,9 @@ public final class DemoCommand extends BaseCommand {
         require(
                 !crash || (faults == null && scenario == null && !tamper),
                 "--crash cannot be combined with migrate, --sync-failures or --tamper");
+        require(
+                !webConsole || (!crash && faults == null),
+                "--console cannot be combined with --crash or --sync-failures");
         require(engine == null || List.of("lsm", "memory").contains(engine), "--engine must be lsm or memory");
         if (url != null) {
             require(url.startsWith("jdbc:tarn:"), "--url must start with jdbc:tarn:");
@@ -87,7 +98,8 @@ public final class DemoCommand extends BaseCommand {
         }
         Console console = console();
         console.println("Generating TPC-H data at scale factor %s", options.scale);
-        Orders orders = new Orders(options.scale, scenario == null ? Schema.CURRENT : Schema.OUTDATED_WITH_LINE_ITEMS);
+        boolean migrates = scenario != null || webConsole;
+        Orders orders = new Orders(options.scale, migrates ? Schema.OUTDATED_WITH_LINE_ITEMS : Schema.CURRENT);
         try (TemporaryDirectory directory = TemporaryDirectory.create()) {
             Target target = Target.tarn(databaseUrl(directory.path().resolve("db")));
             List<RunResult> results = crash
@@ -114,7 +126,25 @@ public final class DemoCommand extends BaseCommand {
             if (tamper) {
                 workload.tamper();
             }
+            if (webConsole) {
+                return List.of(runConsole(workload, target, console));
+            }
             return scenario == null ? workload.buildIndexes(List.of(OrderIndex.values())) : List.of(workload.migrate());
+        }
+    }
+
+    private static RunResult runConsole(Workload workload, Target target, Console console)
+            throws SQLException, InterruptedException {
+        DatabaseUrl url = new DatabaseUrl(target.url()).withDefault("schema", "tarn_demo");
+        try (TarnConsole web = TarnConsole.start(url::connect, 0, false)) {
+            CountDownLatch stop = Commands.stopSignal();
+            console.println("%n%s", Migration.script());
+            console.println("Open %s", web.address());
+            console.println("Paste this migration into the Migrations page. Ctrl-C verifies the writes.");
+            return workload.measure("console", progress -> {
+                stop.await();
+                web.close(); // An open transaction could block the writers.
+            });
         }
     }
 

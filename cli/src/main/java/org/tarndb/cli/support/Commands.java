@@ -12,6 +12,8 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CountDownLatch;
+import org.jline.utils.Signals;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.ExitCode;
@@ -91,6 +93,14 @@ public final class Commands {
         return error != null
                 && ((error instanceof IOException && BROKEN_PIPE_MESSAGES.contains(String.valueOf(error.getMessage())))
                         || isBrokenPipe(error.getCause()));
+    }
+
+    /** Returns a latch that Ctrl-C or SIGTERM releases. These signals then no longer end the JVM. */
+    public static CountDownLatch stopSignal() {
+        CountDownLatch stop = new CountDownLatch(1);
+        Signals.register("TERM", stop::countDown);
+        Signals.register("INT", stop::countDown);
+        return stop;
     }
 
     /** Converts a file name in which a leading {@code ~/} stands for the home directory. */

@@ -18,7 +18,7 @@ import java.util.Objects;
  * converts their price from floating point to decimal, which rewrites every row, and adds constraints. With
  * line items, it is a Flyway script that also backfills a column and moves the status to a table of its own.
  */
-final class Migration {
+public final class Migration {
     static final String PRICE_CHECK = "orders_price";
 
     private static final String SCRIPT = "V2__split_orders.sql";
@@ -50,7 +50,7 @@ final class Migration {
     }
 
     /** Returns the text of the migration for orders with line items. */
-    static String script() {
+    public static String script() {
         try (InputStream in = Objects.requireNonNull(Migration.class.getResourceAsStream(SCRIPT))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8);
         } catch (IOException e) {

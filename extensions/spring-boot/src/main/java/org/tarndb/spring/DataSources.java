@@ -5,12 +5,15 @@ import java.nio.charset.StandardCharsets;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.Objects;
+import java.util.Properties;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import javax.sql.DataSource;
 import org.jspecify.annotations.Nullable;
 import org.springframework.beans.BeanWrapper;
 import org.springframework.beans.BeanWrapperImpl;
+import org.springframework.jdbc.datasource.SimpleDriverDataSource;
+import org.tarndb.jdbc.TarnDriver;
 
 /** Tests of whether a data source connects to Tarn. */
 final class DataSources {
@@ -33,6 +36,17 @@ final class DataSources {
         return url.contains("socketFactory=" + SOCKET_FACTORY) && database.find()
                 ? PREFIX + URLDecoder.decode(database.group(1), StandardCharsets.UTF_8)
                 : url;
+    }
+
+    /** Returns a source of embedded connections that do not come from the pool, if the pool's settings are known. */
+    static DataSource withoutPool(DataSource dataSource) {
+        BeanWrapper pool = new BeanWrapperImpl(dataSource);
+        String url = databaseUrl(dataSource);
+        return isTarn(url)
+                        && pool.isReadableProperty("dataSourceProperties")
+                        && pool.getPropertyValue("dataSourceProperties") instanceof Properties properties
+                ? new SimpleDriverDataSource(new TarnDriver(), url, properties)
+                : dataSource;
     }
 
     /** Returns the JDBC URL, or an empty string if it is unknown. Connects only if the URL is not a property. */

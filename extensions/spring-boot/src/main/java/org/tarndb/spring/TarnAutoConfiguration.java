@@ -2,8 +2,10 @@ package org.tarndb.spring;
 
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
+import java.sql.SQLException;
 import javax.sql.DataSource;
 import liquibase.integration.spring.SpringLiquibase;
+import org.apache.commons.logging.LogFactory;
 import org.flywaydb.core.Flyway;
 import org.springframework.beans.factory.config.BeanPostProcessor;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
@@ -12,7 +14,10 @@ import org.springframework.boot.autoconfigure.condition.ConditionalOnProperty;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
+import org.springframework.util.ClassUtils;
+import org.tarndb.console.TarnConsole;
 import org.tarndb.jdbc.TarnDataSource;
 import org.tarndb.micrometer.TarnMetrics;
 
@@ -43,6 +48,23 @@ public final class TarnAutoConfiguration {
     @ConditionalOnClass(name = "com.zaxxer.hikari.HikariDataSource")
     static ConnectionEviction tarnConnectionEviction() {
         return new ConnectionEviction();
+    }
+
+    /** The declared type is not the console's, whose module may be absent. */
+    @Bean
+    @Lazy(false)
+    @ConditionalOnProperty(name = "tarn.console.enabled", havingValue = "true")
+    AutoCloseable tarnConsole(DataSource dataSource, ApplicationContext context) throws SQLException {
+        if (!ClassUtils.isPresent("org.tarndb.console.TarnConsole", context.getClassLoader())) {
+            throw new IllegalStateException("tarn.console.enabled requires the dependency org.tarndb:tarn-console");
+        }
+        Environment settings = context.getEnvironment();
+        TarnConsole console = TarnConsole.start(
+                DataSources.withoutPool(dataSource)::getConnection,
+                settings.getProperty("tarn.console.port", Integer.class, 0),
+                settings.getProperty("tarn.console.read-only", Boolean.class, false));
+        LogFactory.getLog(TarnAutoConfiguration.class).info("Tarn console is at " + console.address());
+        return console;
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -8,6 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.zaxxer.hikari.HikariDataSource;
 import io.micrometer.core.instrument.MeterRegistry;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -57,6 +61,7 @@ import org.springframework.session.Session;
 import org.springframework.session.SessionRepository;
 import org.springframework.session.jdbc.JdbcIndexedSessionRepository;
 import org.springframework.transaction.PlatformTransactionManager;
+import org.tarndb.console.TarnConsole;
 
 /** Tests of complete applications. */
 @Tag("slow")
@@ -174,6 +179,42 @@ class TarnAutoConfigurationTest {
                         assertFalse(connection.isClosed());
                     }
                 });
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"embedded", "postgresql"})
+    void startsConsoleOnlyOnRequestAndOutsideThePool(String driver) {
+        ApplicationContextRunner runner = new ApplicationContextRunner()
+                .withPropertyValues("tarn.driver=" + driver)
+                .withConfiguration(
+                        AutoConfigurations.of(TarnAutoConfiguration.class, DataSourceAutoConfiguration.class));
+        runner.run(context -> assertFalse(context.containsBean("tarnConsole")));
+        runner.withPropertyValues("tarn.console.enabled=true", "tarn.console.read-only=true")
+                .run(context -> {
+                    HikariDataSource pool = context.getBean(HikariDataSource.class);
+                    new JdbcTemplate(pool).execute("CREATE TABLE note (id int)");
+                    URI address = context.getBean(TarnConsole.class).address();
+                    String session = post(address, "open", "none", "").split("\"")[3];
+                    assertTrue(post(address, "run", session, "DELETE FROM note").contains("25006"));
+                    assertEquals(0, pool.getHikariPoolMXBean().getActiveConnections());
+                });
+        runner.withPropertyValues("tarn.console.enabled=true")
+                .withClassLoader(new FilteredClassLoader("org.tarndb.console"))
+                .run(context ->
+                        assertTrue(context.getStartupFailure().getMessage().contains("org.tarndb:tarn-console")));
+    }
+
+    private static String post(URI console, String action, String session, String body) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(console.resolve("/api/" + action))
+                .version(HttpClient.Version.HTTP_1_1)
+                .header("Origin", "http://" + console.getAuthority())
+                .header("Authorization", console.getFragment().replace("token=", "Bearer "))
+                .header("Tarn-Session", session)
+                .POST(HttpRequest.BodyPublishers.ofString(body))
+                .build();
+        return HttpClient.newHttpClient()
+                .send(request, HttpResponse.BodyHandlers.ofString())
+                .body();
     }
 
     @Test

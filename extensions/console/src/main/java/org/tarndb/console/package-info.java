@@ -1,0 +1,8 @@
+/**
+ * The web console. The server only delivers the pages and runs SQL for them. The pages, which are resources of this
+ * package, read everything that they show from the system views.
+ */
+@NullMarked
+package org.tarndb.console;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,50 @@
+// The Activity page.
+import { select } from './api.js';
+import { byId, card, element, number, report, scroller, size } from './widgets.js';
+
+const TILES = [
+  ['Sessions', 'sessions', number], ['Open transactions', 'transactions.active', number],
+  ['Lock waits', 'locks.waiting', number], ['Commits in the limbo', 'limbo.depth', number],
+  ['Active jobs', 'jobs.active', number], ['Transaction memory', 'memory.transactions', size],
+  ['Journal', 'journal.size', size]];
+
+const REPORTS = {
+  'Sessions in a transaction': `
+    SELECT transaction_id AS "Transaction", lower(state) AS "State", age_micros AS "Age:micros",
+      changed_rows AS "Changes:number", left(statement, 300) AS "Statement"
+    FROM information_schema.tarn_transactions ORDER BY age_micros DESC`,
+  'Lock waits': `
+    SELECT object AS "Object", mode AS "Mode", left(owner, 300) AS "Waiting", waits_for AS "Blocked by"
+    FROM information_schema.tarn_locks WHERE is_granted = 'NO'`,
+  'Network sessions': `
+    SELECT pid AS "Process", usename AS "User", client_addr AS "Client", state AS "State",
+      left(query, 300) AS "Statement"
+    FROM pg_stat_activity ORDER BY pid`,
+  Limbo: `
+    SELECT csn AS "Commit", transaction_id AS "Transaction", lower(kind) AS "Kind", age_micros AS "Age:micros",
+      changed_rows AS "Changes:number", lower(waits_for) AS "Waits for"
+    FROM information_schema.tarn_limbo ORDER BY csn`,
+  Storage: `
+    SELECT table_schema || '.' || table_name AS "Table", coalesce(index_name, column_name) AS "Index or column",
+      engine AS "Engine", entries AS "Entries:number", memory_bytes AS "Memory:size", disk_bytes AS "Disk:size",
+      runs AS "Runs:number", compaction_debt_bytes AS "To compact:size"
+    FROM information_schema.tarn_storage ORDER BY memory_bytes + disk_bytes DESC`,
+  'Cluster nodes': `
+    SELECT node AS "Node", address AS "Address", lower(role) AS "Role", term AS "Term:number", csn AS "Commit:number",
+      lag_entries AS "Lag:number", error AS "Error"
+    FROM information_schema.tarn_cluster ORDER BY node`,
+};
+
+const panes = Object.keys(REPORTS).map(title => [title, scroller(title)]);
+byId('activity-page').append(...panes.map(([title, pane]) => card(title, pane)));
+
+export async function refresh(metrics) {
+  byId('tiles').replaceChildren(...TILES.filter(([, name]) => name in metrics).map(([label, name, format]) =>
+    element('div.card', element('dt.muted', label), element('dd', format(metrics[name])))));
+  for (const [title, pane] of panes) {
+    // The view of the locks has a row for each locked row, so it is read only if necessary.
+    const rows = title === 'Lock waits' && !metrics['locks.waiting'] ? [] : await select(`${REPORTS[title]} LIMIT 100`);
+    const selecting = !getSelection().isCollapsed && getSelection().containsNode(pane, true);
+    if (!selecting) pane.replaceChildren(report(rows));
+  }
+}

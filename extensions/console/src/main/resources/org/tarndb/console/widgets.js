@@ -1,0 +1,118 @@
+// The parts that several pages use. Strings enter the document only as text nodes.
+import { relations } from './api.js';
+
+export const byId = id => document.getElementById(id);
+
+/** Creates an element from a name with optional classes, such as "td.number", and its attributes and children. */
+export function element(selector, ...children) {
+  const [name, ...classes] = selector.split('.');
+  const node = /^(svg|g|path|rect|text|title)$/.test(name)
+    ? document.createElementNS('http://www.w3.org/2000/svg', name) : document.createElement(name);
+  node.classList.add(...classes);
+  const attributes = children[0]?.constructor === Object ? children.shift() : {};
+  Object.entries(attributes).forEach(([key, value]) => node.setAttribute(key, value));
+  node.append(...children.flat().filter(child => child || child === 0));
+  return node;
+}
+
+// Unlike the attribute "disabled", aria-disabled lets a button keep the keyboard focus.
+export const enable = (node, enabled) => node.setAttribute('aria-disabled', !enabled);
+export function onClick(node, action) {
+  node.addEventListener('click', () => node.ariaDisabled !== 'true' && action());
+  return node;
+}
+export const button = (label, action) => onClick(element('button', label), action);
+export const card = (title, ...children) => element('section.card', element('h2', title), ...children);
+
+export const number = value => Number(value).toLocaleString('en', { maximumFractionDigits: value < 10 ? 2 : 0 });
+export const count = (value, noun) => `${number(value)} ${noun}${Number(value) === 1 ? '' : 's'}`;
+export const duration = millis => millis < 1000 ? `${number(millis)} ms` : `${number(millis / 1000)} s`;
+export function size(bytes) {
+  const unit = Math.min(Math.floor(Math.log2(Math.max(bytes, 1)) / 10), 4);
+  return `${number(bytes / 1024 ** unit)} ${['B', 'KB', 'MB', 'GB', 'TB'][unit]}`;
+}
+export const shorten = (text, length) => text.length > length ? `${text.slice(0, length - 1)}…` : text;
+
+/** Creates a table. A column is {name, numeric, format}, and a row is an array of strings and nulls. */
+export function table(columns, rows, nullText = '') {
+  const align = column => column.numeric ? '.number' : '';
+  const cell = (value, column) => value === null
+    ? element(`td.muted${align(column)}`, element('i', nullText))
+    : element(`td${align(column)}`, shorten(column.format?.(value) ?? value, 2000));
+  return element('table',
+    element('thead', element('tr', columns.map(column => element(`th${align(column)}`, column.name)))),
+    element('tbody', rows.map(row => element('tr', row.map((value, i) => cell(value, columns[i]))))));
+}
+
+/** Creates a table for the rows of one of the console's queries. A label such as "Age:micros" selects a format. */
+export function report(rows) {
+  if (!rows.length) return element('p.muted', 'None.');
+  const formats = { number, size, micros: value => duration(value / 1000) };
+  const columns = Object.keys(rows[0]).map(label => label.split(':'))
+    .map(([name, format]) => ({ name, numeric: format, format: formats[format] }));
+  return table(columns, rows.map(Object.values));
+}
+
+export const scroller = (label, ...children) =>
+  element('div.scroller', { tabindex: 0, role: 'group', 'aria-label': label }, ...children);
+
+export const errorBox = error => element('div.error', { role: 'alert' },
+  element('strong', error.message), error.state && element('span.muted', ` SQLSTATE ${error.state}`),
+  error.detail && element('div', error.detail), error.hint && element('div', `Hint: ${error.hint}`));
+
+const MODE = 'text/x-pgsql';
+const KEYWORDS = CodeMirror.resolveMode(MODE).keywords;
+['id', 'name'].forEach(word => delete KEYWORDS[word]);
+
+/** Returns the completions at the cursor: the columns of the tables that the text names, tables, and key words. */
+function completions(editor, tables, automatic) {
+  const to = editor.getCursor();
+  const [, qualifier, prefix] = editor.getLine(to.line).slice(Math.max(0, to.ch - 200), to.ch)
+    .match(/(?:(\w+|"[^"]+")\.)?(\w*)$/);
+  const same = (a, b) => a?.toLowerCase() === b.toLowerCase();
+  const words = editor.getValue().match(/\w+|"[^"]+"/g)?.filter(word => !same(word, 'as')) ?? [];
+  const used = tables.filter(({ name }) => words.some((word, i) =>
+    same(word, name) && (!qualifier || same(word, qualifier) || same(words[i + 1], qualifier))));
+  const names = [
+    ...used.flatMap(({ columns }) => JSON.parse(columns) ?? []),
+    ...tables.flatMap(({ schema, name }) => !qualifier ? [name, schema] : same(qualifier, schema) ? [name] : []),
+    ...qualifier || automatic ? [] : Object.keys(KEYWORDS).map(word => word.toUpperCase())];
+  const list = [...new Set(names)].filter(name => same(name.replace(/^"/, '').slice(0, prefix.length), prefix));
+  // While the user types, a list after a complete word would capture the Enter key.
+  const complete = Object.hasOwn(KEYWORDS, prefix.toLowerCase()) || list.some(name => same(name, prefix));
+  const quiet = automatic && (complete || (!qualifier && prefix.length < 3));
+  return { list: quiet ? [] : list.slice(0, 100), from: { line: to.line, ch: to.ch - prefix.length }, to };
+}
+
+export function sqlEditor(id, label, placeholder, submit) {
+  let tables = [];
+  const complete = automatic =>
+    editor.showHint({ completeSingle: false, hint: () => completions(editor, tables, automatic) });
+  const editor = CodeMirror(byId(id), {
+    mode: MODE, lineNumbers: true, lineWrapping: true, placeholder, screenReaderLabel: label,
+    // Tab moves the focus, so that the editor does not trap the keyboard.
+    extraKeys: {
+      Tab: false, 'Shift-Tab': false, 'Ctrl-Enter': submit, 'Cmd-Enter': submit, 'Ctrl-Space': () => complete(false),
+    },
+  });
+  editor.loadSchema = () => relations().then(rows => { tables = rows; }, () => {});
+  editor.on('inputRead', (_, change) => change.origin === '+input'
+    && !/string|comment/.test(editor.getTokenAt(editor.getCursor()).type) && complete(true));
+  editor.on('change', () => clearError(editor));
+  return editor;
+}
+
+export const clearError = editor => editor.getAllMarks().forEach(mark => mark.clear());
+
+/** Underlines the position of an error in a statement, which was sent after a prefix such as "EXPLAIN ". */
+export function markError(editor, error, { text, offset }, prefix = '') {
+  const edited = !editor.getValue().startsWith(text, offset);
+  if (!error.line || !text || edited) return;
+  const lines = (prefix + text).split('\n').slice(0, error.line);
+  lines.push([...lines.pop()].slice(0, error.column - 1).join('')); // The column counts code points.
+  const index = Math.max(0, Math.min(lines.join('\n').length - prefix.length, text.length - 1));
+  const length = text.slice(index).match(/^(\w+|"[^"]*"|[^])/u)[0].length;
+  const [from, to] = [index, index + length].map(position => editor.posFromIndex(offset + position));
+  editor.markText(from, to, { className: 'error-position', attributes: { title: error.message } });
+  editor.setCursor(from);
+}

@@ -1,0 +1,19 @@
+package org.tarndb.console;
+
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.tarndb.storage.testkit.ExternalPrograms;
+
+/** Runs the scenarios of {@code browser.mjs} in headless Chromium. They save screenshots in {@code target}. */
+@Tag("interop")
+class BrowserTest extends ConsoleFixture {
+    @ParameterizedTest
+    @ValueSource(strings = {"query", "schema", "migrations", "jobs", "hostileNames", "hostileSite", "readOnly"})
+    void passes(String scenario) throws Exception {
+        restart("", scenario.equals("readOnly"));
+        String chromium = ExternalPrograms.command("chromium").get(0);
+        ExternalPrograms.run(
+                "node", "src/test/node/browser.mjs", chromium, console.address().toString(), scenario);
+    }
+}
