@@ -2,6 +2,7 @@ package org.tarndb.parser.build;
 
 import java.util.HashMap;
 import java.util.Map;
+import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.error.ParseException;
@@ -23,7 +24,7 @@ final class ParameterBuilder {
 
     Parameter parameter(ParameterContext context) {
         if (!scanned) {
-            ParseTree root = context;
+            ParserRuleContext root = context;
             while (root.getParent() != null) {
                 root = root.getParent();
             }
@@ -46,12 +47,14 @@ final class ParameterBuilder {
         count = 0;
     }
 
-    private void numberMarkers(ParseTree tree) {
+    private void numberMarkers(ParserRuleContext tree) {
         if (tree instanceof ParameterContext parameter && parameter.QUESTION() != null) {
             markers.put(tree, markers.size());
         }
-        for (int i = 0; i < tree.getChildCount(); i++) {
-            numberMarkers(tree.getChild(i));
+        for (int i = 0, children = tree.getChildCount(); i < children; i++) {
+            if (tree.getChild(i) instanceof ParserRuleContext child) {
+                numberMarkers(child);
+            }
         }
     }
 

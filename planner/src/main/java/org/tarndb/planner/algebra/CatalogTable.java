@@ -54,9 +54,13 @@ public final class CatalogTable extends AbstractTable {
 
     @Override
     public RelDataType getRowType(RelDataTypeFactory factory) {
+        return TypeMapping.copy(table.derive(CatalogTable.class, CatalogTable::rowType));
+    }
+
+    private static RelDataType rowType(TableDef table) {
         List<SqlType> types = new ArrayList<>(table.columns().size() + 2);
         for (int field = 0; field < table.columns().size() + 2; field++) {
-            types.add(TableColumns.type(table, column(field)));
+            types.add(TableColumns.type(table, TableColumns.ofField(table, field)));
         }
         return TypeMapping.rowType(types);
     }

@@ -133,6 +133,11 @@ public final class TypeMapping {
         return structType(first.getFieldList(), right.getFieldList(), RelDataTypeField::getType);
     }
 
+    /** Returns an equal row type. Threads must not share one, because it computes its digest on demand. */
+    static RelDataType copy(RelDataType rowType) {
+        return new RowType(rowType.getFieldList());
+    }
+
     private static <T> RelDataType structType(
             List<RelDataTypeField> leading, List<T> columns, Function<? super T, RelDataType> type) {
         ImmutableList.Builder<RelDataTypeField> fields =

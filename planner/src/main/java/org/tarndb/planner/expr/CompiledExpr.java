@@ -125,7 +125,7 @@ public abstract class CompiledExpr {
         if (known == null) {
             BitSet columns = new BitSet();
             Exprs.collectColumns(source, columns);
-            known = List.copyOf(columns.stream().boxed().toList());
+            known = Lists.of(columns);
             inputColumns = known;
         }
         return known;

@@ -1,6 +1,7 @@
 package org.tarndb.planner.expr;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -12,17 +13,34 @@ import java.util.function.Predicate;
 public final class Lists {
     private Lists() {}
 
+    /** Returns the numbers from zero up to, but not including, {@code count}. */
+    public static List<Integer> range(int count) {
+        BitSet numbers = new BitSet(count);
+        numbers.set(0, count);
+        return of(numbers);
+    }
+
+    /** Returns the indexes of the set bits. */
+    public static List<Integer> of(BitSet bits) {
+        Integer[] indexes = new Integer[bits.cardinality()];
+        for (int i = 0, bit = bits.nextSetBit(0); bit >= 0; bit = bits.nextSetBit(bit + 1)) {
+            indexes[i++] = bit;
+        }
+        return List.of(indexes);
+    }
+
     /** Returns an unmodifiable list of the results of a function, which is applied in order. */
     public static <T, R> List<R> map(List<? extends T> list, Function<? super T, ? extends R> function) {
-        if (list.isEmpty()) {
+        int size = list.size();
+        if (size == 0) {
             return List.of();
         }
-        if (list.size() <= 2) { // These lists need no array.
+        if (size <= 2) { // These lists need no array.
             R first = function.apply(list.get(0));
-            return list.size() == 1 ? List.of(first) : List.of(first, function.apply(list.get(1)));
+            return size == 1 ? List.of(first) : List.of(first, function.apply(list.get(1)));
         }
         @SuppressWarnings("unchecked") // The array does not escape.
-        R[] results = (R[]) new Object[list.size()];
+        R[] results = (R[]) new Object[size];
         for (int i = 0; i < results.length; i++) {
             results[i] = function.apply(list.get(i));
         }
@@ -32,9 +50,9 @@ public final class Lists {
     /** Returns a list of the elements that pass a test. The caller must not modify it. */
     public static <T> List<T> filter(List<T> list, Predicate<? super T> test) {
         List<T> passed = List.of();
-        for (int i = 0; i < list.size(); i++) {
+        for (int i = 0, size = list.size(); i < size; i++) {
             if (test.test(list.get(i))) {
-                passed = passed.isEmpty() ? new ArrayList<>(list.size() - i) : passed;
+                passed = passed.isEmpty() ? new ArrayList<>(size - i) : passed;
                 passed.add(list.get(i));
             }
         }
@@ -43,9 +61,11 @@ public final class Lists {
 
     /** Returns a modifiable list with the elements of two lists. */
     public static <T> List<T> concat(List<? extends T> first, List<? extends T> second) {
-        List<T> both = new ArrayList<>(first.size() + second.size());
-        for (int i = 0; i < first.size() + second.size(); i++) {
-            both.add(i < first.size() ? first.get(i) : second.get(i - first.size()));
+        int split = first.size();
+        int size = split + second.size();
+        List<T> both = new ArrayList<>(size);
+        for (int i = 0; i < size; i++) {
+            both.add(i < split ? first.get(i) : second.get(i - split));
         }
         return both;
     }
@@ -63,7 +83,7 @@ public final class Lists {
     }
 
     private static <T> boolean hasOutcome(List<T> list, Predicate<? super T> test, boolean outcome) {
-        for (int i = 0; i < list.size(); i++) {
+        for (int i = 0, size = list.size(); i < size; i++) {
             if (test.test(list.get(i)) == outcome) {
                 return true;
             }

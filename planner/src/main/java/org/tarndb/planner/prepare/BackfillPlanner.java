@@ -16,7 +16,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.query.TableLinks;
@@ -505,9 +504,7 @@ public final class BackfillPlanner {
         List<Expr> to = exprsOf(pairs, Link::to);
         KeyCodec codec = parts.isEmpty() ? codecOf(to) : (childKey.isEmpty() ? parent : child).table.keyCodec();
         boolean matchesNulls = allMatchNulls && parts.isEmpty();
-        boolean isParentKey = !parts.isEmpty()
-                && partsOfKey(parent.table, from)
-                        .equals(IntStream.range(0, from.size()).boxed().toList());
+        boolean isParentKey = !parts.isEmpty() && partsOfKey(parent.table, from).equals(Lists.range(from.size()));
         add(
                 child,
                 new Source(
@@ -567,7 +564,7 @@ public final class BackfillPlanner {
                 exprs.stream()
                         .map(expr -> new KeyPart(expr.type(), true, false, false))
                         .toList(),
-                IntStream.range(0, exprs.size()).boxed().toList());
+                Lists.range(exprs.size()));
     }
 
     /** The encoded values of some expressions, for the rows that pass some filters. */

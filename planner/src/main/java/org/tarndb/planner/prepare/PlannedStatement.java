@@ -1,6 +1,8 @@
 package org.tarndb.planner.prepare;
 
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -74,7 +76,7 @@ public record PlannedStatement(
         PlannedStatement planned = new PlannedStatement(
                 view.catalog(),
                 plan,
-                Map.copyOf(parameterTargets),
+                Collections.unmodifiableMap(new HashMap<>(parameterTargets)),
                 new ArrayList<>(0),
                 new ArrayList<>(0),
                 new ArrayList<>(privileges.relationsIn(view.catalog())),

@@ -26,9 +26,8 @@ public enum PredefinedRole {
     SIGNAL_AUTOVACUUM_WORKER(6392, false);
 
     /** The roles that {@code pg_monitor} includes. */
-    public static final List<Membership> MEMBERSHIPS = Stream.of(READ_ALL_SETTINGS, READ_ALL_STATS, STAT_SCAN_TABLES)
-            .map(role -> new Membership(role.id(), MONITOR.id(), UserDef.BUILT_IN.id(), false, true, true))
-            .toList();
+    public static final List<Membership> MEMBERSHIPS =
+            List.of(READ_ALL_SETTINGS.toMonitor(), READ_ALL_STATS.toMonitor(), STAT_SCAN_TABLES.toMonitor());
 
     private final int oid;
     private final boolean implemented;
@@ -36,6 +35,10 @@ public enum PredefinedRole {
     PredefinedRole(int oid, boolean implemented) {
         this.oid = oid;
         this.implemented = implemented;
+    }
+
+    private Membership toMonitor() {
+        return new Membership(id(), MONITOR.id(), UserDef.BUILT_IN.id(), false, true, true);
     }
 
     public static @Nullable PredefinedRole withId(long id) {

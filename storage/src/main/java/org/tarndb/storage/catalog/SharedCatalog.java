@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -30,12 +29,15 @@ public record SharedCatalog(
         List<Membership> memberships,
         SortedMap<Long, DatabaseDef> databases) {
     static final SharedCatalog INITIAL = new SharedCatalog(
-            0,
-            0,
-            new TreeMap<>(Map.of(UserDef.BUILT_IN.id(), UserDef.BUILT_IN)),
-            List.of(),
-            new TreeMap<>(
-                    DatabaseDef.INITIAL.stream().collect(Collectors.toMap(DatabaseDef::oid, database -> database))));
+            0, 0, new TreeMap<>(Map.of(UserDef.BUILT_IN.id(), UserDef.BUILT_IN)), List.of(), initialDatabases());
+
+    private static SortedMap<Long, DatabaseDef> initialDatabases() {
+        SortedMap<Long, DatabaseDef> databases = new TreeMap<>();
+        for (DatabaseDef database : DatabaseDef.INITIAL) {
+            databases.put(database.oid(), database);
+        }
+        return databases;
+    }
 
     public SharedCatalog {
         lastId = Math.max(lastId, Math.max(users.lastKey(), TypeOids.objectIdOf(databases.lastKey())));

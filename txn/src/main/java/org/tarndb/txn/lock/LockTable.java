@@ -59,7 +59,10 @@ public final class LockTable {
         this.clock = clock;
         this.waits = waits;
         this.errors = new LockErrors(describer);
-        this.stripes = Stream.generate(LockStripe::new).limit(1L << STRIPE_BITS).toArray(LockStripe[]::new);
+        this.stripes = new LockStripe[1 << STRIPE_BITS];
+        for (int i = 0; i < stripes.length; i++) {
+            stripes[i] = new LockStripe();
+        }
     }
 
     /**

@@ -44,9 +44,12 @@ public final class TransientObjects {
     public static void dropSchemas(CommitPipeline pipeline, Predicate<String> schemas) {
         Catalog catalog = pipeline.tip().catalog();
         List<CatalogChange> changes = new ArrayList<>();
-        for (String schema : catalog.schemas().stream().filter(schemas).toList()) {
-            catalog.usersOf(ObjectAddress.schema(schema)).forEach(object -> changes.add(CatalogChange.drop(object)));
-            changes.add(new CatalogChange.DropSchema(schema));
+        for (String schema : catalog.schemas()) {
+            if (schemas.test(schema)) {
+                catalog.usersOf(ObjectAddress.schema(schema))
+                        .forEach(object -> changes.add(CatalogChange.drop(object)));
+                changes.add(new CatalogChange.DropSchema(schema));
+            }
         }
         prepare(pipeline, changes);
     }

@@ -120,10 +120,11 @@ public final class TransactionContext {
     public void reseed() {
         sequences.reload();
         // A sequence whose creation never committed can have a stored position, which a new one must not inherit.
-        lastObjectId.accumulateAndGet(
-                pipeline.tip().sequencePositions().keySet().stream()
-                        .reduce(pipeline.tip().catalog().lastObjectId(), Math::max),
-                Math::max);
+        long lastId = pipeline.tip().catalog().lastObjectId();
+        for (long id : pipeline.tip().sequencePositions().keySet()) {
+            lastId = Math.max(lastId, id);
+        }
+        lastObjectId.accumulateAndGet(lastId, Math::max);
         // Initialized before any transaction runs: a later tip may lack rows that a rollback restores.
         for (TableDef table : pipeline.tip().catalog().tables()) {
             if (!table.hasPrimaryKey()) {

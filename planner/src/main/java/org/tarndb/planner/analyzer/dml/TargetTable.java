@@ -16,7 +16,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -182,9 +181,7 @@ public final class TargetTable {
             }
         }
         resolvedNames = names;
-        resolvedOrdinals = names.isEmpty()
-                ? IntStream.range(0, target.columns().size()).boxed().toList()
-                : ordinals;
+        resolvedOrdinals = names.isEmpty() ? Lists.range(target.columns().size()) : ordinals;
         return resolvedOrdinals;
     }
 

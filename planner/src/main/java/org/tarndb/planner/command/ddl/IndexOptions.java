@@ -110,9 +110,9 @@ final class IndexOptions {
 
     /** Validates parameters and returns them as {@code name=value}. */
     static List<String> parameters(String owner, List<Option> options) {
-        return validate(owner, options).entrySet().stream()
-                .map(parameter -> parameter.getKey() + "=" + parameter.getValue())
-                .toList();
+        return Lists.map(
+                List.copyOf(validate(owner, options).entrySet()),
+                parameter -> parameter.getKey() + "=" + parameter.getValue());
     }
 
     /**

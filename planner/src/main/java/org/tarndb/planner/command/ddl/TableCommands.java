@@ -36,6 +36,7 @@ import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.ForeignKeyReference;
@@ -98,17 +99,17 @@ public final class TableCommands {
         ColumnDefinitions definitions = new ColumnDefinitions(ddl, name);
         ColumnDefinitions copies = new ColumnDefinitions(ddl.forStoredSql(), name);
         List<TableConstraint.NotNull> notNulls = ofType(TableConstraint.NotNull.class, constraints);
-        List<Identifier> required = new ArrayList<>(key == null ? List.of() : key.columns());
-        notNulls.forEach(notNull -> required.add(notNull.column()));
-        List<ColumnDef> columns = nodes.stream()
-                .map(column -> (copied.contains(column) ? copies : definitions)
-                        .define(column, Lists.anyMatch(required, column.name()::sameName)))
-                // As in PostgreSQL, LIKE does not copy the declared dimensions of an array.
-                .map(column ->
-                        Lists.anyMatch(templates, template -> template.source().ordinalOf(column.name()) >= 0)
-                                ? column.withDimensions(0)
-                                : column)
-                .collect(Collectors.toCollection(ArrayList::new));
+        List<Identifier> required = Lists.concat(
+                key == null ? List.of() : key.columns(), Lists.map(notNulls, TableConstraint.NotNull::column));
+        List<ColumnDef> columns = new ArrayList<>();
+        for (ColumnDefinition written : nodes) {
+            ColumnDef column = (copied.contains(written) ? copies : definitions)
+                    .define(written, Lists.anyMatch(required, written.name()::sameName));
+            // As in PostgreSQL, LIKE does not copy the declared dimensions of an array.
+            boolean isCopy =
+                    Lists.anyMatch(templates, template -> template.source().ordinalOf(column.name()) >= 0);
+            columns.add(isCopy ? column.withDimensions(0) : column);
+        }
         SortedMap<String, String> options = validateOptions(node.options());
         TableDef row = TableDef.builder(0, name)
                 .columns(columns)
@@ -132,22 +133,15 @@ public final class TableCommands {
         }
         List<Integer> rowKey = key != null && keysRows ? specs.ordinals(key.columns(), "primary key") : List.of();
         String rowKeyName = specs.primaryKeyName(keysRows ? keys.get(0).name() : null);
-        keys.stream().skip(key == null ? 0 : 1).map(specs::unique).forEach(indexes::add);
+        indexes.addAll(Lists.map(keys.subList(key == null ? 0 : 1, keys.size()), specs::unique));
+        List<CheckDef> named = specs.notNulls(notNulls);
+        List<CheckDef> checks = Lists.concat(
+                Lists.map(
+                        ofType(TableConstraint.Check.class, constraints),
+                        check -> specs.check(check, copied.contains(check) ? ddl.forStoredSql() : ddl)),
+                named);
         TableDef table = ddl.schema()
-                .createTable(new TableSpec(
-                        name,
-                        columns,
-                        rowKey,
-                        rowKeyName,
-                        indexes,
-                        Stream.concat(
-                                        ofType(TableConstraint.Check.class, constraints).stream()
-                                                .map(check -> specs.check(
-                                                        check, copied.contains(check) ? ddl.forStoredSql() : ddl)),
-                                        specs.notNulls(notNulls).stream())
-                                .toList(),
-                        List.of(),
-                        options));
+                .createTable(new TableSpec(name, columns, rowKey, rowKeyName, indexes, checks, List.of(), options));
         if (key != null && keysRows) {
             ddl.schema().constraints().includeInKey(table, specs.included(key.included()));
         }

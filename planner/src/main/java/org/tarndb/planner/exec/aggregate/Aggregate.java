@@ -4,7 +4,6 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.BatchBuilder;
 import org.tarndb.planner.exec.ExecutionContext;
@@ -56,7 +55,7 @@ public record Aggregate(
     /** Creates a plain GROUP BY, which has a single grouping set. */
     public static Aggregate of(
             Plan input, List<Integer> groupColumns, List<AggregateCall> calls, double estimatedRows) {
-        List<Integer> all = IntStream.range(0, groupColumns.size()).boxed().toList();
+        List<Integer> all = Lists.range(groupColumns.size());
         return new Aggregate(input, groupColumns, List.of(all), calls, estimatedRows);
     }
 

@@ -17,6 +17,7 @@ import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.sort.Deduplicator;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.AggregateFunction;
 import org.tarndb.planner.vector.Batch;
@@ -77,8 +78,7 @@ public record SetOperation(SetKind kind, boolean all, List<Plan> inputs, double 
             marked.add(Project.of(inputs.get(input), columns));
             counts.add(AggregateCall.of(AggregateFunction.COUNT, SqlType.BIGINT, width + input));
         }
-        return Aggregate.of(
-                new UnionAll(marked), IntStream.range(0, width).boxed().toList(), counts, estimatedRows);
+        return Aggregate.of(new UnionAll(marked), Lists.range(width), counts, estimatedRows);
     }
     /** An operator that emits each distinct row as often as its counts require. */
     private static final class IntersectExceptOperator implements Operator {

@@ -35,9 +35,8 @@ public final class BuiltinFunctions {
         List<FunctionLibrary> libraries = new ArrayList<>();
         try (InputStream in = BuiltinFunctions.class.getResourceAsStream("libraries.txt")) {
             Set<String> names = new HashSet<>();
-            for (String line : new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8)
-                    .lines()
-                    .toList()) {
+            for (String line :
+                    new String(Objects.requireNonNull(in).readAllBytes(), StandardCharsets.UTF_8).split("\n")) {
                 if (line.startsWith(" ")) {
                     names.add(line.strip());
                 } else {
