@@ -182,6 +182,9 @@ const scenarios = {
     assert.deepEqual(await migrate(online, 'Check', /no statement blocks/), ['instant', 'online', 'online', 'commit']);
     await sql('ROLLBACK');
 
+    const routine = 'CREATE FUNCTION f() RETURNS int LANGUAGE sql BEGIN ATOMIC SELECT 1; SELECT 2; END; ANALYZE t';
+    assert.deepEqual(await migrate(routine, 'Check', /could not be checked/), ['instant', 'unknown', 'commit']);
+
     // A check changes nothing, whatever the script contains.
     await sql("SELECT setval('s', 10)");
     await migrate(`BEGIN; ALTER SEQUENCE s RESTART; COMMIT; SET autocommit = on; DELETE FROM t; SELECT nextval('s');

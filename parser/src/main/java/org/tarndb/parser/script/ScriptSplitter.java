@@ -64,6 +64,7 @@ public final class ScriptSplitter {
     static final class Terminators {
 
         private int previous = TarnLexer.SEMICOLON;
+        private boolean inExplain;
         private boolean inCreate;
         private boolean inRule;
         private int parentheses;
@@ -78,9 +79,11 @@ public final class ScriptSplitter {
             int type = previous == TarnLexer.DOT || previous == TarnLexer.AS ? label(token) : token.getType();
             if (previous == TarnLexer.SEMICOLON && !isNested()) {
                 inRule = false;
+                inExplain = type == TarnLexer.EXPLAIN;
                 inCreate = type == TarnLexer.CREATE;
                 parentheses = 0;
             }
+            inCreate |= inExplain && type == TarnLexer.CREATE;
             inRule |= inCreate
                     && parentheses == 0
                     && (previous == TarnLexer.CREATE || previous == TarnLexer.REPLACE)
