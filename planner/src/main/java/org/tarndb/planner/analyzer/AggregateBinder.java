@@ -100,11 +100,9 @@ public final class AggregateBinder {
             routine.inputs().forEach(input -> columns.add(input.withName(String.valueOf(columns.size()))));
             ExpressionBinder binder = new ExpressionBinder(
                     context,
-                    RowScope.of(
-                            TableDef.builder(0, aggregate.name())
-                                    .columns(columns)
-                                    .build(),
-                            null),
+                    RowScope.of(TableDef.builder(0, aggregate.name())
+                            .columns(columns)
+                            .build()),
                     "the functions of an aggregate");
             Expr initial = binder.bind(body.initial());
             Expr step = binder.bind(withColumns(body.step(), columns));

@@ -273,6 +273,6 @@ public final class DomainBinder {
                         || Collation.of(value.type()).equals(base)
                 ? domain
                 : domain.withValue(value.withType(base.applyTo(value.type())));
-        return new ExpressionBinder(context, RowScope.of(uncollated.asTable(), null), "check constraint");
+        return new ExpressionBinder(context, RowScope.of(uncollated.asTable()), "check constraint");
     }
 }

@@ -37,7 +37,7 @@ public final class IndexTerms {
 
     /** Binds an expression or the predicate of an index. */
     public static Expr bind(TableDef table, StoredSql sql, BindContext context) {
-        Supplier<Expr> binder = () -> new ExpressionBinder(context, RowScope.of(table, null), "index expressions")
+        Supplier<Expr> binder = () -> new ExpressionBinder(context, RowScope.of(table), "index expressions")
                 .bind(new SqlParser().parseExpression(sql.text()));
         return sql.callsRoutines() ? context.inStoredSql(sql, binder) : context.inStoredSql(binder);
     }

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -11,8 +12,8 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.error.Suggestions;
+import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.SystemRelation;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.ColumnDef;
@@ -35,7 +36,6 @@ import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.Collation;
-import org.tarndb.storage.type.CompositeDef;
 import org.tarndb.storage.type.RangeType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
@@ -46,46 +46,37 @@ public record NameResolver(Catalog catalog, SearchPath path) {
      * Returns a resolver that knows only the types of some columns, for expressions that are bound without a catalog.
      */
     public static NameResolver ofTypes(List<ColumnDef> columns, TableDef table) {
-        Catalog types = emptyCatalogOf(table);
-        if (Lists.allMatch(
-                columns,
-                column -> column.type().baseType().kind() != TypeKind.ROW
-                        && column.embeddedTypeIds().isEmpty()
-                        && column.domain() == null)) {
-            return new NameResolver(types, new SearchPath(List.copyOf(types.schemas()), null));
-        }
-        for (TypeDef type : TypeDef.usedBy(columns.stream().map(ColumnDef::type).toList())) {
-            types = types.withSchema(type.name().schema()).withObject(type);
-        }
-        for (SqlType type : columns.stream()
-                .flatMap(column -> column.type().withNestedTypes())
-                .filter(type -> type.kind() == TypeKind.RANGE)
-                .toList()) {
-            for (SqlType member : List.of(((RangeType) type).rangeType(), ((RangeType) type).multirangeType())) {
-                RangeTypeDef range = new RangeTypeDef(member);
-                types = types.withSchema(range.name().schema()).withObject(range);
-            }
-        }
-        for (CompositeDef row : columns.stream()
-                .flatMap(column -> column.type().withNestedTypes())
-                .flatMap(type -> Stream.ofNullable(type.compositeDef()))
-                .toList()) {
-            types = types.withSchema(row.schema()).withObject(CompositeTypeDef.of(row));
-        }
+        List<SchemaObject> types = new ArrayList<>();
         for (ColumnDef column : columns) {
+            if (column.type().baseType().kind() != TypeKind.ROW
+                    && column.embeddedTypeIds().isEmpty()
+                    && column.domain() == null) {
+                continue;
+            }
+            types.addAll(TypeDef.usedBy(List.of(column.type())));
+            column.type().withNestedTypes().forEach(type -> {
+                if (type.kind() == TypeKind.RANGE && type instanceof RangeType range) {
+                    types.addAll(
+                            List.of(new RangeTypeDef(range.rangeType()), new RangeTypeDef(range.multirangeType())));
+                }
+                Stream.ofNullable(type.compositeDef()).map(CompositeTypeDef::of).forEach(types::add);
+            });
             DomainDef.Use element = ExpressionDomains.element(column.domain(), true);
             if (element != null && column.type().kind() == TypeKind.ARRAY) {
-                types = types.withSchema(element.definition().name().schema()).withObject(element.definition());
+                types.add(element.definition());
             }
         }
-        return new NameResolver(types, new SearchPath(List.copyOf(types.schemas()), null));
+        Catalog catalog = catalogOf(table, types);
+        return new NameResolver(catalog, new SearchPath(List.copyOf(catalog.schemas()), null));
     }
 
-    /** Returns a catalog that has nothing but the default collation of a table's database. */
-    public static Catalog emptyCatalogOf(TableDef table) {
-        return table.icuLocale() == null
-                ? Catalog.empty()
-                : Catalog.empty().withProperty(DatabaseProperty.ICU_LOCALE.name(), table.icuLocale());
+    /** Returns a catalog that has only some objects, and the default collation of a table's database. */
+    public static Catalog catalogOf(TableDef table, List<SchemaObject> objects) {
+        Catalog catalog = Catalog.empty().withProperty(DatabaseProperty.ICU_LOCALE.name(), table.icuLocale());
+        for (SchemaObject object : objects) {
+            catalog = catalog.withSchema(object.name().schema()).withObject(object);
+        }
+        return catalog;
     }
 
     /** Returns the resolver for stored SQL, whose names need no USAGE on their schemas. */
@@ -95,11 +86,7 @@ public record NameResolver(Catalog catalog, SearchPath path) {
 
     /** Parses a name that is given as a string, as in {@code nextval('app."Ids"')}. Throws INVALID_NAME. */
     public static QualifiedName parse(String text) {
-        List<String> parts = Identifiers.split(text, '.');
-        if (parts == null || parts.isEmpty()) {
-            throw new TarnException(ErrorCode.INVALID_NAME, "invalid name syntax: \"" + text + "\"");
-        }
-        return Identifiers.qualified(parts);
+        return Identifiers.qualified(PgNames.split(text, Integer.MAX_VALUE));
     }
 
     /** Returns the schema-qualified SQL text of a name. */

@@ -168,8 +168,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     }
 
     private Expr withDomain(Expression node, String function, List<Expression> arguments, Expr call) {
-        RoutineDef stored = node instanceof FunctionCall named ? tree.routineOf(named.name()) : null;
-        if (stored != null) {
+        if (node instanceof FunctionCall named && tree.routineOf(named.name()) != null) {
             return call; // RoutineBinder has recorded the domain.
         }
         return tree.setDomain(
@@ -180,8 +179,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
 
     @Override
     public Expr visitWholeRow(WholeRow node) {
-        OutputColumn row = binder.wholeRow(node.table());
-        return tree.setDomain(node, row.domain(), row.expr());
+        return reference(node, binder.wholeRow(node.table()));
     }
 
     @Override

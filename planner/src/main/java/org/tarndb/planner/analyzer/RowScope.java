@@ -158,12 +158,13 @@ public final class RowScope implements Scope {
     private final List<OutputColumn> systemColumns = new ArrayList<>();
 
     /** Creates the scope of one table row, in which a column's index is its ordinal. */
-    public static RowScope of(TableDef table, @Nullable Identifier alias) {
+    public static RowScope of(TableDef table) {
+        ObjectName name = table.name();
         return new RowScope()
                 .add(
                         new Relation(
-                                alias == null ? table.name().name() : alias.text(),
-                                alias == null ? table.name().schema() : null,
+                                name.name(),
+                                name.schema(),
                                 table,
                                 null,
                                 OutputColumn.references(columnsOf(table), 0),

@@ -76,7 +76,7 @@ public record CallPlan(
         for (int i = 0; i < arguments.length; i++) {
             arguments[i] = inputs.get(i).value(context);
         }
-        Object result = context.statements().call(routine, arguments, null, null);
+        Object result = context.statements().call(routine, arguments, null);
         if (columns.isEmpty()) {
             return null;
         }

@@ -15,7 +15,8 @@ import org.tarndb.parser.ast.statement.ShowVariable;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.api.ListRows;
 import org.tarndb.planner.api.ResultColumn;
-import org.tarndb.planner.constraint.CheckCondition;
+import org.tarndb.planner.constraint.CompiledRowExpression;
+import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.planner.exec.statement.StatementContext;
@@ -87,7 +88,7 @@ public final class CommandPlanner {
 
     private static @Nullable Object[] verifyCheckConstraint(
             DatabaseVersion version, TableDef table, CheckDef check, StatementContext context) {
-        CheckCondition condition = CheckCondition.compile(check.condition(), table, context);
+        CompiledRowExpression condition = TableChecks.compile(check.condition(), table, context);
         TableView view = VersionReadView.of(version).table(table);
         RowCursor rows = view.scan(KeyRange.all(), false);
         String firstViolation = null;
@@ -119,7 +120,7 @@ public final class CommandPlanner {
                 ? List.of(ListRows.text("name"), ListRows.text("setting"), ResultColumn.of("description", SqlType.TEXT))
                 : List.of(ResultColumn.of(name, SqlType.TEXT));
         return Command.reading(columns, session -> {
-            SessionServices settings = session.context().session().services();
+            SessionServices settings = session.services();
             List<@Nullable Object[]> rows = new ArrayList<>();
             if (node.isAll()) {
                 for (SessionServices.SettingInfo info : settings.settings()) {

@@ -28,7 +28,7 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
     @Override
     public @Nullable Rows run(SessionControl session) {
         for (QualifiedName name : node.tables()) {
-            SessionLocks locks = session.context().session().services().locks();
+            SessionLocks locks = session.services().locks();
             int lockCount = locks.transactionLockCount();
             SchemaObject relation;
             do { // The name can refer to another object after a wait.
@@ -42,7 +42,7 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
 
     /** Uses the newest catalog, so that the transaction takes its read snapshot only after it has the locks. */
     private static Catalog catalog(SessionControl session) {
-        return session.context().session().services().catalog().catalog();
+        return session.services().catalog().catalog();
     }
 
     private static SchemaObject resolve(SessionControl session, QualifiedName name) {

@@ -11,6 +11,7 @@ import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.function.BoundedContext;
@@ -45,7 +46,7 @@ public final class ColumnConversion implements RowExpression {
             ColumnDef column,
             BindContext names,
             EvaluationContext context) {
-        this.value = RowExpressionBinder.compact(value).compile();
+        this.value = CompiledRowExpression.of(value);
         this.domainCheck = new DomainConversion(column).from(value.type(), domain, () -> names);
         this.column = column;
         this.label = table.name() + "." + column.name();
@@ -59,11 +60,22 @@ public final class ColumnConversion implements RowExpression {
         this.expression = value;
     }
 
+    /** Evaluates a value that reads no row, and converts it as for an assignment to a column. */
+    public static @Nullable Object assign(Expr value, SqlType type, String label, EvaluationContext context) {
+        return Casts.assign(
+                ExprCompiler.compile(value).value(context),
+                value.type(),
+                type,
+                label,
+                context.session().zone(),
+                context.session().style());
+    }
+
     /** Binds an expression over the columns of a table, as in a USING clause. */
     public static ColumnConversion bind(
             TableDef table, Expression value, ColumnDef column, BindContext names, EvaluationContext context) {
-        Expr bound = new ExpressionBinder(names, RowScope.of(table, null), "transform expressions")
-                .bindAssigned(value, column);
+        Expr bound =
+                new ExpressionBinder(names, RowScope.of(table), "transform expressions").bindAssigned(value, column);
         return new ColumnConversion(table, bound, names.tree().domainOf(value), column, names, context);
     }
 

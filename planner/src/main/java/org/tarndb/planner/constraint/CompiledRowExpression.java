@@ -2,10 +2,14 @@ package org.tarndb.planner.constraint;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.CompiledExpr;
+import org.tarndb.planner.expr.Expr;
+import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.BoundedContext;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
@@ -21,36 +25,46 @@ import org.tarndb.storage.type.SqlType;
 
 /** A compiled expression over one table row, evaluated as a batch of size one. Immutable and thread-safe. */
 public final class CompiledRowExpression implements RowExpression {
-    private final BoundRowExpression bound;
+
     private final CompiledExpr compiled;
+    private final List<Integer> ordinals;
     private final int[] columns;
     /** The table ordinal of an expression that is only a column, or -1. */
     private final int plainColumn;
 
-    CompiledRowExpression(BoundRowExpression bound, CompiledExpr compiled) {
-        this.bound = bound;
+    /** @param ordinals the table ordinal of each input of the compiled expression */
+    private CompiledRowExpression(CompiledExpr compiled, List<Integer> ordinals) {
         this.compiled = compiled;
-        this.columns = bound.columns().stream().mapToInt(Integer::intValue).toArray();
-        this.plainColumn = bound.expr() instanceof ColumnRef column ? columns[column.index()] : -1;
+        this.ordinals = ordinals;
+        this.columns = ordinals.stream().mapToInt(Integer::intValue).toArray();
+        this.plainColumn = compiled.source() instanceof ColumnRef column ? columns[column.index()] : -1;
+    }
+
+    /** Compiles an expression whose column references are the ordinals of a table. */
+    static CompiledRowExpression of(Expr expr) {
+        Projection used = new Projection();
+        CompiledExpr compiled = ExprCompiler.compile(used.defer(expr));
+        return new CompiledRowExpression(
+                compiled, Lists.map(used.expressions(), column -> ((ColumnRef) column).index()));
     }
 
     /** Returns a copy that reads its input columns from other ordinals and shares the compiled code. */
-    CompiledRowExpression withColumns(List<Integer> ordinals) {
-        return new CompiledRowExpression(new BoundRowExpression(bound.expr(), ordinals), compiled);
+    CompiledRowExpression withColumns(List<Integer> others) {
+        return new CompiledRowExpression(compiled, others);
     }
 
     boolean namesZone() {
-        return Exprs.contains(bound.expr(), part -> part instanceof Call call && call.zoneArgument() != null);
+        return Exprs.contains(compiled.source(), part -> part instanceof Call call && call.zoneArgument() != null);
     }
 
     @Override
     public SqlType type() {
-        return bound.expr().type();
+        return compiled.source().type();
     }
 
     @Override
     public List<Integer> columns() {
-        return bound.columns();
+        return ordinals;
     }
 
     @Override
@@ -72,6 +86,11 @@ public final class CompiledRowExpression implements RowExpression {
         }
         return compiled.evaluate(Batch.of(vectors, 1), new BoundedContext(context))
                 .get(0);
+    }
+
+    /** Returns whether a condition is true or unknown for a row, as a check constraint requires. */
+    public boolean isSatisfiedBy(RowLayout layout, byte[] row, EvaluationContext context) {
+        return !Boolean.FALSE.equals(evaluate(layout, row, context));
     }
 
     private static void fill(ColumnVector vector, RowReader reader, byte[] row, int column) {

@@ -62,8 +62,7 @@ public final class IndexFunctions {
                 cache.clear();
             }
             Function<StoredSql, CompiledRowExpression> compiler =
-                    sql -> RowExpressionBinder.compact(IndexTerms.bind(table, sql, BindContext.of(catalog, path)))
-                            .compile();
+                    sql -> CompiledRowExpression.of(IndexTerms.bind(table, sql, BindContext.of(catalog, path)));
             IndexShape shape = index.shape();
             compiled = new Compiled(
                     table,

@@ -8,12 +8,10 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ExpressionBinder;
-import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
-import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
@@ -53,7 +51,7 @@ public final class RowExpressionBinder {
 
     private Expr bindWith(BiFunction<ExpressionBinder, Expression, Expr> method) {
         try {
-            return method.apply(new ExpressionBinder(context, RowScope.of(table, null), description), node);
+            return method.apply(new ExpressionBinder(context, RowScope.of(table), description), node);
         } catch (TarnException e) {
             throw e.code() == ErrorCode.UNDEFINED_OBJECT
                     ? StatementErrors.unsupported(
@@ -65,7 +63,7 @@ public final class RowExpressionBinder {
     }
 
     /** Binds an expression. Throws INVALID_OBJECT_DEFINITION if it calls a nondeterministic function. */
-    public BoundRowExpression bind() {
+    public Expr bind() {
         Expr expr = bindWith(ExpressionBinder::bindOperand);
         if (Coercer.isUnknown(expr)) {
             throw errorAt(node, ErrorCode.DATATYPE_MISMATCH, description + " has no data type")
@@ -75,16 +73,16 @@ public final class RowExpressionBinder {
     }
 
     /** Binds a condition like {@link #bind}. */
-    public BoundRowExpression bindCondition() {
+    public Expr bindCondition() {
         return requireImmutable(bindWith(ExpressionBinder::bindCondition));
     }
 
     /** Binds the condition of a check constraint, which may call functions such as {@code now()}. */
-    BoundRowExpression bindCheck() {
-        return compact(bindWith(ExpressionBinder::bindCondition));
+    public Expr bindCheck() {
+        return bindWith(ExpressionBinder::bindCondition);
     }
 
-    private BoundRowExpression requireImmutable(Expr expr) {
+    private Expr requireImmutable(Expr expr) {
         Exprs.forEach(expr, part -> {
             if (part instanceof Call call && call.function().volatility() != Volatility.IMMUTABLE) {
                 throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
@@ -103,12 +101,6 @@ public final class RowExpressionBinder {
             throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, description + " is not deterministic")
                     .withDetail("Its result depends on the session time zone.");
         }
-        return compact(expr);
-    }
-
-    static BoundRowExpression compact(Expr expr) {
-        Projection used = new Projection();
-        Expr compact = used.defer(expr);
-        return new BoundRowExpression(compact, Lists.map(used.expressions(), column -> ((ColumnRef) column).index()));
+        return expr;
     }
 }

@@ -16,6 +16,7 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.LruCache;
@@ -30,7 +31,6 @@ import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.RowExpression;
 import org.tarndb.storage.catalog.RowExpressionCompiler;
-import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -100,17 +100,12 @@ public final class RowExpressionService implements RowExpressionCompiler {
         EvaluationContext context = contextOf(environment, SessionServices.NONE);
         Expression node = parseCached(sql).node;
         if (assignedTo == null) {
-            BoundRowExpression condition = new RowExpressionBinder(table, "check constraint", node).bindCheck();
+            Expr condition = new RowExpressionBinder(table, "check constraint", node).bindCheck();
             // Writers would compare their rows with the time at which the job started.
-            requireReproducible(Exprs.input(condition.expr()) == Input.TIME_ZONE, sql);
+            requireReproducible(Exprs.input(condition) == Input.TIME_ZONE, sql);
             ColumnDef result = new ColumnDef("condition", SqlType.BOOLEAN, true, null);
             return new ColumnConversion(
-                    table,
-                    Exprs.remapColumns(condition.expr(), condition.columns()::get),
-                    null,
-                    result,
-                    BindContext.of(Catalog.empty(), SearchPath.DEFAULT),
-                    context);
+                    table, condition, null, result, BindContext.of(Catalog.empty(), SearchPath.DEFAULT), context);
         }
         ColumnConversion conversion =
                 ColumnConversion.bind(table, node, assignedTo, namesOf(table, environment), context);
@@ -168,11 +163,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     }
 
     private static BindContext namesOf(TableDef table, JobDef.Environment environment) {
-        Catalog catalog = NameResolver.emptyCatalogOf(table);
-        for (SchemaObject object : environment.objects()) {
-            catalog = catalog.withSchema(object.name().schema()).withObject(object);
-        }
-        return BindContext.ofStoredSql(catalog);
+        return BindContext.ofStoredSql(NameResolver.catalogOf(table, environment.objects()));
     }
 
     private static void requireReproducible(boolean reproducible, String sql) {
@@ -205,9 +196,8 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private static CompiledRowExpression compileCached(TableDef table, Key key) {
         CompiledRowExpression cached = COMPILED.get(key);
         if (cached == null) {
-            cached = new RowExpressionBinder(tableOf(table, key), "index expression", parseCached(key.sql).node)
-                    .bind()
-                    .compile();
+            cached = CompiledRowExpression.of(
+                    new RowExpressionBinder(tableOf(table, key), "index expression", parseCached(key.sql).node).bind());
             COMPILED.put(key, cached);
         }
         return cached;

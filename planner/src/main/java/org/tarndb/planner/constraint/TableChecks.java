@@ -9,6 +9,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.SqlParser;
+import org.tarndb.parser.ast.expression.Expression;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
@@ -18,6 +21,7 @@ import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexShape;
 import org.tarndb.storage.catalog.RowExpression;
+import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
@@ -33,7 +37,7 @@ import org.tarndb.txn.view.TableView;
 /** The compiled check constraints of a table, and the checks that its unique indexes need in a session. Immutable and thread-safe. */
 public final class TableChecks {
     /** @param condition null for a NOT NULL constraint */
-    private record Check(CheckDef def, @Nullable CheckCondition condition) {}
+    private record Check(CheckDef def, @Nullable CompiledRowExpression condition) {}
 
     /** An expression of a unique index that names a time zone, for the rows that satisfy a predicate, if any. */
     private record ZonedKey(
@@ -69,11 +73,10 @@ public final class TableChecks {
 
     private TableChecks(TableDef table, EvaluationContext context) {
         catalog = Lists.anyMatch(table.checks(), check -> check.condition().callsRoutines())
-                ? new WeakReference<>(CheckCondition.catalogOf(context))
+                ? new WeakReference<>(catalogOf(context))
                 : null;
         for (CheckDef check : table.rowChecks()) {
-            checks.add(new Check(
-                    check, check.notNull() ? null : CheckCondition.compile(check.condition(), table, context)));
+            checks.add(new Check(check, check.notNull() ? null : compile(check.condition(), table, context)));
         }
         // As in PostgreSQL, NOT NULL constraints are tested in column order, and then the others in name order.
         checks.sort(
@@ -84,6 +87,22 @@ public final class TableChecks {
                 zonedKeys.addAll(zonedKeys(table, index.name(), index.shape()));
             }
         }
+    }
+
+    /** Compiles a stored condition. If it calls stored functions, the result is valid only for the session's catalog. */
+    public static CompiledRowExpression compile(StoredSql sql, TableDef table, EvaluationContext statement) {
+        Expression node = new SqlParser().parseExpression(sql.text());
+        if (!sql.callsRoutines()) {
+            return CompiledRowExpression.of(new RowExpressionBinder(table, "check constraint", node).bindCheck());
+        }
+        // Sessions share the result, but the bodies depend on their search paths and privileges.
+        BindContext context = BindContext.ofStoredSql(catalogOf(statement)).withoutInlining();
+        return CompiledRowExpression.of(
+                context.inStoredSql(sql, new RowExpressionBinder(table, "check constraint", node, context)::bindCheck));
+    }
+
+    private static Catalog catalogOf(EvaluationContext statement) {
+        return statement.session().services().catalog().catalog();
     }
 
     /** Throws FEATURE_NOT_SUPPORTED if the session's zone would change the entry of a row in a new unique index. */
@@ -121,11 +140,11 @@ public final class TableChecks {
     }
 
     /** Returns the row validator of a table. All sessions share the compiled constraints. */
-    static RowCheck of(TableDef table, EvaluationContext context) {
+    public static RowCheck of(TableDef table, EvaluationContext context) {
         AtomicReference<@Nullable TableChecks> shared =
                 table.derive(TableChecks.class, same -> new AtomicReference<>());
         TableChecks checks = shared.get();
-        if (checks == null || (checks.catalog != null && !checks.catalog.refersTo(CheckCondition.catalogOf(context)))) {
+        if (checks == null || (checks.catalog != null && !checks.catalog.refersTo(catalogOf(context)))) {
             checks = new TableChecks(table, context);
             shared.set(checks);
         }

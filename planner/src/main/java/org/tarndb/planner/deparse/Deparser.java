@@ -227,7 +227,7 @@ public record Deparser(PgNames names, ZoneId zone, TextStyle style, Supplier<Pla
     /** Returns the columns of a relation, which a trigger's condition qualifies with OLD or NEW. */
     private static RowScope scopeOf(@Nullable SchemaObject owner) {
         if (owner instanceof DomainDef domain) {
-            return RowScope.of(domain.asTable(), null);
+            return RowScope.of(domain.asTable());
         }
         return owner == null || !owner.hasRowType()
                 ? new RowScope()

@@ -44,7 +44,7 @@ public final class FunctionDefinition implements Function {
     /** Creates the definition of a stored function. Its name is qualified, so it is never taken for a built-in one. */
     static FunctionDefinition of(Routine routine) {
         RoutineDef stored = routine.definition();
-        ScalarFunction call = a -> a.context().statements().call(routine, a.toArray(), null, null);
+        ScalarFunction call = a -> a.context().statements().call(routine, a.toArray(), null);
         Declaration declaration = new Declaration(stored.returnsSet() ? Kind.SET_RETURNING : Kind.SCALAR, "", "", call);
         declaration.nullPolicy = stored.attributes().strict() ? NullPolicy.STRICT_NULLABLE : NullPolicy.NULLABLE;
         declaration.volatility = stored.volatility();

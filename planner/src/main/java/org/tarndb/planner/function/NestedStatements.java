@@ -57,14 +57,10 @@ public interface NestedStatements {
      * Calls a stored routine with its privileges and settings. See {@link RoutineLanguage.Invocation} for the
      * parameters.
      *
-     * @throws TarnException INSUFFICIENT_PRIVILEGE unless the user may execute the routine, or it is a trigger's
+     * @throws TarnException INSUFFICIENT_PRIVILEGE unless the user may execute the routine
      */
     @Nullable
-    Object call(
-            Routine routine,
-            @Nullable Object[] arguments,
-            @Nullable Consumer<@Nullable Object> rows,
-            RoutineLanguage.@Nullable TriggerData trigger);
+    Object call(Routine routine, @Nullable Object[] arguments, @Nullable Consumer<@Nullable Object> rows);
 
     /** Calls a set-returning routine like {@link #call}. Returns the rows that it has left for later, or null. */
     RoutineLanguage.@Nullable PendingRows open(

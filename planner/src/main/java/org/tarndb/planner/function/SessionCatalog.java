@@ -1,17 +1,14 @@
 package org.tarndb.planner.function;
 
-import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.catalog.Definitions;
 import org.tarndb.planner.catalog.PgNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.storage.catalog.Catalog;
-import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.version.SequencePosition;
-import org.tarndb.txn.view.ReadView;
 
 /** A session's access to catalog objects on behalf of SQL functions. Names are SQL text, such as {@code app."T"}. */
 public interface SessionCatalog {
@@ -24,15 +21,6 @@ public interface SessionCatalog {
     /** Returns a printer of stored SQL that uses some names. */
     Definitions definitions(PgNames names);
 
-    /** Returns the newest confirmed data. Reading it does not affect the session's transaction. */
-    ReadView confirmed();
-
-    /** Returns the newest confirmed catalog of any database, or null if that database is not open. */
-    @Nullable
-    Catalog catalogOf(DatabaseDef database);
-
-    /** Applies a function to the newest confirmed data of any database. Returns 0 if that database is not open. */
-    long measure(DatabaseDef database, ToLongFunction<ReadView> function);
     /** Returns the reason why text is not valid input for a type, or null if it is. Throws for an invalid type name. */
     @Nullable
     TarnException inputError(String text, String typeName, EvaluationContext context);

@@ -19,7 +19,6 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.LockStatus;
 import org.tarndb.txn.SessionLocks;
-import org.tarndb.txn.activity.DatabaseActivity;
 import org.tarndb.txn.cluster.Cluster;
 
 /**
@@ -56,15 +55,6 @@ public interface SessionServices {
     /** Lets other transactions import the read snapshot until this one ends, and returns its ID. */
     default String exportSnapshot() {
         throw noSession();
-    }
-
-    /**
-     * Returns {@code committed}, {@code rolled back}, {@code in progress} or {@code unknown}.
-     *
-     * @throws TarnException INVALID_PARAMETER_VALUE if the ID is malformed
-     */
-    default String transactionStatus(String id) {
-        return "unknown";
     }
 
     /** Returns the start of the transaction, which in auto-commit mode is the start of the statement. */
@@ -143,11 +133,6 @@ public interface SessionServices {
         return List.of();
     }
 
-    /** Returns the used fraction of the database's notification queue. */
-    default double notificationQueueUsage() {
-        throw noSession();
-    }
-
     default int processId() {
         throw noSession();
     }
@@ -169,8 +154,7 @@ public interface SessionServices {
         return locks;
     }
 
-    /** Returns the activity counters of the session's database. */
-    default DatabaseActivity activity() {
+    default Database database() {
         throw noSession();
     }
 
@@ -247,7 +231,7 @@ public interface SessionServices {
     }
 
     default Env env() {
-        throw noSession();
+        return database().env();
     }
 
     /** Returns the generator behind {@code random}. */

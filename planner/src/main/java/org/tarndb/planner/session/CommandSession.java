@@ -17,7 +17,6 @@ import org.tarndb.parser.ast.statement.Statement;
 import org.tarndb.planner.api.JobProgress;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.command.ddl.DdlCommand;
-import org.tarndb.planner.exec.statement.JobStatusListener;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.exec.statement.StatementPlan;
@@ -77,11 +76,7 @@ final class CommandSession implements SessionControl {
     }
 
     @Override
-    public JobStatusListener jobListener() {
-        return this::reportProgress;
-    }
-
-    private void reportProgress(JobStatus status) {
+    public void reportProgress(JobStatus status) {
         JobStatus.Metrics metrics = status.metrics();
         JobProgress report = new JobProgress(
                 status.table().schema(),

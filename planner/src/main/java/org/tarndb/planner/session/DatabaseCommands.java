@@ -90,8 +90,7 @@ final class DatabaseCommands {
         boolean icu = "icu".equalsIgnoreCase(options.get("locale_provider"));
         String icuLocale = icu ? icuLocale(options) : null;
         if (icuLocale != null) {
-            CollationHandler.validateLanguage(
-                    icuLocale, control.context().session().services());
+            CollationHandler.validateLanguage(icuLocale, control.services());
         }
         options.entrySet().removeIf(option -> isFixed(option.getKey(), option.getValue()));
         changeFiles("CREATE DATABASE", (scope, pending) -> {

@@ -36,7 +36,6 @@ import org.tarndb.planner.api.Session;
 import org.tarndb.planner.api.SessionSavepoint;
 import org.tarndb.planner.api.TableInfo;
 import org.tarndb.planner.catalog.PgRoutines;
-import org.tarndb.planner.constraint.SessionRowEvaluator;
 import org.tarndb.planner.exec.ResultBuffer;
 import org.tarndb.planner.function.AvailableExtension;
 import org.tarndb.planner.function.SessionInfo;
@@ -119,12 +118,7 @@ public final class DefaultSession implements Session {
                 engine.database(),
                 processId,
                 retained,
-                new SessionRowEvaluator(
-                        () -> executor().currentContext(),
-                        () -> settings().isReplica(),
-                        triggers,
-                        indexes::evaluator,
-                        () -> executor().backfills().stages().captureSettings()),
+                new SessionRowEvaluator(this),
                 this::runDeferredWork,
                 () -> afterTransaction(false));
         this.settings = new SessionSettings(

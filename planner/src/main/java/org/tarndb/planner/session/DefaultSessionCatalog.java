@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.StringJoiner;
 import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.SqlParser;
@@ -33,7 +32,6 @@ import org.tarndb.planner.function.SessionInfo;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
-import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
@@ -43,15 +41,12 @@ import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.version.SequencePosition;
-import org.tarndb.txn.Database;
 import org.tarndb.txn.ddl.BlockingRequiredException;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.sequence.Sequences;
-import org.tarndb.txn.view.ReadView;
 
 /** The implementation of {@link SessionCatalog}, with the state behind {@code currval}. Not thread-safe. */
 final class DefaultSessionCatalog implements SessionCatalog {
@@ -194,7 +189,7 @@ final class DefaultSessionCatalog implements SessionCatalog {
                 names,
                 session.zone(),
                 session.style(),
-                () -> PlanContext.forAnalysis(confirmed(), session.engine()::systemViews),
+                () -> PlanContext.forAnalysis(session.engine().database().confirmed(), session.engine()::systemViews),
                 Deparser.Purpose.DISPLAY);
     }
 
@@ -231,28 +226,6 @@ final class DefaultSessionCatalog implements SessionCatalog {
     @Override
     public PgObjects describe(Catalog catalog) {
         return session.engine().systemViews().describe(catalog);
-    }
-
-    @Override
-    public @Nullable Catalog catalogOf(DatabaseDef definition) {
-        Database database = session.engine().server().databases.find(definition.oid());
-        return database == null ? null : database.confirmedVersion().catalog();
-    }
-
-    @Override
-    public long measure(DatabaseDef definition, ToLongFunction<ReadView> function) {
-        Database database = session.engine().server().databases.find(definition.oid());
-        if (database == null) {
-            return 0;
-        }
-        try (Pin pin = database.stores().pin()) {
-            return function.applyAsLong(database.confirmed());
-        }
-    }
-
-    @Override
-    public ReadView confirmed() {
-        return session.engine().database().confirmed();
     }
 
     @Override

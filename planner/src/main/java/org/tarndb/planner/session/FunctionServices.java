@@ -16,17 +16,14 @@ import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
-import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.SessionLocks;
-import org.tarndb.txn.activity.DatabaseActivity;
 import org.tarndb.txn.cluster.Cluster;
 import org.tarndb.txn.schema.OnlineDdl;
-import org.tarndb.txn.status.TransactionId;
 import org.tarndb.txn.view.ReadView;
 
 /** The adapter through which SQL functions access their session. Not thread-safe. */
@@ -92,11 +89,6 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
-    public double notificationQueueUsage() {
-        return session.engine().database().notifications().usage();
-    }
-
-    @Override
     public int processId() {
         return session.processId();
     }
@@ -111,7 +103,7 @@ final class FunctionServices implements SessionServices {
         Map<Long, Database> open = new TreeMap<>();
         for (long oid : catalog.catalog().access().shared().databases().keySet()) {
             Database database = oid == session.definition().oid()
-                    ? session.engine().database()
+                    ? database()
                     : session.engine().server().databases.find(oid);
             if (database != null) {
                 open.put(oid, database);
@@ -121,8 +113,8 @@ final class FunctionServices implements SessionServices {
     }
 
     @Override
-    public DatabaseActivity activity() {
-        return session.engine().database().activity();
+    public Database database() {
+        return session.engine().database();
     }
 
     @Override
@@ -173,14 +165,6 @@ final class FunctionServices implements SessionServices {
     @Override
     public String exportSnapshot() {
         return session.transaction().exportSnapshot();
-    }
-
-    @Override
-    public String transactionStatus(String id) {
-        return session.engine()
-                .database()
-                .status(TransactionId.parse(id.trim()))
-                .text();
     }
 
     @Override
@@ -235,11 +219,6 @@ final class FunctionServices implements SessionServices {
     @Override
     public Cluster cluster() {
         return session.administerCluster();
-    }
-
-    @Override
-    public Env env() {
-        return session.engine().database().env();
     }
 
     @Override

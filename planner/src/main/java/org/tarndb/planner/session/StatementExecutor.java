@@ -157,7 +157,6 @@ final class StatementExecutor {
                 engine.database(),
                 settings::info,
                 session.memory(),
-                session.services()::warn,
                 transaction::onRowsRead,
                 transaction.activity(),
                 copyStreams,
@@ -890,11 +889,8 @@ final class StatementExecutor {
 
         @Override
         public @Nullable Object call(
-                Routine routine,
-                @Nullable Object[] arguments,
-                @Nullable Consumer<@Nullable Object> rows,
-                RoutineLanguage.@Nullable TriggerData trigger) {
-            return session.routines().call(caller, routine, arguments, rows, trigger);
+                Routine routine, @Nullable Object[] arguments, @Nullable Consumer<@Nullable Object> rows) {
+            return session.routines().call(caller, routine, arguments, rows, null);
         }
 
         @Override

@@ -46,6 +46,7 @@ import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.RegconfigType;
 import org.tarndb.storage.type.TimeZones;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.txn.Database;
 
 /** The views of {@code pg_catalog}. This class defines those that describe the database as a whole. */
 final class PgCatalog {
@@ -189,9 +190,11 @@ final class PgCatalog {
     }
 
     private static @Nullable Catalog catalogOf(DatabaseDef database, ViewBuilder.Scan scan) {
-        return database.oid() == scan.catalog().access().database().oid()
-                ? scan.catalog()
-                : scan.services().catalog().catalogOf(database);
+        if (database.oid() == scan.catalog().access().database().oid()) {
+            return scan.catalog();
+        }
+        Database open = scan.services().openDatabases().get(database.oid());
+        return open == null ? null : open.confirmedVersion().catalog();
     }
 
     private static ViewBuilder<?> collations() {

@@ -97,7 +97,7 @@ final class StatisticsViews {
     }
 
     private static DatabaseActivity activity(Scan scan) {
-        return scan.services().activity();
+        return scan.services().database().activity();
     }
 
     private static Stream<Counters> ofIndexes(TableDef table, Scan scan) {

@@ -609,10 +609,6 @@ public final class TableDef implements SchemaObject {
         return triggers;
     }
 
-    public TableDef withTriggers(List<TriggerDef> changed) {
-        return toBuilder().triggers(changed, disabledKeyIds).build();
-    }
-
     /** Returns the foreign keys, from or to this table, that DISABLE TRIGGER ALL has turned off for its changes. */
     public List<Long> disabledKeyIds() {
         return disabledKeyIds;

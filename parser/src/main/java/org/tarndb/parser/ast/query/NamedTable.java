@@ -23,10 +23,6 @@ public record NamedTable(
         this(name, false, asOf, alias, position);
     }
 
-    public NamedTable with(QualifiedName newName, @Nullable TableAlias newAlias) {
-        return new NamedTable(newName, only, asOf, newAlias, position);
-    }
-
     @Override
     public <R extends @Nullable Object> R accept(TableReferenceVisitor<R> visitor) {
         return visitor.visitNamedTable(this);

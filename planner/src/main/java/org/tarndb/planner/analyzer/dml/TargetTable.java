@@ -117,8 +117,7 @@ public final class TargetTable {
                         i,
                         context.inStoredSql(
                                 Objects.requireNonNull(column.expression()),
-                                () -> new ExpressionBinder(
-                                                context, RowScope.of(table, null), "column generation expressions")
+                                () -> new ExpressionBinder(context, RowScope.of(table), "column generation expressions")
                                         .bindItem(node, column))));
             }
         }

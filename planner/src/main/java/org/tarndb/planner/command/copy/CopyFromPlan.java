@@ -107,8 +107,10 @@ record CopyFromPlan(
                 throw e.wrap(e.code(), locate(e));
             }
             if (skipped > 0 && !options.logVerbosity.equals("silent")) {
-                context.warn(skipped + (skipped == 1 ? " row was" : " rows were")
-                        + " skipped due to data type incompatibility");
+                context.session()
+                        .services()
+                        .warn(skipped + (skipped == 1 ? " row was" : " rows were")
+                                + " skipped due to data type incompatibility");
             }
             return writer.result();
         }
@@ -164,7 +166,7 @@ record CopyFromPlan(
                                 + ") rows due to data type incompatibility");
             }
             if (skipped <= MAX_WARNINGS && options.logVerbosity.equals("verbose")) {
-                context.warn("skipping row: " + locate(error));
+                context.session().services().warn("skipping row: " + locate(error));
             }
         }
 

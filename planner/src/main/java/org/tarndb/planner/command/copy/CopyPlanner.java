@@ -107,8 +107,8 @@ public final class CopyPlanner {
         if (where == null) {
             return RowExpr.TRUE;
         }
-        Expr condition = new ExpressionBinder(context, RowScope.of(table, null), "COPY FROM WHERE conditions")
-                .bindCondition(where);
+        Expr condition =
+                new ExpressionBinder(context, RowScope.of(table), "COPY FROM WHERE conditions").bindCondition(where);
         if (Exprs.contains(
                 condition,
                 part -> part instanceof ColumnRef column

@@ -38,7 +38,6 @@ import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.Coercions;
@@ -494,13 +493,7 @@ final class AlterTableExecutor {
     /** Adds a column without a rewrite. Returns false if its domain rejects the value, which only a row may report. */
     private boolean addWithConstant(ColumnDef column, Expr value) {
         StatementContext context = ddl.session().context();
-        Object missing = Casts.assign(
-                ExprCompiler.compile(value).value(context),
-                value.type(),
-                column.type(),
-                table.name() + "." + column.name(),
-                context.session().zone(),
-                context.session().style());
+        Object missing = ColumnConversion.assign(value, column.type(), table.name() + "." + column.name(), context);
         try {
             if (column.domain() != null) {
                 new RowExpr(DomainBinder.checkColumn(column, ddl.newBindContext()))

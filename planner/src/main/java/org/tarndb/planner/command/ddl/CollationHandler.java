@@ -40,7 +40,7 @@ public final class CollationHandler extends ObjectHandler<CollationDef> {
         ObjectName name = ddl.nameForCreate(node.name(), false);
         Collation source = node.from() == null ? define(node) : ddl.names().requireCollation(node.from());
         if (node.from() == null && source.isIcu()) {
-            validateLanguage(source.locale(), ddl.session().context().session().services());
+            validateLanguage(source.locale(), ddl.session().services());
         }
         if (source.isDefault()) {
             throw errorAt(node, ErrorCode.INVALID_OBJECT_DEFINITION, "collation \"default\" cannot be copied");

@@ -229,14 +229,14 @@ final class ColumnDefinitions {
 
     /** Binds an expression that is assigned to a column. Its column references are the ordinals of {@code row}. */
     Expr bind(Expression value, @Nullable TableDef row, ColumnDef target, String clause) {
-        return new ExpressionBinder(ddl.newBindContext(), row == null ? new RowScope() : RowScope.of(row, null), clause)
+        return new ExpressionBinder(ddl.newBindContext(), row == null ? new RowScope() : RowScope.of(row), clause)
                 .bindAssigned(value, target);
     }
 
     /** Sets a generation expression, which must be immutable and must not use other generated columns. */
     ColumnDef withExpression(ColumnDef column, Expression value, TableDef row) {
         BindContext context = ddl.newBindContext();
-        Expr bound = new ExpressionBinder(context, RowScope.of(row, null), "column generation expressions")
+        Expr bound = new ExpressionBinder(context, RowScope.of(row), "column generation expressions")
                 .bindAssigned(value, column);
         StoredSql sql = ddl.store(value, table, row, context);
         if (ObjectReferences.hasWholeRow(sql, row, context.tree())) {

@@ -56,7 +56,7 @@ final class ColumnTunings {
             throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, "statistics target " + target + " is too low");
         }
         if (target > MAX_STATISTICS) {
-            ddl.session().context().warn("lowering statistics target to " + MAX_STATISTICS);
+            ddl.session().services().warn("lowering statistics target to " + MAX_STATISTICS);
         }
         return target == -1 ? null : Integer.toString(Math.min(target, MAX_STATISTICS));
     }

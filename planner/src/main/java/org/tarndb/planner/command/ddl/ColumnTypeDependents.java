@@ -116,13 +116,12 @@ final class ColumnTypeDependents {
 
     /** Writes out the implicit casts in the checks and indexes that depend on some columns. */
     private static void addCasts(DdlContext ddl, TableDef table, Set<String> columns) {
-        PgObjects objects =
-                ddl.session().context().session().services().catalog().describe(ddl.catalog());
+        PgObjects objects = ddl.session().services().catalog().describe(ddl.catalog());
         UnaryOperator<StoredSql> print = sql -> {
             Expression node = Deparser.withImplicitCasts(sql.text(), table, objects);
             BindContext context = ddl.forStoredSql().newBindContext().withoutInlining();
             return context.inStoredSql(sql, () -> {
-                new ExpressionBinder(context.withCompleteTree(), RowScope.of(table, null), "stored expressions")
+                new ExpressionBinder(context.withCompleteTree(), RowScope.of(table), "stored expressions")
                         .bindOperand(node);
                 return ObjectReferences.inRowExpression(node, table.name(), table, context);
             });

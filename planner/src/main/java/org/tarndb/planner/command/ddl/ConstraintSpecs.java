@@ -21,7 +21,7 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.constraint.CheckCondition;
+import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
@@ -143,10 +143,10 @@ final class ConstraintSpecs {
 
     CheckDef check(TableConstraint.Check node, DdlContext ddl) {
         BindContext context = ddl.newBindContext();
-        Expr bound = new ExpressionBinder(context, RowScope.of(table, null), "check constraint")
-                .bindCondition(node.condition());
+        Expr bound =
+                new ExpressionBinder(context, RowScope.of(table), "check constraint").bindCondition(node.condition());
         if (context.coercer().routines().isEmpty()) {
-            CheckCondition.compile(node.condition(), table);
+            new RowExpressionBinder(table, "check constraint", node.condition()).bindCheck();
             DomainBinder.checkConstants(bound, ddl.session().context());
         }
         StoredSql sql = ddl.store(node.condition(), table.name(), table, context);

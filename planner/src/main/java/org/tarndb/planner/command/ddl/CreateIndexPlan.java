@@ -126,7 +126,7 @@ public final class CreateIndexPlan extends DdlCommand {
                 : session.database().jobs().find(name);
         if (build != null && build.kind() != JobKind.ALTER_TABLE && !node.nowait()) {
             OnlineJobs.requireNoTransaction(session, "CREATE INDEX IF NOT EXISTS on an index that is being built");
-            build.await(session.cancellation(), session.jobListener()::onProgress);
+            build.await(session.cancellation(), session::reportProgress);
         }
         DdlContext.skipExisting(session, ErrorCode.DUPLICATE_TABLE, "relation \"" + name.name() + "\"");
         return true;
@@ -240,8 +240,7 @@ public final class CreateIndexPlan extends DdlCommand {
     }
 
     static IndexShapeBuilder shapeBuilder(TableDef table, SessionControl session) {
-        return new IndexShapeBuilder(
-                table, session.context().session().services().catalog().catalog(), session.context());
+        return new IndexShapeBuilder(table, session.services().catalog().catalog(), session.context());
     }
 
     /** Checks the existing rows against the session's time zone, and builds an index within the transaction. */

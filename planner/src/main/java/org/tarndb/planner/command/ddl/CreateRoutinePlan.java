@@ -108,7 +108,7 @@ public record CreateRoutinePlan(
     }
 
     private static SessionServices services(DdlContext ddl) {
-        return ddl.session().context().session().services();
+        return ddl.session().services();
     }
 
     private RoutineDef define(DdlContext ddl, ObjectName name) {

@@ -166,7 +166,7 @@ public abstract class DdlCommand implements CommandPlan {
         if (required) {
             throw wouldBlock(reason);
         }
-        session.context().session().services().notice("this statement blocks writers while it reads rows");
+        session.services().notice("this statement blocks writers while it reads rows");
         return false;
     }
 

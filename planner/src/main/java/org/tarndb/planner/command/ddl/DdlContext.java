@@ -209,15 +209,12 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
 
     static void skipExisting(SessionControl session, ErrorCode code, String object) {
         String message = object + " already exists, skipping";
-        session.context()
-                .session()
-                .services()
-                .notice(new Notice(Notice.Severity.NOTICE, code.sqlState(), message, null, null));
+        session.services().notice(new Notice(Notice.Severity.NOTICE, code.sqlState(), message, null, null));
     }
 
     void notice(String message) {
         if (!schema().explains()) {
-            session.context().session().services().notice(message);
+            session.services().notice(message);
         }
     }
 
@@ -293,17 +290,13 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
         for (ObjectAddress used : uses) {
             // The lock on the table protects its primary key, but does not exclude DROP INDEX CONCURRENTLY.
             if (used.kind() == ObjectKind.INDEX && used.part() != ForeignKeyDef.PRIMARY_KEY) {
-                Catalog current = catalog();
-                String name = current.contains(used) ? current.nameOf(used) : null;
-                if (name == null
+                String name = catalog().nameOf(used);
+                ObjectName index = name == null
+                        ? null
+                        : new ObjectName(catalog().containerOf(used).name().schema(), name);
+                if (index == null
                         || schema().indexes()
-                                        .lockIndex(
-                                                new ObjectName(
-                                                        current.containerOf(used)
-                                                                .name()
-                                                                .schema(),
-                                                        name),
-                                                LockMode.ACCESS_SHARE)
+                                        .lockIndex(index, LockMode.ACCESS_SHARE)
                                         .id()
                                 != used.part()) {
                     throw new TarnException(

@@ -147,7 +147,7 @@ public final class DdlPlanner {
                 case CANCEL -> OnlineJobs.cancelOrThrow(build, "ALTER JOB ... CANCEL", session);
                 case WAIT -> {
                     OnlineJobs.requireNoBlock(session, "ALTER JOB ... WAIT");
-                    build.await(session.cancellation(), session.jobListener()::onProgress);
+                    build.await(session.cancellation(), session::reportProgress);
                 }
                 case SET -> build.alter(change, session.cancellation());
             }

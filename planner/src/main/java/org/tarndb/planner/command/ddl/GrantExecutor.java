@@ -200,7 +200,7 @@ public record GrantExecutor(DdlContext ddl, ChangePrivileges node) {
         if (allowed.isEmpty()
                 || (allowed.size() < privileges.size() && !node.privileges().isEmpty())) {
             ddl.session()
-                    .context()
+                    .services()
                     .warn((allowed.isEmpty() ? "no" : "not all") + " privileges "
                             + (node.revoke() ? "could be revoked" : "were granted") + " for "
                             + object.describe(ddl.catalog()));

@@ -264,7 +264,7 @@ final class IndexShapeBuilder {
             StoredSql sql = store(
                     "index expression",
                     item.expression(),
-                    binder -> type.add(binder.bind().expr().type()));
+                    binder -> type.add(binder.bind().type()));
             // PostgreSQL would move the collation to the key part, and drop a cast that changes nothing.
             if (type.get(0).baseType().kind().isCharacter() && isCollateUnderCasts(item.expression())) {
                 throw StatementErrors.unsupported("a cast of a COLLATE expression as an index key", item)
@@ -327,7 +327,7 @@ final class IndexShapeBuilder {
         // Binding with the whole catalog first distinguishes a missing type from one that an index cannot name.
         BindContext whole = newContext().withoutInlining().withCompleteTree();
         whole.coercer().fixLiterals(statement);
-        Expr bound = new ExpressionBinder(whole, RowScope.of(table, null), description).bindOperand(node);
+        Expr bound = new ExpressionBinder(whole, RowScope.of(table), description).bindOperand(node);
         DomainBinder.checkConstants(bound, statement);
         Exprs.forEach(bound, part -> addCollation(part.type()));
         StoredSql sql = ObjectReferences.inRowExpression(node, table.name(), table, whole);
@@ -385,7 +385,7 @@ final class IndexShapeBuilder {
     }
 
     private int ordinal(ColumnReference reference) {
-        int ordinal = RowScope.of(table, null).column(reference.name()) == null
+        int ordinal = RowScope.of(table).column(reference.name()) == null
                 ? -1
                 : table.ordinalOf(reference.name().last().text());
         return ordinal >= 0 ? ordinal : NameResolver.requireColumn(table, flatten(reference));

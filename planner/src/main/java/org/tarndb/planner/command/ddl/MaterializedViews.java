@@ -153,7 +153,7 @@ public final class MaterializedViews {
                 OnlineJobs.await(List.of(job), REFRESH, session);
             }
         } else {
-            execution.job = jobs.newRefresh(JobSettings.DEFAULT, session.jobListener()::onProgress);
+            execution.job = jobs.newRefresh(JobSettings.DEFAULT, session::reportProgress);
             execution.job.run(statement);
         }
     }

@@ -93,7 +93,7 @@ public record MembershipExecutor(DdlContext ddl, ChangeMembership node) {
         String memberName = "role \"" + access().nameOf(member) + "\"";
         String by = " by role \"" + access().nameOf(grantor) + "\"";
         if (old == null && node.revoke()) {
-            ddl.session().context().warn(memberName + " has not been granted membership in " + roleName + by);
+            ddl.session().services().warn(memberName + " has not been granted membership in " + roleName + by);
         } else if (old == null) {
             if (access().shared()
                     .withMemberships(grants)
@@ -106,11 +106,7 @@ public record MembershipExecutor(DdlContext ddl, ChangeMembership node) {
         } else if (node.revoke() && node.options().isEmpty()) {
             grants.remove(old);
         } else if (!node.revoke() && withOptions(old).equals(old)) {
-            ddl.session()
-                    .context()
-                    .session()
-                    .services()
-                    .notice(memberName + " has already been granted membership in " + roleName + by);
+            ddl.session().services().notice(memberName + " has already been granted membership in " + roleName + by);
         } else {
             grants.set(grants.indexOf(old), withOptions(old));
         }

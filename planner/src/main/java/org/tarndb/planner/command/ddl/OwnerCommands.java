@@ -32,7 +32,7 @@ public final class OwnerCommands {
                 }
                 setOwner(ddl, ObjectAddress.schema(schema), owner);
             }
-            case INDEX -> ddl.session().context().warn("cannot change owner of index \"" + node.name() + "\"");
+            case INDEX -> ddl.session().services().warn("cannot change owner of index \"" + node.name() + "\"");
             default -> {
                 SchemaObject object = ddl.lockToAlter(node.name(), node.type(), node.ifExists());
                 if (object != null) {

@@ -24,11 +24,11 @@ import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.catalog.PgTuning;
+import org.tarndb.planner.constraint.ColumnConversion;
 import org.tarndb.planner.constraint.RowExpressionService;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.planner.expr.Expr;
-import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
@@ -48,7 +48,6 @@ import org.tarndb.storage.catalog.TableOption;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.tree.Keys;
-import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.ddl.TableSpec;
@@ -396,13 +395,7 @@ final class PartitionCommands {
         Expr value = new ExpressionBinder(ddl.newBindContext(), new RowScope(), "partition bound")
                 .bindAssigned(node, column);
         StatementContext context = ddl.session().context();
-        Object assigned = Casts.assign(
-                ExprCompiler.compile(value).value(context),
-                value.type(),
-                column.type(),
-                column.name(),
-                context.session().zone(),
-                context.session().style());
+        Object assigned = ColumnConversion.assign(value, column.type(), column.name(), context);
         new RowExpr(DomainBinder.checkColumn(column, ddl.newBindContext())).evaluate(unused -> assigned, context);
         return Datum.of(type, assigned);
     }

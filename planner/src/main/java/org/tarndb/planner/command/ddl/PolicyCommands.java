@@ -81,7 +81,7 @@ public final class PolicyCommands {
         List<Long> roles = Lists.map(
                 names, name -> name.text().equals("public") ? UserDef.PUBLIC_ID : UserCommands.resolve(ddl, name));
         if (roles.size() > 1 && roles.contains(UserDef.PUBLIC_ID)) {
-            ddl.session().context().warn("ignoring specified roles other than PUBLIC");
+            ddl.session().services().warn("ignoring specified roles other than PUBLIC");
             return List.of(UserDef.PUBLIC_ID);
         }
         return roles;

@@ -186,7 +186,7 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
     }
 
     private static void set(DdlContext ddl, RoutineOption option, Map<String, String> settings) {
-        SessionServices session = ddl.session().context().session().services();
+        SessionServices session = ddl.session().services();
         String name = option.value();
         SetVariable clause = option.setting();
         if (name.equals("all") && clause != null && clause.values().isEmpty()) {

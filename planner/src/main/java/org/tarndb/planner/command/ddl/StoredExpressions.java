@@ -36,8 +36,7 @@ final class StoredExpressions {
 
     /** Rejects conversions between text and dates or intervals, except in functions that are declared immutable. */
     static void rejectStyledCasts(BindContext context, TableDef table, String description, Expression node) {
-        Expr bound = new ExpressionBinder(context.withoutInlining(), RowScope.of(table, null), description)
-                .bindOperand(node);
+        Expr bound = new ExpressionBinder(context.withoutInlining(), RowScope.of(table), description).bindOperand(node);
         rejectStyledCasts(bound, description, node);
     }
 
@@ -135,11 +134,7 @@ final class StoredExpressions {
                 }
                 new RowExpressionService().compile(changed, sql);
                 rejectStyledCasts(
-                        new RowExpressionBinder(changed, "index expression", node)
-                                .bind()
-                                .expr(),
-                        "index expression",
-                        node);
+                        new RowExpressionBinder(changed, "index expression", node).bind(), "index expression", node);
             }
         } catch (TarnException e) {
             throw e.wrap(

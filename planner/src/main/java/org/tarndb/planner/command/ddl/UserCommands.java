@@ -46,7 +46,7 @@ public final class UserCommands {
     }
 
     private static long sessionUser(DdlContext ddl) {
-        return ddl.session().context().session().services().sessionUser().id();
+        return ddl.session().services().sessionUser().id();
     }
 
     /** Resolves a user that is to own an object. The current user must be able to SET ROLE to it. */

@@ -149,7 +149,7 @@ public record FunctionScan(
                 if (onDemand) {
                     pending = context.statements().open(routine, arguments.toArray(), add);
                 } else {
-                    context.statements().call(routine, arguments.toArray(), add, null);
+                    context.statements().call(routine, arguments.toArray(), add);
                 }
             } catch (RuntimeException e) {
                 rows.close();

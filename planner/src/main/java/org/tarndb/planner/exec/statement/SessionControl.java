@@ -7,6 +7,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.catalog.TableDef;
@@ -19,6 +20,7 @@ import org.tarndb.txn.Transaction;
 import org.tarndb.txn.ddl.DdlPlan;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobSettings;
+import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.RefreshJob;
 import org.tarndb.txn.lock.LockMode;
 import org.tarndb.txn.schema.OnlineDdl;
@@ -34,8 +36,11 @@ public interface SessionControl {
     /** Returns the signal that is set when the statement is canceled or times out. */
     Cancellation cancellation();
 
-    /** Returns the listener for online index builds that the command waits for. */
-    JobStatusListener jobListener();
+    /**
+     * Reports the progress of a job that the command waits for. An exception from the client's listener fails the
+     * statement, and stops the job only if it is provisional.
+     */
+    void reportProgress(JobStatus status);
 
     /** Returns the view that a query in this session would read now. */
     ReadView view();
@@ -132,9 +137,13 @@ public interface SessionControl {
 
     SearchPath searchPath();
 
+    default SessionServices services() {
+        return context().session().services();
+    }
+
     /** Returns the current privileges of the session's current user. */
     default Authorizer authorizer() {
-        return context().session().services().authorizer();
+        return services().authorizer();
     }
 
     /** Returns the name of the session's temporary schema, which may not exist yet. */

@@ -3,12 +3,11 @@ package org.tarndb.planner.exec.statement;
 import java.io.Reader;
 import java.io.Writer;
 import java.time.Instant;
-import java.time.ZoneId;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongPredicate;
@@ -56,7 +55,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
             Database database,
             Supplier<SessionInfo> session,
             SessionMemory memory,
-            Consumer<String> warnings,
+
             IntConsumer readListener,
             SessionActivity activity,
             CopyStreams copyStreams,
@@ -80,7 +79,9 @@ public final class StatementContext implements PooledContext, VersionResolver {
     private @Nullable Reservation valueMemory;
     private @Nullable Map<Integer, ColumnDef> parameterTargets;
     private @Nullable Map<PointInTime, ReadView> versions;
-    private @Nullable OpenSnapshots snapshots;
+    /** The open table snapshots. Each source resolves to a single version for the whole execution. */
+    private @Nullable Map<SnapshotSource, SnapshotTable> snapshots;
+
     private boolean copyInputTaken;
     private int depth;
     private boolean inReadOnlyCall;
@@ -270,11 +271,6 @@ public final class StatementContext implements PooledContext, VersionResolver {
         return env().files();
     }
 
-    /** Reports a warning to the client. */
-    public void warn(String message) {
-        host.warnings.accept(message);
-    }
-
     /** Returns STDIN. Fails if the statement has been restarted, because the data cannot be read again. */
     public Reader takeCopyInput() {
         requireFirstCopyAttempt();
@@ -314,17 +310,22 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     /** Creates the context for a call to the snapshot provider. */
     public SnapshotCall snapshotCall() {
-        return new SnapshotCall(env(), externalAccess, host.warnings, cancellation);
+        return new SnapshotCall(env(), externalAccess, session().services()::warn, cancellation);
     }
 
     @Override
     public SnapshotTable tableSnapshot(SnapshotSource source) {
-        OpenSnapshots open = snapshots;
-        if (open == null) {
-            open = new OpenSnapshots(snapshotCall(), session().zone());
-            snapshots = open;
+        snapshots = snapshots == null ? new HashMap<>() : snapshots;
+        SnapshotTable table = snapshots.get(source);
+        if (table == null) {
+            table = Snapshots.provider()
+                    .open(
+                            snapshotCall(),
+                            source.location(),
+                            source.selector(session().zone()));
+            snapshots.put(source, table);
         }
-        return open.table(source);
+        return table;
     }
 
     @Override
@@ -355,7 +356,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     /** Returns the table snapshots that this execution has opened so far. */
     public List<SnapshotSource> snapshotSources() {
-        return snapshots == null ? List.of() : List.copyOf(snapshots.tables.keySet());
+        return snapshots == null ? List.of() : List.copyOf(snapshots.keySet());
     }
 
     /** Releases the memory, temporary files and table snapshots of this execution. Idempotent. */
@@ -363,53 +364,18 @@ public final class StatementContext implements PooledContext, VersionResolver {
         if (memory != null) {
             memory.close();
         }
-        OpenSnapshots open = snapshots;
-        if (open != null) {
+        if (snapshots != null) {
+            Iterator<SnapshotTable> open = snapshots.values().iterator();
             snapshots = null;
-            open.close();
+            closeAll(open);
         }
     }
 
-    /**
-     * The table snapshots opened by one execution. Each source resolves to a single version for the whole execution.
-     */
-    private static final class OpenSnapshots {
-        private final SnapshotCall call;
-        private final ZoneId zone;
-        private final Map<SnapshotSource, SnapshotTable> tables = new HashMap<>();
-
-        OpenSnapshots(SnapshotCall call, ZoneId zone) {
-            this.call = call;
-            this.zone = zone;
-        }
-
-        /** Returns the table snapshot for a source, opening it on first use. */
-        SnapshotTable table(SnapshotSource source) {
-            SnapshotTable table = tables.get(source);
-            if (table == null) {
-                table = Snapshots.provider().open(call, source.location(), source.selector(zone));
-                tables.put(source, table);
-            }
-            return table;
-        }
-
-        /** Closes every table snapshot and then rethrows the first failure, if any. */
-        void close() {
-            RuntimeException failure = null;
-            for (SnapshotTable table : tables.values()) {
-                try {
-                    table.close();
-                } catch (RuntimeException e) {
-                    if (failure == null) {
-                        failure = e;
-                    } else {
-                        failure.addSuppressed(e);
-                    }
-                }
-            }
-            tables.clear();
-            if (failure != null) {
-                throw failure;
+    /** Closes the remaining table snapshots even if one fails. */
+    private static void closeAll(Iterator<SnapshotTable> tables) {
+        if (tables.hasNext()) {
+            try (SnapshotTable table = tables.next()) {
+                closeAll(tables);
             }
         }
     }

@@ -41,7 +41,10 @@ final class ConnectionFunctions implements FunctionLibrary {
         d.scalar(
                         "pg_notification_queue_usage() -> float8",
                         "Used fraction of the notification queue.",
-                        a -> SystemFunctions.services(a).notificationQueueUsage())
+                        a -> SystemFunctions.services(a)
+                                .database()
+                                .notifications()
+                                .usage())
                 .volatileResult();
         d.scalar("pg_backend_pid() -> integer", "ID of this session.", a ->
                         (long) SystemFunctions.services(a).processId())
@@ -108,7 +111,7 @@ final class ConnectionFunctions implements FunctionLibrary {
     private static DatabaseActivity activityToReset(Arguments a) {
         SessionServices services = SystemFunctions.services(a);
         services.authorizer().requireAdministrator("reset statistics");
-        return services.activity();
+        return services.database().activity();
     }
 
     private static String resetRelation(Arguments a) {

@@ -127,9 +127,8 @@ final class InformationFunctions implements FunctionLibrary {
                 d,
                 "txid_status(bigint) -> text",
                 "`committed`, `aborted`, `in progress`, or null if it is unknown.",
-                a -> Optional.of(SystemFunctions.services(a)
-                                .transactionStatus(
-                                        (a.integer(0) >> NUMBER_BITS) + "-" + a.integer(0) % (1L << NUMBER_BITS)))
+                a -> Optional.of(SystemFunctions.transactionStatus(
+                                a, (a.integer(0) >> NUMBER_BITS) + "-" + a.integer(0) % (1L << NUMBER_BITS)))
                         .filter(status -> !status.equals("unknown"))
                         .map(status -> status.replace("rolled back", "aborted")));
     }

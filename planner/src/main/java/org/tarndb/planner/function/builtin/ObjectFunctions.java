@@ -46,6 +46,7 @@ import org.tarndb.storage.catalog.ViewDef;
 import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.ArrayShape;
 import org.tarndb.storage.type.BuiltinTypes;
@@ -56,6 +57,7 @@ import org.tarndb.storage.type.NamedOid;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.txn.Database;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -522,7 +524,7 @@ final class ObjectFunctions implements FunctionLibrary {
     }
 
     private static long liveRows(Arguments a, PgRelation relation) {
-        ReadView data = SystemFunctions.services(a).catalog().confirmed();
+        ReadView data = SystemFunctions.services(a).database().confirmed();
         TableDef table = relation.object() == null || relation.index() != null
                 ? null
                 : data.catalog().table(relation.object().id());
@@ -728,21 +730,25 @@ final class ObjectFunctions implements FunctionLibrary {
 
     private static long size(Arguments a, DatabaseDef database) {
         SystemFunctions.services(a).authorizer().require(database.address(), Privilege.CONNECT);
-        SessionCatalog session = SystemFunctions.services(a).catalog();
-        return session.measure(
-                database,
-                data -> session.describe(data.catalog())
-                        .all()
-                        .relations()
-                        .mapToLong(relation -> size(a, data, relation))
-                        .sum());
+        Database open = SystemFunctions.services(a).openDatabases().get(database.oid());
+        if (open == null) {
+            return 0;
+        }
+        try (Pin pin = open.stores().pin()) {
+            ReadView data = open.confirmed();
+            PgObjects objects = SystemFunctions.services(a).catalog().describe(data.catalog());
+            return objects.all()
+                    .relations()
+                    .mapToLong(relation -> size(a, data, relation))
+                    .sum();
+        }
     }
 
     private static long size(Arguments a, PgRelation relation) {
         if (relation.object() != null) {
             SystemFunctions.services(a).onTableRead(relation.object().id());
         }
-        return size(a, SystemFunctions.services(a).catalog().confirmed(), relation);
+        return size(a, SystemFunctions.services(a).database().confirmed(), relation);
     }
 
     /** Extrapolates the committed size from the first entries. A primary key takes no space besides its table. */

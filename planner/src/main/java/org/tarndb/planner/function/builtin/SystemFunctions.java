@@ -20,6 +20,7 @@ import org.tarndb.storage.type.DateTimes;
 import org.tarndb.storage.type.OidAlias;
 import org.tarndb.storage.type.TypeOids;
 import org.tarndb.storage.type.ZonedTimes;
+import org.tarndb.txn.status.TransactionId;
 
 /** Conditional functions, the clock, UUIDs and session information. */
 final class SystemFunctions implements FunctionLibrary {
@@ -208,7 +209,7 @@ final class SystemFunctions implements FunctionLibrary {
         d.scalar(
                         "tarn_transaction_status(id text) -> text",
                         "[Outcome of a transaction](../guide/transactions.md).",
-                        a -> services(a).transactionStatus(a.text(0)))
+                        a -> transactionStatus(a, a.text(0)))
                 .volatileResult();
     }
 
@@ -316,5 +317,9 @@ final class SystemFunctions implements FunctionLibrary {
             throw new TarnException(ErrorCode.NULL_VALUE_NOT_ALLOWED, "SET requires parameter name");
         }
         return services(a).set(Collation.lower(a.text(0)), (String) a.get(1), !a.isNull(2) && a.bool(2));
+    }
+
+    static String transactionStatus(Arguments a, String id) {
+        return services(a).database().status(TransactionId.parse(id.trim())).text();
     }
 }

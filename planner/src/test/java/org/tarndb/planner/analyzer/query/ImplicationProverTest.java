@@ -93,7 +93,7 @@ class ImplicationProverTest {
                     new NameResolver(Catalog.empty(), SearchPath.DEFAULT),
                     new ParameterTypes(List.of()),
                     Cancellation.never());
-            return Exprs.conjuncts(new ExpressionBinder(context, RowScope.of(TABLE, null), "WHERE")
+            return Exprs.conjuncts(new ExpressionBinder(context, RowScope.of(TABLE), "WHERE")
                     .bindCondition(new SqlParser().parseExpression(sql)));
         });
     }

@@ -1,15 +1,13 @@
-package org.tarndb.planner.constraint;
+package org.tarndb.planner.session;
 
 import java.time.ZoneId;
 import java.util.List;
-import java.util.function.BooleanSupplier;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DefaultBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.dml.TargetTable;
+import org.tarndb.planner.constraint.TableChecks;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
@@ -25,94 +23,80 @@ import org.tarndb.txn.statement.TriggerEvaluator;
 /**
  * The evaluator of check constraints, defaults and generated columns for one session. Confined to the session's thread.
  */
-public final class SessionRowEvaluator implements RowEvaluator {
+final class SessionRowEvaluator implements RowEvaluator {
 
-    private final BooleanSupplier inReplicaRole;
-    private final TriggerEvaluator triggers;
-    private final Supplier<Settings> settings;
-    private final Function<Boolean, IndexEvaluator> indexes;
-    private final Supplier<? extends EvaluationContext> context;
+    private final DefaultSession session;
+
     /** The assembler of the table that a referential action last updated. */
     private @Nullable RowAssembler lastAssembler;
 
     private @Nullable NameResolver lastNames;
 
-    /**
-     * Creates the evaluator for one session.
-     *
-     * @param context supplies the context of the running statement
-     */
-    public SessionRowEvaluator(
-            Supplier<? extends EvaluationContext> context,
-            BooleanSupplier inReplicaRole,
-            TriggerEvaluator triggers,
-            Function<Boolean, IndexEvaluator> indexes,
-            Supplier<Settings> settings) {
-        this.settings = settings;
-        this.indexes = indexes;
+    SessionRowEvaluator(DefaultSession session) {
+        this.session = session;
+    }
 
-        this.context = context;
-        this.inReplicaRole = inReplicaRole;
-        this.triggers = triggers;
+    private EvaluationContext context() {
+        return session.executor().currentContext();
     }
 
     @Override
     public Settings captureSettings() {
-        return settings.get();
+        return session.executor().backfills().stages().captureSettings();
     }
 
     @Override
     public boolean isReplica() {
-        return inReplicaRole.getAsBoolean();
+        return session.settings().isReplica();
     }
 
     @Override
     public void runAs(long userId, Runnable action) {
-        triggers.runAs(userId, action);
+        triggers().runAs(userId, action);
     }
 
     @Override
     public void runAsOwner(long ownerId, Runnable action) {
-        triggers.runAsOwner(ownerId, action);
+        triggers().runAsOwner(ownerId, action);
     }
 
     @Override
     public TriggerEvaluator triggers() {
-        return triggers;
+        return session.triggers();
     }
 
     @Override
     public IndexEvaluator indexEvaluator(boolean builds) {
-        return indexes.apply(builds);
+        return session.indexes().evaluator(builds);
     }
 
     @Override
     public ZoneId zone() {
-        return context.get().session().zone();
+        return context().session().zone();
     }
 
     @Override
     public long nowMicros() {
-        EvaluationContext evaluation = context.get();
+        EvaluationContext evaluation = context();
         return DateTimes.toMicros(evaluation.session().services().transactionTime(evaluation.statementTime()));
     }
 
     @Override
     public RowCheck checkOf(TableDef table) {
-        return TableChecks.of(table, context.get());
+        return TableChecks.of(table, context());
     }
 
     @Override
     public @Nullable Object[] defaults(TableDef table, List<Integer> ordinals) {
         RowAssembler assembler = new RowAssembler(table, List.of());
-        EvaluationContext evaluation = context.get();
+        EvaluationContext evaluation = context();
         @Nullable Object[] values = new @Nullable Object[ordinals.size()];
         for (int i = 0; i < values.length; i++) {
             int ordinal = ordinals.get(i);
             Expr expr = DefaultBinder.bind(
                     table.columns().get(ordinal),
                     BindContext.of(
-                            CheckCondition.catalogOf(evaluation),
+                            session.transaction().latestCatalog(),
                             evaluation.session().searchPath()));
             Object value = ExprCompiler.compile(expr).value(evaluation);
             values[i] = assembler.assign(ordinal, value, expr.type(), evaluation.session());
@@ -122,14 +106,14 @@ public final class SessionRowEvaluator implements RowEvaluator {
 
     @Override
     public byte[] generate(Catalog catalog, TableDef table, List<Integer> assigned, @Nullable Object[] values) {
-        NameResolver names = new NameResolver(catalog, context.get().session().searchPath());
+        NameResolver names = new NameResolver(catalog, context().session().searchPath());
         if (lastAssembler == null || lastAssembler.table() != table || !names.equals(lastNames)) {
             lastAssembler = new TargetTable(table, BindContext.of(catalog, names.path())).assembler();
             lastNames = names;
         }
         for (int ordinal : assigned) {
-            lastAssembler.checkDomain(ordinal, values, context.get());
+            lastAssembler.checkDomain(ordinal, values, context());
         }
-        return lastAssembler.encode(values, context.get());
+        return lastAssembler.encode(values, context());
     }
 }
