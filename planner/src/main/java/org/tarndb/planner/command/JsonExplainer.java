@@ -18,6 +18,7 @@ import org.tarndb.planner.exec.scan.AdaptiveScan;
 import org.tarndb.planner.exec.scan.CountRows;
 import org.tarndb.planner.exec.scan.InvertedScan;
 import org.tarndb.planner.exec.scan.KeyLookup;
+import org.tarndb.planner.exec.scan.NearestScan;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.sort.Sort;
 import org.tarndb.planner.exec.sort.TopN;
@@ -33,6 +34,7 @@ record JsonExplainer(Explainer options) {
             entry("KeyLookup", "Index Scan"),
             entry("IndexOnlyScan", "Index Only Scan"),
             entry("InvertedScan", "Bitmap Heap Scan"),
+            entry("NearestScan", "Index Scan"),
             entry("CursorLookup", "Tid Scan"),
             entry("FunctionScan", "Function Scan"),
             entry("Values", "Values Scan"),
@@ -116,6 +118,9 @@ record JsonExplainer(Explainer options) {
         } else if (plan instanceof InvertedScan scan) {
             values.put("Relation Name", scan.table().name().name());
             values.put("Recheck Cond", scan.condition().toString());
+        } else if (plan instanceof NearestScan scan) {
+            values.put("Relation Name", scan.table().name().name());
+            values.put("Index Name", scan.index().name());
         } else if (plan instanceof CountRows count) {
             values.put("Relation Name", count.table().name().name());
         } else if (plan instanceof HashJoin join) {

@@ -57,7 +57,7 @@ public interface Extension extends FunctionLibrary {
         return List.of();
     }
 
-    /** Returns the objects of the counterpart in PostgreSQL that are missing, as "type x" or "access method y". */
+    /** Returns the types of the counterpart in PostgreSQL that are missing, each as "type x". */
     default List<String> unsupported() {
         return List.of();
     }

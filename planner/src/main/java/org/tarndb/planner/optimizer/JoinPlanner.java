@@ -346,7 +346,8 @@ final class JoinPlanner {
         RelNode side = side(request, swap);
         List<SortKey> sideOrder = keysOfSide(request, swap, order == null ? List.of() : order);
         if (!request.required.hasOrder() || (order != null && sideOrder.size() == order.size())) {
-            Candidate outer = planner.plan(side, inputProperties(side, sideOrder, request.fractionRead()));
+            Candidate outer =
+                    planner.plan(side, inputProperties(request.required, side, sideOrder, request.fractionRead()));
             if (outer.ordered()) {
                 return outer;
             }
@@ -355,8 +356,9 @@ final class JoinPlanner {
         return new Candidate(all.plan(), all.cost(), false);
     }
 
-    private RequiredProperties inputProperties(RelNode input, List<SortKey> order, double fractionRead) {
-        return new RequiredProperties(
+    private RequiredProperties inputProperties(
+            RequiredProperties required, RelNode input, List<SortKey> order, double fractionRead) {
+        return required.with(
                 order,
                 fractionRead == 1
                         ? Double.POSITIVE_INFINITY
@@ -540,7 +542,7 @@ final class JoinPlanner {
         double fraction = rows <= 0 || !canPushOrder ? 1 : Math.min(1, required.rows() / rows);
         Candidate left = planner.plan(
                 correlate.getLeft(),
-                inputProperties(correlate.getLeft(), canPushOrder ? required.order() : List.of(), fraction));
+                inputProperties(required, correlate.getLeft(), canPushOrder ? required.order() : List.of(), fraction));
         Candidate right = planner.plan(
                 correlate.getRight(),
                 correlate.getJoinType().projectsRight()

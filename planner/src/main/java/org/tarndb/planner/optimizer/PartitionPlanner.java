@@ -40,15 +40,27 @@ final class PartitionPlanner implements PartitionScan.Inputs {
     private final Function<ReadView, TableStatistics> statistics;
     private final AccessPaths allowedPaths;
 
+    /** An expression over the fields that each plan appends to its output and is nearly sorted by, or null. */
+    private final @Nullable Expr distance;
+
     private PartitionPlanner(
-            Request request, Function<ReadView, TableStatistics> statistics, AccessPaths allowedPaths) {
+            Request request,
+            Function<ReadView, TableStatistics> statistics,
+            AccessPaths allowedPaths,
+            @Nullable Expr distance) {
+        this.distance = distance;
         this.request = request;
         this.statistics = statistics;
         this.allowedPaths = allowedPaths;
     }
 
-    /** Plans the scan of a partitioned table. Its cost and order are derived from those of the largest partition. */
-    static Candidate plan(Request request, TableStatistics statistics, AccessPaths allowedPaths) {
+    /**
+     * Plans the scan of a partitioned table. Its cost and order are derived from those of the largest partition.
+     *
+     * @param distance the expression by which a nearly sorted result is required instead of the request's order, or null
+     */
+    static Candidate plan(
+            Request request, TableStatistics statistics, AccessPaths allowedPaths, @Nullable Expr distance) {
         TableDef table = request.table();
         ReadView view = statistics.viewOf(table);
         PartitionPruning pruning =
@@ -67,7 +79,19 @@ final class PartitionPlanner implements PartitionScan.Inputs {
                         request.used().union(ImmutableBitSet.of(Lists.map(required.order(), SortKey::column))),
                         required),
                 statistics.withoutValues(),
-                allowedPaths);
+                allowedPaths,
+                distance);
+        if (distance != null) {
+            PartitionPlanner planner = planners.apply(request.required().withOrder(List.of()));
+            Candidate one = sample == null ? null : planner.search(sample, view);
+            List<Integer> columns =
+                    Lists.concat(Lists.map(request.fields(), request.source()::column), List.of(TableColumns.DISTANCE));
+            PartitionScan scan = new PartitionScan(
+                    pruning.selection(), columns, planner.distanceOrder(), false, null, rows, planner);
+            scan.planAll(view);
+            return new Candidate(
+                    request.source().applyAsOf(scan), one == null ? 0 : one.cost() * pruning.scale(), true);
+        }
         boolean mayOrder = request.outputOrder() != null;
         PartitionPlanner planner = planners.apply(mayOrder ? request.required() : RequiredProperties.NONE);
         Candidate one = sample == null ? null : planner.search(sample, view);
@@ -122,26 +146,36 @@ final class PartitionPlanner implements PartitionScan.Inputs {
                 : null;
     }
 
+    private List<SortKey> distanceOrder() {
+        return List.of(new SortKey(request.fields().size(), false, false));
+    }
+
     private Candidate search(TableDef partition, ReadView view) {
         IntUnaryOperator field = own -> PartitionPruning.fieldIn(partition, request.table(), own);
         TableStatistics current = statistics.apply(view);
-        return new ScanPlanner(current, new RowEstimator(current), allowedPaths)
-                .plan(new Request(
-                        request.selectivity(),
-                        new CatalogTable(partition, request.source().catalog(), null),
-                        Lists.map(
-                                request.conjuncts(),
-                                conjunct -> Exprs.replaceColumns(
-                                        conjunct,
-                                        column ->
-                                                qualify(Exprs.remapColumns(column, field), column.index(), partition))),
-                        Lists.map(request.fields(), field::applyAsInt),
-                        ImmutableBitSet.of(Lists.map(request.used().asList(), field::applyAsInt)),
-                        request.required()
-                                .withOrder(Lists.map(
-                                        request.required().order(),
-                                        key -> new SortKey(
-                                                field.applyAsInt(key.column()), key.descending(), key.nullsFirst())))));
+        ScanPlanner scans = new ScanPlanner(current, new RowEstimator(current), allowedPaths);
+        Request own = new Request(
+                request.selectivity(),
+                new CatalogTable(partition, request.source().catalog(), null),
+                Lists.map(
+                        request.conjuncts(),
+                        conjunct -> Exprs.replaceColumns(
+                                conjunct,
+                                column -> qualify(Exprs.remapColumns(column, field), column.index(), partition))),
+                Lists.map(request.fields(), field::applyAsInt),
+                ImmutableBitSet.of(Lists.map(request.used().asList(), field::applyAsInt)),
+                request.required()
+                        .withOrder(Lists.map(
+                                request.required().order(),
+                                key -> new SortKey(
+                                        field.applyAsInt(key.column()), key.descending(), key.nullsFirst()))));
+        if (distance == null) {
+            return scans.plan(own);
+        }
+        Candidate all = scans.plan(own.withRequired(RequiredProperties.NONE));
+        double exactCost = all.cost() + NearestPlanner.DISTANCE * all.rows();
+        Candidate nearest = scans.nearest(own, Exprs.remapColumns(distance, field));
+        return nearest != null && nearest.cost() < exactCost ? nearest : new Candidate(all.plan(), exactCost, false);
     }
 
     /** Converts the value of a field of a partition to that of the partitioned table. */
@@ -154,10 +188,12 @@ final class PartitionPlanner implements PartitionScan.Inputs {
     @Override
     public Plan plan(TableDef partition, ReadView view) {
         Candidate found = search(partition, view);
-        Plan plan =
-                found.ordered() ? found.plan() : new Sort(found.plan(), Objects.requireNonNull(request.outputOrder()));
+        Plan plan = found.ordered() || distance != null
+                ? found.plan()
+                : new Sort(found.plan(), Objects.requireNonNull(request.outputOrder()));
         List<Expr> outputs = new ArrayList<>();
-        for (Expr column : Exprs.columns(plan.outputTypes(), 0)) {
+        for (Expr column :
+                Exprs.columns(plan.outputTypes().subList(0, request.fields().size()), 0)) {
             int field = request.fields().get(outputs.size());
             SqlType type = TableColumns.type(request.table(), request.source().column(field));
             // An access path may replace an unused field with a placeholder, but all inputs must have the same types.
@@ -165,6 +201,10 @@ final class PartitionPlanner implements PartitionScan.Inputs {
                     request.used().get(field)
                             ? qualify(column, field, partition)
                             : column.type().equals(type) ? column : Literal.ofNull(type));
+        }
+        if (distance != null) {
+            outputs.add(Exprs.remapColumns(distance, request.fields()::indexOf));
+            return found.ordered() ? Project.of(plan, outputs) : new Sort(Project.of(plan, outputs), distanceOrder());
         }
         return Exprs.isIdentity(outputs, outputs.size()) ? plan : Project.of(plan, outputs);
     }

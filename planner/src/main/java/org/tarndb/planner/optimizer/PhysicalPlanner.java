@@ -112,6 +112,9 @@ public final class PhysicalPlanner {
         if (rel instanceof Correlate correlate) {
             return joins.planCorrelate(correlate, required);
         }
+        if (required.approximate() && !(rel instanceof OperatorRel operator && operator.isBarrier())) {
+            return plan(rel, new RequiredProperties(required.order(), required.rows()));
+        }
         if (rel instanceof Aggregate aggregate) {
             return aggregates.plan(aggregate, required);
         }

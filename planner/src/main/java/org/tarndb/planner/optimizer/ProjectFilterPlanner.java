@@ -83,7 +83,7 @@ final class ProjectFilterPlanner {
         double rows = planner.estimator().rows(rel);
         double inputRows = planner.estimator().rows(source);
         double fraction = inputRows <= 0 ? 1 : Math.max(rows / inputRows, 1e-9);
-        Candidate input = planner.plan(source, new RequiredProperties(required.order(), required.rows() / fraction));
+        Candidate input = planner.plan(source, required.with(required.order(), required.rows() / fraction));
         Expr condition = Logical.and(Rexes.toExpr(conjuncts));
         Plan plan = new Filter(input.plan(), ExprCompiler.compile(condition), Math.min(rows, input.rows()));
         return new Candidate(
@@ -114,7 +114,7 @@ final class ProjectFilterPlanner {
             return SystemViewPlanner.plan(planner.estimator(), scan, view, conjuncts, fields, required);
         }
         CatalogTable table = scan.getTable().unwrapOrThrow(CatalogTable.class);
-        return planner.scans().plan(scan, table, conjuncts, fields, used, required);
+        return planner.scans().plan(planner.scans().request(scan, table, conjuncts, fields, used, required));
     }
 
     /** Returns the cost of a candidate, plus the cost of sorting if it lacks the required order. */
@@ -135,6 +135,12 @@ final class ProjectFilterPlanner {
         RelNode source = collectFilters(project.getInput(), conjuncts);
         if (source instanceof TableScan scan) {
             return planProjectedScan(project, scan, conjuncts, required);
+        }
+        RelNode pushed = required.approximate()
+                ? NearestPlanner.pushDown(project, required.order().get(0).column())
+                : null;
+        if (pushed != null) {
+            return planner.plan(pushed, required);
         }
         List<SortKey> order = orderBelow(project.getProjects(), required.order());
         Candidate input = planner.plan(project.getInput(), below(required, order));
@@ -178,6 +184,16 @@ final class ProjectFilterPlanner {
         List<Integer> scanFields = direct
                 ? Lists.map(project.getProjects(), output -> ((RexInputRef) output).getIndex())
                 : used.union(tested).toList();
+        CatalogTable table = required.approximate() ? scan.getTable().unwrap(CatalogTable.class) : null;
+        if (table != null) {
+            Expr distance = Rexes.toExpr(
+                    project.getProjects().get(required.order().get(0).column()));
+            Candidate nearest = planner.scans()
+                    .nearest(planner.scans().request(scan, table, conjuncts, scanFields, used, required), distance);
+            if (nearest != null) {
+                return addProjection(project, nearest, scanFields::indexOf, true, required);
+            }
+        }
         List<SortKey> order = orderOfScan(project, scan, required.order());
         Candidate input = scan(scan, conjuncts, scanFields, used, below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());

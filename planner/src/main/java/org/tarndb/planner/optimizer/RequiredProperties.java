@@ -9,16 +9,25 @@ import org.tarndb.planner.exec.sort.SortKey;
  *
  * @param order the required sort order, or an empty list for any order
  * @param rows the number of rows that the parent expects to read. A small number favors plans that start quickly.
+ * @param approximate whether a nearly sorted input will do. Only the nodes that treat each row by itself pass this on.
  */
-record RequiredProperties(List<SortKey> order, double rows) {
+record RequiredProperties(List<SortKey> order, double rows, boolean approximate) {
     static final RequiredProperties NONE = new RequiredProperties(List.of(), Double.POSITIVE_INFINITY);
 
     RequiredProperties {
         order = List.copyOf(order);
     }
 
+    RequiredProperties(List<SortKey> order, double rows) {
+        this(order, rows, false);
+    }
+
     RequiredProperties withOrder(List<SortKey> newOrder) {
-        return newOrder.isEmpty() && order.isEmpty() ? this : new RequiredProperties(newOrder, rows);
+        return newOrder.isEmpty() && order.isEmpty() ? this : with(newOrder, rows);
+    }
+
+    RequiredProperties with(List<SortKey> newOrder, double newRows) {
+        return new RequiredProperties(newOrder, newRows, approximate && !newOrder.isEmpty());
     }
 
     boolean hasOrder() {
@@ -30,6 +39,7 @@ record RequiredProperties(List<SortKey> order, double rows) {
     public boolean equals(@Nullable Object other) {
         return other instanceof RequiredProperties that
                 && Double.compare(rows, that.rows) == 0
+                && approximate == that.approximate
                 && order.equals(that.order);
     }
 

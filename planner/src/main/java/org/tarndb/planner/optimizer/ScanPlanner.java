@@ -143,6 +143,10 @@ final class ScanPlanner {
             return source.table();
         }
 
+        Request withRequired(RequiredProperties changed) {
+            return new Request(selectivity, source, conjuncts, fields, used, changed);
+        }
+
         /** Returns the required order in terms of the output columns, or null if it involves an expression. */
         @Nullable
         List<SortKey> outputOrder() {
@@ -162,13 +166,13 @@ final class ScanPlanner {
     }
 
     /**
-     * Returns the cheapest access path.
+     * Describes a scan.
      *
      * @param fields the table fields to output, in order; must include all fields used by the conjuncts
      * @param used the fields that the parent reads
      * @param required the required properties, with the order expressed in {@link TableTerms} numbers
      */
-    Candidate plan(
+    Request request(
             TableScan scan,
             CatalogTable table,
             List<RexNode> conjuncts,
@@ -176,12 +180,24 @@ final class ScanPlanner {
             ImmutableBitSet used,
             RequiredProperties required) {
         ToDoubleFunction<List<Expr>> selectivity = conditions -> estimator.selectivity(scan, table.table(), conditions);
-        return plan(new Request(selectivity, table, Rexes.toExpr(conjuncts), fields, used, required));
+        return new Request(selectivity, table, Rexes.toExpr(conjuncts), fields, used, required);
     }
 
+    /** Returns a path that is nearly sorted by a distance, or null. */
+    @Nullable
+    Candidate nearest(Request request, Expr distance) {
+        if (allowedPaths != AccessPaths.ALL || !NearestPlanner.isDistance(distance)) {
+            return null;
+        }
+        return request.table().isPartitioned()
+                ? PartitionPlanner.plan(request, statistics, allowedPaths, distance)
+                : NearestPlanner.scan(request, distance, statistics, columnsToRead(request, request.conjuncts));
+    }
+
+    /** Returns the cheapest access path. */
     Candidate plan(Request request) {
         if (request.table().isPartitioned()) {
-            return PartitionPlanner.plan(request, statistics, allowedPaths);
+            return PartitionPlanner.plan(request, statistics, allowedPaths, null);
         }
         List<Candidate> paths = new ArrayList<>(List.of(search(request)));
         for (int i = 0; i < request.conjuncts.size() && paths.get(0).cost() > CHEAP; i++) {
@@ -367,7 +383,7 @@ final class ScanPlanner {
                 rows);
     }
 
-    private static @Nullable CompiledExpr filter(Request request, List<Expr> conjuncts) {
+    static @Nullable CompiledExpr filter(Request request, List<Expr> conjuncts) {
         return conjuncts.isEmpty()
                 ? null
                 : ExprCompiler.compile(Exprs.remapColumns(Logical.and(conjuncts), request.fields::indexOf));

@@ -30,6 +30,7 @@ import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * The planner for ORDER BY, OFFSET and FETCH. It omits the sort for ordered input. For a limit, it uses top-N and also
@@ -74,10 +75,14 @@ final class SortPlanner {
                         plan,
                         keys,
                         (source, by) -> TopN.of(source, by, input.presorted, offsetExpr, fetchExpr, false, rows));
-                return new Candidate(
+                Candidate exact = new Candidate(
                         plan,
                         cost + Cost.topN(input.rows, Math.min(input.rows, fetch + offset)),
                         isPrefix(required, keys));
+                return plan.outputTypes().get(keys.get(0).column()).equals(SqlType.DOUBLE)
+                                && Rels.contains(sort.getInput(), NearestPlanner::isDistance)
+                        ? NearestPlanner.plan(planner, sort, keys, fetch + offset, exact)
+                        : exact;
             }
             plan = sortBeforeFetching(
                     plan, keys, (source, by) -> new org.tarndb.planner.exec.sort.Sort(source, by, input.presorted));

@@ -23,6 +23,7 @@ import org.tarndb.storage.catalog.PseudoType;
 import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.Casts;
+import org.tarndb.storage.type.ExtensionType;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 import org.tarndb.storage.type.TypeOids;
@@ -112,7 +113,8 @@ final class OperatorViews {
                         type.sqlName().equals("any" + family) || type.sqlName().equals(family))
                 .map(type -> (long) type.oid())
                 .findFirst()
-                .or(() -> types().filter(definition::accepts)
+                .or(() -> Stream.concat(types(), ExtensionType.all())
+                        .filter(definition::accepts)
                         .max(Comparator.comparing(type -> type.equals(SqlType.TEXT) || type.kind() == TypeKind.INET))
                         .map(type -> (long) TypeOids.of(type)))
                 .orElse(0L);

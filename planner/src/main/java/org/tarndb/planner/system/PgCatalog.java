@@ -19,6 +19,7 @@ import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.catalog.PgRoutines;
 import org.tarndb.planner.catalog.SystemRelation;
 import org.tarndb.planner.function.SessionServices.SettingInfo;
+import org.tarndb.planner.function.builtin.OperatorClasses;
 import org.tarndb.planner.function.builtin.PgFunctions;
 import org.tarndb.planner.function.search.Configuration;
 import org.tarndb.planner.function.search.Dictionary;
@@ -39,7 +40,6 @@ import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.UserDef;
 import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.Interval;
 import org.tarndb.storage.type.NamedOid;
@@ -399,14 +399,14 @@ final class PgCatalog {
     }
 
     private static ViewBuilder<?> accessMethods() {
-        return named(
+        return view(
                         "pg_am",
-                        "amname",
-                        Stream.concat(
-                                        Stream.of(PgRelationViews.HEAP),
-                                        Stream.of(IndexMethod.values())
-                                                .map(method -> new NamedOid(method.oid(), method.sqlName())))
-                                .toArray(NamedOid[]::new))
+                        scan -> Stream.concat(
+                                Stream.of(PgRelationViews.HEAP),
+                                OperatorClasses.methods(scan.catalog())
+                                        .map(method -> new NamedOid(method.oid(), method.sqlName()))))
+                .column("oid", NamedOid::oid)
+                .column("amname", NamedOid::name)
                 .column("amtype", method -> method.equals(PgRelationViews.HEAP) ? 't' : 'i')
                 .column(
                         "amhandler",

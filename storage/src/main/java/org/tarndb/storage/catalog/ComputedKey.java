@@ -15,6 +15,7 @@ import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.codec.RowReader;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.DistanceClass;
 import org.tarndb.storage.index.InvertedKeys;
 import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.Collation;
@@ -189,7 +190,7 @@ final class ComputedKey {
             try {
                 if (value != null) {
                     classes.get(i).keys(types.get(i), value, key -> {
-                        InvertedKeys.write(writer, part, key);
+                        InvertedKeys.write(writer, part, key, !(classes.get(part) instanceof DistanceClass));
                         action.accept(writer);
                     });
                 }

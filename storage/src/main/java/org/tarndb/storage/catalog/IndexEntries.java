@@ -259,6 +259,11 @@ public sealed class IndexEntries permits TaskEntries {
         }
     }
 
+    /** Returns the value of the first key part, or null if the predicate excludes the row. Fails like {@link #key}. */
+    public @Nullable Object firstPart(byte[] row) {
+        return contains(row) ? computed().values(table.layout(), row)[0] : null;
+    }
+
     /** Returns the keys of a row in any kind of index, or none for null. Fails like {@link #key}. */
     public KeyDictionary keys(byte @Nullable [] row) {
         KeyDictionary keys = new KeyDictionary();

@@ -12,7 +12,9 @@ public enum IndexMethod {
     GIST(783),
     GIN(2742),
     SPGIST(4000),
-    BRIN(3580);
+    BRIN(3580),
+    HNSW(9990),
+    IVFFLAT(9991);
 
     private final int oid;
 
@@ -23,6 +25,11 @@ public enum IndexMethod {
     /** Returns the OID in {@code pg_am}. */
     public int oid() {
         return oid;
+    }
+
+    /** Returns whether the method exists even if no installed extension has a class for it. */
+    public boolean isBuiltIn() {
+        return compareTo(BRIN) <= 0;
     }
 
     public String sqlName() {

@@ -20,6 +20,9 @@ public final class InvertedKeys {
     /** As in PostgreSQL. */
     public static final int MAX_COLUMNS = 32;
 
+    /** The position in an entry at which the key of the operator class starts. */
+    public static final int KEY_OFFSET = 1;
+
     private static final KeyPart BYTES = new KeyPart(SqlType.BYTEA, false, false, false);
 
     /** Finds the end of a key. The column number is never zero, so it reads as part of the byte string. */
@@ -31,12 +34,12 @@ public final class InvertedKeys {
     private InvertedKeys() {}
 
     /** Replaces the writer's contents with the encoding of a key of a zero-based index column. */
-    public static void write(KeyWriter writer, int part, byte[] key) {
+    public static void write(KeyWriter writer, int part, byte[] key, boolean shortens) {
         writer.reset();
         writer.put((byte) (part + 1));
         writer.putValue(
                 BYTES,
-                isShortened(key)
+                shortens && isShortened(key)
                         ? ByteBuffer.allocate(KEPT_BYTES + Long.BYTES)
                                 .put(key, 0, KEPT_BYTES)
                                 .putLong(HASH.hash(key, 0, key.length, 0))
@@ -46,7 +49,7 @@ public final class InvertedKeys {
 
     public static byte[] encode(int part, byte[] key) {
         KeyWriter writer = new KeyWriter();
-        write(writer, part, key);
+        write(writer, part, key, true);
         return writer.toBytes();
     }
 

@@ -57,6 +57,9 @@ public interface OperatorClass {
     /** Returns whether the class can index a type. It is also offered {@code text} for a {@code varchar} column. */
     boolean accepts(SqlType type);
 
+    /** Throws an error if the modifier of an accepted type is unsuitable. */
+    default void check(SqlType type) {}
+
     /**
      * Passes the keys of a value to {@code keys}, in any order. The result must depend only on the arguments and can
      * never change, because recovery and replicas derive the keys again. The method can run under the commit latch, so

@@ -81,6 +81,20 @@ public final class RunCursor implements Cursor<byte[]> {
         return true;
     }
 
+    @Override
+    public boolean next(KeyTest isWanted) {
+        if (!descending && block != null) {
+            byte[] keys = block.keys;
+            int[] offsets = block.keyOffsets;
+            int first = low;
+            while (first < high && !isWanted.test(keys, offsets[first])) {
+                first++;
+            }
+            low = first;
+        }
+        return next();
+    }
+
     private void moveTo(int newEntry) {
         entry = newEntry;
         key = null;

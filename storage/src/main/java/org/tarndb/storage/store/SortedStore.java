@@ -108,6 +108,16 @@ public final class SortedStore {
         return map(representation.uncachedCursor(range, descending));
     }
 
+    /**
+     * Returns a cursor for each layer. Together they return every key, and also overwritten and deleted ones. Reading
+     * them is faster than merging them. Their values must not be used.
+     */
+    public List<Cursor<byte[]>> layerCursors() {
+        return representation.layers().stream()
+                .map(layer -> layer.cursor(KeyRange.all(), false))
+                .toList();
+    }
+
     /** Returns the index entries with a key, using Bloom filters. The key must include all key columns of the index. */
     public Cursor<byte[]> lookup(byte[] indexKey) {
         return representation.cursor(KeyRange.prefix(indexKey), false, indexKey);

@@ -10,6 +10,16 @@ public interface Cursor<V> {
     /** Advances to the next entry. Returns false at the end of the range. */
     boolean next();
 
+    /** A test of the key that starts at a position of an array. */
+    interface KeyTest {
+        boolean test(byte[] bytes, int start);
+    }
+
+    /** Behaves like {@link #next()}, but may first skip entries of the current block whose keys fail a test. */
+    default boolean next(KeyTest isWanted) {
+        return next();
+    }
+
     /** Returns the current key. The first call for an entry may copy the key; {@link #keyBytes()} never does. */
     byte[] key();
 

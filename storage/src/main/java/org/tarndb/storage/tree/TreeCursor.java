@@ -51,6 +51,19 @@ final class TreeCursor<V> implements Cursor<V> {
         return true;
     }
 
+    @Override
+    public boolean next(KeyTest isWanted) {
+        LeafNode current = leaf;
+        if (!descending && current != null) {
+            int first = low;
+            while (first < high && !isWanted.test(current.keyBytes(first), current.keyStart(first))) {
+                first++;
+            }
+            low = first;
+        }
+        return next();
+    }
+
     private void moveTo(LeafNode leaf, int index) {
         entryLeaf = leaf;
         entry = index;

@@ -1,5 +1,6 @@
 package org.tarndb.txn.view;
 
+import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -7,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.sort.EntrySorter;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.isolation.TableReads;
@@ -72,6 +74,12 @@ final class ReadTrackingTableView implements TableView {
                 leaf -> reads.scan(Objects.requireNonNull(leaf.index()).id(), leaf.entries(), false)
                         .markExhausted());
         return table.search(search, descending, sorters, cancellationCheck);
+    }
+
+    @Override
+    public List<Cursor<byte[]>> scanLayers(IndexDef index) {
+        reads.scan(KeyRange.all(), false).markExhausted();
+        return table.scanLayers(index);
     }
 
     @Override

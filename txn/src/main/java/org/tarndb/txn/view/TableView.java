@@ -1,10 +1,12 @@
 package org.tarndb.txn.view;
 
+import java.util.List;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.sort.EntrySorter;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.LargeValues;
 
@@ -45,6 +47,12 @@ public interface TableView {
      */
     RowCursor search(
             IndexSearch search, boolean descending, LongFunction<EntrySorter> sorters, Runnable cancellationCheck);
+
+    /**
+     * Returns cursors whose keys include all entries of an active index, in any order. They also return duplicates, and
+     * the entries of deleted and replaced rows.
+     */
+    List<Cursor<byte[]>> scanLayers(IndexDef index);
 
     /** Returns the exact row count. Costs one lookup for each row that the transaction has changed. */
     long count();

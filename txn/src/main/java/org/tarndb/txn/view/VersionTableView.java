@@ -1,5 +1,7 @@
 package org.tarndb.txn.view;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -109,6 +111,17 @@ final class VersionTableView implements TableView {
                 sorters,
                 cancellationCheck);
         return new SearchCursor(stored, stored.open(search), own.open(writes.isEmpty() ? IndexSearch.NONE : search));
+    }
+
+    @Override
+    public List<Cursor<byte[]>> scanLayers(IndexDef index) {
+        List<Cursor<byte[]>> layers = new ArrayList<>(activeEntries(index).layerCursors());
+        if (!writes.isEmpty()) {
+            layers.addAll(writeSetIndexes
+                    .entries(table.entries(index), writes.rows(), largeValues())
+                    .layerCursors());
+        }
+        return layers;
     }
 
     @Override

@@ -131,7 +131,7 @@ final class IndexShapeBuilder {
             reject(
                     node.method(),
                     "exclusion constraints",
-                    Set.of(IndexMethod.GIN, IndexMethod.BRIN).contains(method(index)));
+                    !method(index).sqlName().matches("btree|hash|gist|spgist"));
         }
         if (!IndexOptions.buildOptions(node.options()).isEmpty()) {
             throw errorAt(node, ErrorCode.INVALID_PARAMETER_VALUE, "build options must follow ONLINE");
@@ -186,18 +186,16 @@ final class IndexShapeBuilder {
     }
 
     /** Returns the method, which must support the clauses that it does in PostgreSQL. */
-    private static IndexMethod method(CreateIndex node) {
+    private IndexMethod method(CreateIndex node) {
         Identifier name = node.method();
         if (name == null || name.text().equals("btree")) {
             return IndexMethod.BTREE;
         }
-        IndexMethod method = Arrays.stream(IndexMethod.values())
+        IndexMethod method = OperatorClasses.methods(catalog)
                 .filter(known -> known.sqlName().equals(name.text()))
                 .findFirst()
-                .orElseThrow(() -> {
-                    AvailableExtension.rejectUnsupported("access method " + name.text());
-                    return errorAt(name, ErrorCode.UNDEFINED_OBJECT, "access method \"" + name + "\" does not exist");
-                });
+                .orElseThrow(() ->
+                        errorAt(name, ErrorCode.UNDEFINED_OBJECT, "access method \"" + name + "\" does not exist"));
         if (node.keys().size() > InvertedKeys.MAX_COLUMNS) {
             throw errorAt(
                     node,
@@ -212,7 +210,7 @@ final class IndexShapeBuilder {
         reject(
                 name,
                 "multicolumn indexes",
-                node.keys().size() > 1 && (method == IndexMethod.HASH || method == IndexMethod.SPGIST));
+                node.keys().size() > 1 && !method.sqlName().matches("gist|gin|brin"));
         for (CreateIndex.Key key : node.keys()) {
             reject(name, "ASC/DESC options", key.hasDirection());
             reject(name, "NULLS FIRST/LAST options", key.item().nullOrder() != NullOrder.UNSPECIFIED);
@@ -289,6 +287,7 @@ final class IndexShapeBuilder {
             return column;
         }
         OperatorClass found = operatorClass(method, name, type.get(0));
+        found.check(type.get(0));
         if (found.name().endsWith("_pattern_ops")
                 && Collation.of(column.keyType(type.get(0))).nondeterministic()) {
             throw errorAt(

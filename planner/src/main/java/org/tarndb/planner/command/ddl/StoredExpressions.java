@@ -24,6 +24,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.IndexMethod;
+import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.Collation;
 import org.tarndb.storage.type.SqlType;
@@ -98,8 +99,10 @@ final class StoredExpressions {
                 TypeNames.collate(type, Collation.DEFAULT);
             }
             if (shape.method() != IndexMethod.BTREE || part.operatorClass() != null) {
-                inverted |= !OperatorClasses.isOrdered(OperatorClasses.find(
-                        OperatorClasses.of(shape.uses()), shape.method(), part.operatorClass(), type));
+                OperatorClass found = OperatorClasses.find(
+                        OperatorClasses.of(shape.uses()), shape.method(), part.operatorClass(), type);
+                found.check(type);
+                inverted |= !OperatorClasses.isOrdered(found);
             }
             if (shape.isExclusion()) {
                 IndexShapeBuilder.requireOperator(shape, shape.operators().get(parts.indexOf(part)), type);

@@ -41,7 +41,7 @@ final class ScanOperator implements Operator {
     private final List<CompiledExpr> conditions;
     private final List<OfferedFilter> offered = new ArrayList<>();
     private final ExpressionMemory memory;
-    private final int growth;
+    private int growth;
     private final long goal;
     private final byte @Nullable [][] stepKeys;
     private final byte[][] stepRows = new byte[MAX_STEP][];
@@ -80,6 +80,12 @@ final class ScanOperator implements Operator {
             this.blockRows = FIRST_BLOCK;
             this.growth = GROWTH;
         }
+    }
+
+    /** Turns off reading ahead, for a cursor whose rows are expensive. */
+    void readSingleRows() {
+        blockRows = 1;
+        growth = 1;
     }
 
     @Override

@@ -15,7 +15,10 @@ public final class TableColumns {
     /** A placeholder that keeps the other columns at their indexes. Its values are undefined. */
     public static final int UNUSED = -3;
 
-    private static final int FIRST_PRESENCE = -4;
+    /** The value by which a {@link PartitionScan} merges the results of searches for neighbors. */
+    public static final int DISTANCE = -4;
+
+    private static final int FIRST_PRESENCE = -5;
 
     private TableColumns() {}
 
@@ -39,9 +42,11 @@ public final class TableColumns {
     }
 
     public static SqlType type(TableDef table, int column) {
-        return column == UNUSED
-                ? SqlType.BOOLEAN
-                : column < 0 ? SqlType.BYTEA : table.columns().get(column).type();
+        return switch (column) {
+            case UNUSED -> SqlType.BOOLEAN;
+            case DISTANCE -> SqlType.DOUBLE;
+            default -> column < 0 ? SqlType.BYTEA : table.columns().get(column).type();
+        };
     }
 
     static List<SqlType> types(TableDef table, List<Integer> columns) {

@@ -68,9 +68,9 @@ final class InformationFunctions implements FunctionLibrary {
             "clusterable",
             "btree|gist",
             "index_scan",
-            "btree|hash|gist|spgist",
+            "btree|hash|gist|spgist|hnsw|ivfflat",
             "bitmap_scan",
-            ".*",
+            "btree|hash|gist|spgist|gin|brin",
             "backward_scan",
             "btree|hash");
 

@@ -14,7 +14,9 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.exec.Operator;
 import org.tarndb.planner.function.AvailableExtension;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ExtensionDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectKind;
@@ -63,6 +65,15 @@ public final class OperatorClasses {
                     .forEach(extension -> classes.addAll(extension.operatorClasses()));
         }
         return classes;
+    }
+
+    /** Returns the index methods that exist in a database. */
+    public static Stream<IndexMethod> methods(Catalog catalog) {
+        return Stream.of(IndexMethod.values())
+                .filter(method -> method.isBuiltIn()
+                        || catalog.extensions().stream()
+                                .flatMap(extension -> AvailableExtension.of(extension).operatorClasses().stream())
+                                .anyMatch(added -> added.methods().contains(method)));
     }
 
     /** Returns the classes of {@code btree_gin}. */

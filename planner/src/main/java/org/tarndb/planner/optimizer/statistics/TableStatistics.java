@@ -202,6 +202,15 @@ public final class TableStatistics {
         if (!table.hasInvertedIndex()) {
             return null;
         }
+        return InvertedAccess.of(
+                conjuncts,
+                conjunct -> matchExpressions(conjunct, terms(table)),
+                invertedIndexes(table, conjuncts),
+                terms(table));
+    }
+
+    /** Returns the inverted indexes that contain all rows that satisfy the conditions, partial ones first. */
+    public List<IndexEntries> invertedIndexes(TableDef table, List<Expr> conjuncts) {
         List<IndexEntries> usable = new ArrayList<>();
         for (IndexDef index : table.indexes()) {
             List<Expr> predicate = index.isActive() && index.shape().isInverted()
@@ -211,7 +220,7 @@ public final class TableStatistics {
                 usable.add(predicate.isEmpty() ? usable.size() : 0, table.entries(index));
             }
         }
-        return InvertedAccess.of(conjuncts, conjunct -> matchExpressions(conjunct, terms(table)), usable, terms(table));
+        return usable;
     }
 
     /** Estimates the number of rows that a search of inverted indexes finds. */

@@ -1,0 +1,168 @@
+package org.tarndb.planner.exec.scan;
+
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.PriorityQueue;
+import java.util.Set;
+import java.util.function.DoublePredicate;
+import org.tarndb.planner.exec.sort.ApproximateTopN;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.index.DistanceClass;
+import org.tarndb.storage.index.InvertedKeys;
+import org.tarndb.storage.tree.Cursor;
+import org.tarndb.txn.memory.Reservation;
+import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.TableView;
+
+/**
+ * A cursor over rows in nearly ascending order of their distance. It reads the rows in the order of the lower bounds that
+ * their sketches yield, and returns a row once no unread one has a smaller bound (G. Hjaltason and H. Samet, "Distance
+ * Browsing in Spatial Databases", TODS 1999). A row whose bound is too high comes late, but is not lost.
+ *
+ * <p>The index only proposes row keys. Rows and distances come from the read snapshot, so an obsolete entry costs time
+ * but cannot change a result.
+ */
+final class NearestCursor implements RowCursor {
+    /** Reading a greater part of a table by key takes about as long as the exact search. */
+    private static final int MAX_READ_DIVISOR = 12;
+
+    private static final int MIN_READ_ROWS = 1000;
+    private static final int GROWTH = 8;
+    private static final int OVERHEAD_BYTES = 120;
+
+    /** An entry with its lower bound, or a row key with its distance. */
+    @SuppressWarnings("ArrayRecordComponent")
+    private record Ranked(double distance, byte[] key) implements Comparable<Ranked> {
+        @Override
+        public int compareTo(Ranked other) {
+            return Double.compare(distance, other.distance);
+        }
+    }
+
+    private final TableView view;
+    private final IndexEntries index;
+    private final DistanceClass.Search search;
+    private final DoublePredicate isInRange;
+    private final Runnable cancellationCheck;
+    private final Reservation memory;
+    private final long maxRead;
+
+    private final Set<ByteBuffer> readKeys = new HashSet<>();
+    private final PriorityQueue<Ranked> readRows = new PriorityQueue<>();
+
+    /** The unread entries that the last pass selected, in descending order. */
+    private final List<Ranked> candidates = new ArrayList<>();
+
+    /** The least bound that an entry outside the candidates can have. */
+    private double floor = Double.NEGATIVE_INFINITY;
+
+    /** The bound from which the current pass rejects entries. */
+    private double limit;
+
+    private long passSize;
+    private byte[] key = {};
+
+    /**
+     * @param passSize the number of candidates that the first pass over the index selects
+     * @param isInRange returns false for a distance at which the cursor ends
+     */
+    NearestCursor(
+            TableView view,
+            IndexEntries index,
+            DistanceClass.Search search,
+            long passSize,
+            DoublePredicate isInRange,
+            Runnable cancellationCheck,
+            Reservation memory) {
+        this.view = view;
+        this.index = index;
+        this.search = search;
+        this.passSize = passSize;
+        this.isInRange = isInRange;
+        this.cancellationCheck = cancellationCheck;
+        this.memory = memory;
+        this.maxRead = Math.max(MIN_READ_ROWS, view.estimate() / MAX_READ_DIVISOR);
+    }
+
+    /** @throws ApproximateTopN.Abandoned instead of reaching the rows without a sketch, or exceeding the budget */
+    @Override
+    public boolean next() {
+        while (readRows.isEmpty() || readRows.element().distance > nextBound()) {
+            if (candidates.isEmpty()) {
+                requireBudget(floor < Double.POSITIVE_INFINITY && passSize <= GROWTH * maxRead);
+                selectCandidates();
+            } else {
+                requireBudget(readKeys.size() < maxRead);
+                cancellationCheck.run();
+                read(index.rowKey(candidates.remove(candidates.size() - 1).key));
+            }
+        }
+        Ranked nearest = readRows.remove();
+        key = nearest.key;
+        return isInRange.test(nearest.distance);
+    }
+
+    private void requireBudget(boolean remains) {
+        if (!remains || memory.isExhausted()) {
+            throw new ApproximateTopN.Abandoned();
+        }
+    }
+
+    private double nextBound() {
+        return candidates.isEmpty() ? floor : candidates.get(candidates.size() - 1).distance;
+    }
+
+    private void read(byte[] rowKey) {
+        byte[] row = readKeys.add(ByteBuffer.wrap(rowKey)) ? view.get(rowKey) : null;
+        Object value = row == null ? null : index.firstPart(view.largeValues().attach(index, row));
+        double distance = value == null ? Double.NaN : search.distance(value);
+        if (!Double.isNaN(distance)) {
+            readRows.add(new Ranked(distance, rowKey));
+        }
+    }
+
+    /** Scans the whole index for the entries with the next higher bounds. */
+    private void selectCandidates() {
+        PriorityQueue<Ranked> best = new PriorityQueue<>((a, b) -> b.compareTo(a));
+        Cursor.KeyTest test = (bytes, start) -> search.mayBeWithin(bytes, start + InvertedKeys.KEY_OFFSET, limit);
+        limit = Double.POSITIVE_INFINITY;
+        for (Cursor<byte[]> layer : view.scanLayers(index.index())) {
+            while (layer.next(test)) {
+                cancellationCheck.run();
+                offer(layer, best);
+            }
+        }
+        floor = limit;
+        passSize *= GROWTH;
+        while (!best.isEmpty()) {
+            candidates.add(best.remove());
+        }
+    }
+
+    private void offer(Cursor<byte[]> entry, PriorityQueue<Ranked> best) {
+        double bound = search.lowerBound(entry.keyBytes(), entry.keyStart() + InvertedKeys.KEY_OFFSET);
+        if (bound < limit && bound >= floor) {
+            if (best.size() < passSize) {
+                memory.add(entry.key().length + OVERHEAD_BYTES);
+                requireBudget(true);
+            } else {
+                best.remove();
+            }
+            best.add(new Ranked(bound, entry.key()));
+            limit = best.size() < passSize ? limit : best.element().distance;
+        }
+    }
+
+    @Override
+    public byte[] key() {
+        return key;
+    }
+
+    @Override
+    public byte[] row() {
+        return Objects.requireNonNull(view.get(key));
+    }
+}

@@ -1,0 +1,55 @@
+package org.tarndb.storage.index;
+
+import java.util.List;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.type.SqlType;
+
+/**
+ * An operator class that orders rows by their distance from a target. A value has at most one key, its <em>sketch</em>,
+ * from which a search estimates the distance without reading the row.
+ *
+ * <p>A sketch must not contain a zero byte, so that an entry can hold it unescaped. It is never shortened. A value
+ * without a sketch must have a distance that sorts last, which is NULL or NaN.
+ */
+public interface DistanceClass extends OperatorClass {
+
+    /** The state of one search. Not thread-safe. */
+    interface Search {
+        /**
+         * Returns a number that the distance of a value very probably reaches. If it does not, the search may miss that
+         * value.
+         *
+         * @param offset the position of the sketch in {@code bytes}
+         */
+        double lowerBound(byte[] bytes, int offset);
+
+        /** Returns false only if {@link #lowerBound} reaches a limit. This runs for every entry, so it must be fast. */
+        boolean mayBeWithin(byte[] bytes, int offset, double limit);
+
+        /** Returns the result of the operator for an indexed value. */
+        double distance(Object value);
+    }
+
+    /** Returns whether the class can search by a symmetric operator whose result is {@code double precision}. */
+    boolean ordersBy(String operator);
+
+    /**
+     * Starts a search, or returns null if the index cannot help with this target.
+     *
+     * @param type the type of the indexed values
+     * @param settings returns the session's value of a configuration parameter
+     */
+    @Nullable
+    Search search(SqlType type, Object target, UnaryOperator<String> settings);
+
+    @Override
+    default boolean supports(Operator operator) {
+        return false;
+    }
+
+    @Override
+    default KeyQuery query(Operator operator, List<@Nullable Object> arguments, UnaryOperator<String> settings) {
+        return KeyQuery.ALL;
+    }
+}
