@@ -73,5 +73,10 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.tarndb</groupId>
+      <artifactId>tarn-vector</artifactId>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

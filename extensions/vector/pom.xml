@@ -10,7 +10,7 @@
   </parent>
   <artifactId>tarn-vector</artifactId>
   <name>Tarn vectors</name>
-  <description>The types and distance operators of pgvector</description>
+  <description>The types, distance operators and index methods of pgvector</description>
   <properties>
     <module.name>org.tarndb.vector</module.name>
   </properties>

@@ -784,6 +784,27 @@ class ClusterTest {
 
     @Test
     @Tag("slow")
+    void newLeaderFinishesVectorIndex() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        cluster.run(leader, """
+                CREATE EXTENSION vector;
+                CREATE TABLE t (id int PRIMARY KEY, v vector(3));
+                INSERT INTO t SELECT i, ARRAY[sin(i), cos(3 * i), sin(7 * i)] FROM generate_series(1, 2000) i""");
+        cluster.run(leader, "CREATE INDEX i ON t USING ivfflat (v) ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+        cluster.stop(leader);
+        cluster.write("UPDATE t SET v = '[2,2,2]' WHERE id = 7");
+        cluster.write("ALTER JOB i SET (max_rows_per_second = DEFAULT)");
+        cluster.start(leader, "abc", PATIENT);
+        String search = "SELECT id FROM t ORDER BY v <-> '[2,2,2.1]' LIMIT 1";
+        for (String node : List.of("a", "b", "c")) {
+            cluster.await(() -> cluster.run(node, "EXPLAIN " + search).contains("NearestScan"));
+            cluster.assertReads("7", node, search);
+            cluster.assertReads("OK,OK", node, "CHECK TABLE t");
+        }
+    }
+
+    @Test
+    @Tag("slow")
     void followersPrepareQueriesForAcknowledgedDefinitions() throws Exception {
         String leader = cluster.startAll("ab", PATIENT);
         String follower = cluster.followers().get(0);

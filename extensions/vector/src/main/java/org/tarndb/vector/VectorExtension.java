@@ -2,7 +2,9 @@ package org.tarndb.vector;
 
 import static org.tarndb.vector.FloatVector.elementsOf;
 
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.DoubleBinaryOperator;
 import java.util.function.ToDoubleBiFunction;
 import java.util.stream.IntStream;
@@ -13,6 +15,7 @@ import org.tarndb.planner.function.Extension;
 import org.tarndb.planner.function.ScalarFunction;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.DataType;
 
 /** The extension {@code vector}: the types, operators and functions of pgvector. */
@@ -31,7 +34,7 @@ public final class VectorExtension implements Extension {
 
     @Override
     public String description() {
-        return "Vector types and distance operators";
+        return "Vector types, distance operators and indexes";
     }
 
     @Override
@@ -41,7 +44,44 @@ public final class VectorExtension implements Extension {
 
     @Override
     public List<String> unsupported() {
-        return List.of("type sparsevec", "access method hnsw", "access method ivfflat");
+        return List.of("type sparsevec");
+    }
+
+    @Override
+    public List<OperatorClass> operatorClasses() {
+        return SketchClass.all();
+    }
+
+    /** Only the first two have an effect, because a search always continues until it has enough rows. */
+    @Override
+    public List<Setting> settings() {
+        return List.of(
+                number(SketchClass.EF_SEARCH, SketchClass.DEFAULT_EF_SEARCH, 1000),
+                number(SketchClass.PROBES, 1, 32_768),
+                number("hnsw.max_scan_tuples", 20_000, Integer.MAX_VALUE),
+                number("ivfflat.max_probes", 32_768, 32_768),
+                word("hnsw.scan_mem_multiplier", "1", "[1-9]\\d{0,2}(\\.\\d*)?|1000"),
+                word("hnsw.iterative_scan", "off", "off|relaxed_order|strict_order"),
+                word("ivfflat.iterative_scan", "off", "off|relaxed_order"));
+    }
+
+    private static Setting number(String name, int defaultValue, int max) {
+        return new Setting(name, String.valueOf(defaultValue), text -> {
+            double value = Math.rint(new BigDecimal(text.strip()).doubleValue());
+            if (value < 1 || value > max) {
+                throw new IllegalArgumentException("The value must be between 1 and " + max + ".");
+            }
+            return String.valueOf((int) value);
+        });
+    }
+
+    private static Setting word(String name, String defaultValue, String pattern) {
+        return new Setting(name, defaultValue, text -> {
+            if (!text.matches("(?i)" + pattern)) {
+                throw new IllegalArgumentException("The value must match " + pattern + ".");
+            }
+            return text.toLowerCase(Locale.ROOT);
+        });
     }
 
     @Override

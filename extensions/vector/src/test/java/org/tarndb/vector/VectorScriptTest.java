@@ -9,15 +9,19 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.tarndb.jdbc.SqlScriptTest;
+import org.tarndb.storage.testkit.ExternalPrograms;
+import org.tarndb.storage.testkit.PostgresServer;
 
 /**
- * Runs the scripts under {@code src/test/sql} as {@link SqlScriptTest} does. Their results were recorded from pgvector
- * 0.8.1. To compare or record them again, set {@code -Dpgvector} to the JDBC URL of a server's database {@code postgres}.
+ * Runs the scripts under {@code src/test/sql} as {@link SqlScriptTest} does. The extended tier also runs
+ * them on pgvector, from which their results were recorded.
  */
+@Tag("both-tiers")
 class VectorScriptTest {
     @TempDir
     Path directory;
@@ -30,7 +34,7 @@ class VectorScriptTest {
     @MethodSource("scripts")
     void returnsExpectedResults(Path script) throws Exception {
         String name = script.getFileName().toString();
-        String server = name.startsWith("tarn-") ? null : System.getProperty("pgvector");
+        String server = name.startsWith("tarn-") || !ExternalPrograms.ENABLED ? null : PostgresServer.url();
         assumeFalse(server == null && Boolean.getBoolean("record"));
         String url = server == null
                 ? "jdbc:tarn:" + directory + ";sync=off;default_engine=memory"

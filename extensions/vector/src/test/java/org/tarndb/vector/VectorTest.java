@@ -49,7 +49,7 @@ class VectorTest {
         db.close();
     }
 
-    private static String run(Connection connection, String... statements) throws SQLException {
+    static String run(Connection connection, String... statements) throws SQLException {
         StringJoiner values = new StringJoiner(" ");
         try (Statement statement = connection.createStatement()) {
             for (String sql : statements) {
@@ -63,7 +63,7 @@ class VectorTest {
         return values.toString();
     }
 
-    private static void assertState(String expected, Executable action) {
+    static void assertState(String expected, Executable action) {
         SQLException error = assertThrows(SQLException.class, action);
         assertEquals(expected, error.getSQLState(), error.getMessage());
     }
@@ -160,6 +160,8 @@ class VectorTest {
                 db,
                 "CREATE DOMAIN d AS vector(4)[]",
                 "CREATE INDEX ON t ((v::halfvec(2)))",
+                "CREATE INDEX ON t USING hnsw (h halfvec_ip_ops) WITH (m = 8)",
+                "CREATE INDEX ON t USING ivfflat (v)",
                 "CREATE VIEW mean AS SELECT avg(v)::vector(2) <-> '[1,2]' AS distance FROM t");
         try (Connection copy = DriverManager.getConnection("jdbc:tarn:mem:");
                 Statement statement = db.createStatement();

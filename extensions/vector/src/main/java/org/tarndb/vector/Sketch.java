@@ -1,0 +1,157 @@
+package org.tarndb.vector;
+
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
+import org.tarndb.storage.index.DistanceClass;
+
+/**
+ * The sketch of a vector, and the estimates that a search derives from it. A sketch holds the signs of the {@linkplain
+ * Rotation rotated} elements, followed by the length. The rotation makes the error of an estimate independent of the data,
+ * so nothing needs training (J. Gao and C. Long, "RaBitQ", SIGMOD 2024). docs/internals/vector-index.md has the formulas.
+ */
+final class Sketch implements DistanceClass.Search {
+    private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final int NORM_BYTES = 4;
+    private static final int WEIGHT_BITS = 4;
+
+    /** The extra standard deviations of the first estimate, which should rarely be the reason for a miss. */
+    private static final double FILTER_MARGIN = 0.6;
+
+    private final Metric metric;
+    private final float[] target;
+    private final double norm;
+    private final double deviations;
+    private final long[] signs;
+
+    /** The quantized magnitudes of the target, as {@link #WEIGHT_BITS} bit planes for each word of signs. */
+    private final long[] weights;
+
+    private final double totalWeight;
+
+    /** The upper bound of the cosine for each number of different signs. */
+    private final double[] cosines;
+
+    /** Returns the sketch of a vector. No byte is zero, which costs one wrong sign in 2,048. */
+    static byte[] of(float[] vector, double norm) {
+        return encode(Rotation.apply(vector, norm), norm);
+    }
+
+    private static byte[] encode(float[] rotated, double norm) {
+        int length = rotated.length / Byte.SIZE;
+        byte[] sketch = new byte[length + NORM_BYTES];
+        for (int i = 0; i < length; i++) {
+            int signs = 0;
+            for (int bit = 0; bit < Byte.SIZE; bit++) {
+                signs |= Float.floatToRawIntBits(rotated[i * Byte.SIZE + bit]) >>> 31 << bit;
+            }
+            sketch[i] = (byte) Math.max(signs, 1);
+        }
+        int bits = Float.floatToRawIntBits((float) Math.min(norm, Float.MAX_VALUE));
+        for (int i = 0; i < NORM_BYTES; i++) {
+            sketch[length + i] = (byte) (bits >>> (24 - 7 * i) | 0x80);
+        }
+        return sketch;
+    }
+
+    private static double normAt(byte[] bytes, int offset) {
+        return Float.intBitsToFloat((bytes[offset] & 0x7F) << 24
+                | (bytes[offset + 1] & 0x7F) << 17
+                | (bytes[offset + 2] & 0x7F) << 10
+                | (bytes[offset + 3] & 0x7F) << 3);
+    }
+
+    /** Prepares a target, for bounds that are a number of standard deviations from the estimates. */
+    Sketch(Metric metric, float[] target, double deviations) {
+        this.metric = metric;
+        this.target = target;
+        this.norm = Distances.norm(target);
+        this.deviations = deviations;
+        float[] rotated = Rotation.apply(target, norm);
+        byte[] sketch = encode(rotated, norm);
+        int dimensions = rotated.length;
+        signs = new long[dimensions / Long.SIZE];
+        for (int word = 0; word < signs.length; word++) {
+            signs[word] = (long) LONGS.get(sketch, word * Long.BYTES);
+        }
+        float largest = Float.MIN_NORMAL;
+        for (float element : rotated) {
+            largest = Math.max(largest, Math.abs(element));
+        }
+        weights = new long[signs.length * WEIGHT_BITS];
+        long total = 0;
+        for (int i = 0; i < dimensions; i++) {
+            long weight = Math.round(Math.abs(rotated[i]) / largest * ((1 << WEIGHT_BITS) - 1));
+            total += weight;
+            for (int plane = 0; plane < WEIGHT_BITS; plane++) {
+                weights[i / Long.SIZE * WEIGHT_BITS + plane] |= (weight >> plane & 1) << (i % Long.SIZE);
+            }
+        }
+        totalWeight = Math.max(total, 1);
+        cosines = new double[dimensions + 1];
+        for (int different = 0; different <= dimensions; different++) {
+            double share = (double) different / dimensions;
+            double cosine = Math.cos(Math.PI * share);
+            double sineSquared = 1 - cosine * cosine;
+            double variance = sineSquared * (Math.PI * Math.PI * share * (1 - share) - sineSquared) / dimensions;
+            cosines[different] = Math.min(1, cosine + (deviations + FILTER_MARGIN) * Math.sqrt(variance));
+        }
+    }
+
+    @Override
+    public double distance(Object value) {
+        return metric.distance(SketchClass.elementsOf(value), target);
+    }
+
+    private double distance(byte[] bytes, int offset, double cosine) {
+        return metric == Metric.COSINE
+                ? 1 - cosine
+                : metric.distance(norm, normAt(bytes, offset + signs.length * Long.BYTES), cosine);
+    }
+
+    @Override
+    public boolean mayBeWithin(byte[] bytes, int offset, double limit) {
+        return distance(bytes, offset, countedCosine(bytes, offset)) < limit;
+    }
+
+    @Override
+    public double lowerBound(byte[] bytes, int offset) {
+        return distance(bytes, offset, Math.min(countedCosine(bytes, offset), weightedCosine(bytes, offset)));
+    }
+
+    private long differentSigns(byte[] bytes, int offset, int word) {
+        return (long) LONGS.get(bytes, offset + word * Long.BYTES) ^ signs[word];
+    }
+
+    private int countPair(byte[] bytes, int offset, int word) {
+        return Long.bitCount(differentSigns(bytes, offset, word))
+                + Long.bitCount(differentSigns(bytes, offset, word + 1));
+    }
+
+    /** Returns an upper bound of the cosine, from the number of different signs. */
+    private double countedCosine(byte[] bytes, int offset) {
+        // Starting a loop costs as much as the words that every sketch has.
+        int different = countPair(bytes, offset, 0) + countPair(bytes, offset, 2) + countPair(bytes, offset, 4);
+        for (int word = Rotation.MIN_DIMENSIONS / Long.SIZE; word < signs.length; word += 2) {
+            different += countPair(bytes, offset, word);
+        }
+        return cosines[different];
+    }
+
+    /** Returns a better upper bound of the cosine, for which each different sign counts with the target's magnitude. */
+    private double weightedCosine(byte[] bytes, int offset) {
+        int weight = 0;
+        for (int word = 0; word < signs.length; word++) {
+            long different = differentSigns(bytes, offset, word);
+            int planes = word * WEIGHT_BITS;
+            weight += Long.bitCount(different & weights[planes])
+                    + 2 * Long.bitCount(different & weights[planes + 1])
+                    + 4 * Long.bitCount(different & weights[planes + 2])
+                    + 8 * Long.bitCount(different & weights[planes + 3]);
+        }
+        double cosine = 1 - 2 * weight / totalWeight;
+        double sine = Math.sqrt(1 - cosine * cosine);
+        double deviation = (1.15 - 0.4 * sine) * sine * Math.sqrt(sine / (signs.length * Long.SIZE));
+        return Math.min(1, cosine + deviations * deviation);
+    }
+}
