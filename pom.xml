@@ -128,8 +128,10 @@
     <duckdb.version>2.0.0.1</duckdb.version>
     <jdbi.version>3.55.0</jdbi.version>
     <jooq.version>3.19.40</jooq.version>
+    <langchain4j-pgvector.version>1.11.0-beta19</langchain4j-pgvector.version>
     <mybatis.version>3.6.0</mybatis.version>
     <quartz.version>2.5.2</quartz.version>
+    <spring-ai.version>2.0.2</spring-ai.version>
     <spring-batch.version>6.1.0</spring-batch.version>
     <spring.version>7.1.0</spring.version>
     <spring-session.version>3.5.7</spring-session.version>

@@ -48,6 +48,16 @@ class ExamplesTest {
 
     @Test
     @Tag("slow")
+    void runsSemanticSearch() throws Exception {
+        assertEquals(
+                List.of(
+                        "By meaning: Kittens sleep most of the day; A puppy needs a walk and a meal",
+                        "By meaning and words: A puppy needs a walk and a meal; Kittens sleep most of the day"),
+                run(SemanticSearch.class.getName()));
+    }
+
+    @Test
+    @Tag("slow")
     void runsReadmeProgram() throws Exception {
         Path source = Files.writeString(
                 directory.resolve("Library.java"),

@@ -17,6 +17,7 @@ import org.tarndb.benchmarks.compare.ReplicationCommand;
 import org.tarndb.benchmarks.compare.ScaleCommand;
 import org.tarndb.benchmarks.compare.ServerBenchmarkCommand;
 import org.tarndb.benchmarks.compare.SpringBootCommand;
+import org.tarndb.benchmarks.compare.VectorBenchmarkCommand;
 import org.tarndb.benchmarks.soak.SoakCommand;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
@@ -39,6 +40,7 @@ import picocli.CommandLine.Option;
         name = "tarn bench",
         subcommands = {
             BackupBenchmarkCommand.class,
+            VectorBenchmarkCommand.class,
             CompareCommand.class,
             ReplicationCommand.class,
             ScaleCommand.class,
