@@ -212,13 +212,24 @@ abstract class BackupCommand extends BaseCommand {
         @Nullable
         String backup;
 
+        @Option(
+                names = "--encryption",
+                paramLabel = "CHANGE",
+                description = "keep (default), add or remove. The key is in TARN_ENCRYPTION_KEY.")
+        @Nullable
+        String encryption;
+
         @Override
         public Integer call() throws SQLException {
             super.run(
                     DatabaseUrl.IN_MEMORY,
                     List.of(location, target),
                     "RESTORE FROM " + SqlPrinter.quoteLiteral(location) + " TO " + SqlPrinter.quoteLiteral(target),
-                    List.of(option("time", time), option("csn", csn), option("backup", backup)),
+                    List.of(
+                            option("time", time),
+                            option("csn", csn),
+                            option("backup", backup),
+                            option("encryption", encryption)),
                     row -> console()
                             .println(
                                     "Restored CSN %d, committed at %s, to %s",

@@ -3,6 +3,7 @@ package org.tarndb.cli;
 import java.nio.file.Path;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Console;
+import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.storage.env.Env;
 import org.tarndb.txn.Databases;
 import org.tarndb.txn.check.CheckReport;
@@ -37,9 +38,10 @@ final class CheckCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        int problems = check(directory, "");
+        Env unlocked = DatabaseUrl.unlock(env, directory);
+        int problems = check(unlocked, directory, "");
         for (Path other : Databases.directories(env.files(), directory)) {
-            problems += check(other, "database " + other.getFileName() + ": ");
+            problems += check(unlocked, other, "database " + other.getFileName() + ": ");
         }
         Console console = console();
         if (problems == 0) {
@@ -51,10 +53,10 @@ final class CheckCommand extends BaseCommand {
     }
 
     /** Prints the report for one database, and returns the number of problems. */
-    private int check(Path database, String prefix) {
+    private int check(Env unlocked, Path database, String prefix) {
         CheckReport report;
         try {
-            report = DirectoryCheck.run(env, database);
+            report = DirectoryCheck.run(unlocked, database);
         } catch (OutOfMemoryError e) {
             throw new IllegalStateException(
                     "out of memory; increase the heap size, for example with TARN_JAVA_OPTS=-Xmx4g", e);

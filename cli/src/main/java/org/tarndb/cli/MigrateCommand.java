@@ -35,7 +35,8 @@ final class MigrateCommand extends BaseCommand {
     private static final String LOCK_FILE = "tarn.lock";
 
     /** The properties that the copy keeps. Others could let it publish, archive, listen or join a cluster. */
-    private static final String LOCAL_PROPERTY = "(?i)\\s*(schema|default_engine|memory_limit|\\w+_size)\\s*=.*";
+    private static final String LOCAL_PROPERTY =
+            "(?i)\\s*(schema|default_engine|memory_limit|\\w+_size|\\w*encryption_key)\\s*=.*";
 
     @Option(names = "--dry-run", description = "Leave the database unchanged. Required.")
     boolean dryRun;

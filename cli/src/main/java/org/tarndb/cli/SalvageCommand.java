@@ -1,8 +1,10 @@
 package org.tarndb.cli;
 
+import java.nio.file.Path;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.Console;
+import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.storage.env.Env;
 import org.tarndb.txn.backup.Salvage;
 import picocli.CommandLine.Command;
@@ -27,7 +29,8 @@ final class SalvageCommand extends BaseCommand {
     public Integer call() {
         Salvage.Report report;
         try {
-            report = Salvage.run(Env.system(), Commands.expandHome(source), Commands.expandHome(target));
+            Path directory = Commands.expandHome(source);
+            report = Salvage.run(DatabaseUrl.unlock(Env.system(), directory), directory, Commands.expandHome(target));
         } catch (OutOfMemoryError e) {
             throw new IllegalStateException(
                     "out of memory; increase the heap size, for example with TARN_JAVA_OPTS=-Xmx4g", e);

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.Writer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.cli.support.Commands;
+import org.tarndb.storage.testkit.ChildJvm;
 import org.tarndb.storage.testkit.TypeSamples;
 
 /** Tests that dumps and backups reproduce their database. */
@@ -52,6 +54,43 @@ class DumpAndBackupTest {
     private static String dump(StringWriter out, String... args) {
         assertEquals(0, Commands.create(new DumpCommand(out)).execute(args));
         return out.toString();
+    }
+
+    /** Runs a command in a new JVM, because the key comes from the environment. */
+    private static void assertExits(int code, String output, String key, String... args)
+            throws IOException, InterruptedException {
+        ProcessBuilder builder = ChildJvm.of(TarnCommand.class.getName()).redirectErrorStream(true);
+        builder.command().addAll(List.of(args));
+        builder.environment().put("TARN_ENCRYPTION_KEY", key.repeat(64));
+        Process process = builder.start();
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(code, process.waitFor(), printed);
+        assertTrue(printed.contains(output), printed);
+    }
+
+    @Test
+    void commandsTakeKeyFromEnvironment() throws IOException, InterruptedException {
+        String key = ";encryption_key=" + "1".repeat(64);
+        csv("CREATE DATABASE second", path("db") + key);
+        csv("CREATE TABLE t AS SELECT 7 AS n", path("db") + key);
+        assertEquals(2, tarn("check", path("db")));
+        assertEquals(2, tarn("salvage", path("db"), path("salvaged")));
+        assertExits(2, "wrong encryption key", "2", "check", path("db"));
+        assertExits(0, "No problems found", "1", "check", path("db"));
+        try (Stream<Path> others = Files.list(directory.resolve("db/databases"))) {
+            assertExits(
+                    0,
+                    "Salvaged",
+                    "1",
+                    "salvage",
+                    others.findAny().orElseThrow().toString(),
+                    path("salvaged"));
+        }
+        assertEquals(csv("SELECT 1", "mem:"), csv("SELECT 1", path("salvaged") + key));
+        csv("DROP DATABASE second", path("db") + key);
+        assertExits(0, "Backup 1", "1", "backup", path("db"), path("backups"));
+        assertExits(0, "Restored", "1", "restore", "--encryption", "remove", path("backups"), path("plain"));
+        assertEquals(csv("TABLE t", path("db") + key), csv("TABLE t", path("plain")));
     }
 
     /** Describes a database without using the DDL generator or COPY. */

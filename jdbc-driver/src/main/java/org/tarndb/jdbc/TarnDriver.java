@@ -93,7 +93,8 @@ public final class TarnDriver implements Driver {
     }
 
     private static DriverPropertyInfo describe(ConnectionProperty property, ConnectionSettings settings) {
-        DriverPropertyInfo info = new DriverPropertyInfo(property.key(), settings.value(property));
+        DriverPropertyInfo info =
+                new DriverPropertyInfo(property.key(), property.isSecret() ? "" : settings.value(property));
         info.description = property.description();
         info.required = false;
         info.choices = property.choices().isEmpty() ? null : property.choices().toArray(String[]::new);

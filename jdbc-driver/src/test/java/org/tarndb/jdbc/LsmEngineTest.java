@@ -49,6 +49,7 @@ import org.tarndb.storage.version.NamedStore;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.backup.BackupLocation;
+import org.tarndb.txn.backup.Backups.EncryptionChange;
 import org.tarndb.txn.backup.RecoveryTarget;
 import org.tarndb.txn.backup.Salvage;
 import org.tarndb.txn.check.CheckReport;
@@ -709,7 +710,14 @@ class LsmEngineTest {
         ExternalAccess all = ExternalAccess.allowing("*");
         Actor copier = scheduler.actor("backup", () -> {
             database.backups().create(location, null, all, Cancellation.never());
-            database.backups().restore(location, RecoveryTarget.LATEST, target.toString(), all, Cancellation.never());
+            database.backups()
+                    .restore(
+                            location,
+                            RecoveryTarget.LATEST,
+                            target.toString(),
+                            EncryptionChange.KEEP,
+                            all,
+                            Cancellation.never());
         });
         while (!files.exists(DIRECTORY.resolveSibling("backups").resolve("runs"))) {
             scheduler.runOne();

@@ -135,8 +135,8 @@ public final class Database implements AutoCloseable {
      * @throws TarnException CLUSTER_MISMATCH, INVALID_PROPERTY, or an error of
      *     {@link #open(Path, Env, DatabaseOptions)}
      */
-    public static Database openReplicated(Path directory, DatabaseOptions options, ClusterOptions cluster) {
-        return open(directory, Env.system(), options, JobOptions.DEFAULT, ReplicatedLog.create(directory, cluster));
+    public static Database openReplicated(Path directory, Env env, DatabaseOptions options, ClusterOptions cluster) {
+        return open(directory, env, options, JobOptions.DEFAULT, ReplicatedLog.create(directory, cluster));
     }
 
     static Database open(

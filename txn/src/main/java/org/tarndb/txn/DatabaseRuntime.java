@@ -198,7 +198,7 @@ final class DatabaseRuntime {
         return Snapshots.attach(new PublicationService.Source(
                 name,
                 databaseId,
-                env,
+                env.plain(),
                 externalAccess,
                 files == null || log != null
                         ? null
@@ -324,7 +324,7 @@ final class DatabaseRuntime {
                 closeJournal(journalHealthy);
             } finally {
                 memory.close();
-                Snapshots.release(env);
+                Snapshots.release(env.plain());
             }
         }
     }

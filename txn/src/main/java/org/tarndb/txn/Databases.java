@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -64,6 +65,14 @@ public final class Databases implements AutoCloseable {
                         .filter(path -> String.valueOf(path.getFileName()).matches("\\d+")
                                 && !files.exists(root.resolve(path.getFileName() + PENDING)))
                         .toList();
+    }
+
+    /** Returns the directory of the main database, whose keys apply to all databases of its server. */
+    public static Path mainDirectory(FileSystem files, Path directory) {
+        Path path = directory.toAbsolutePath().normalize();
+        Path root = path.getParent();
+        Path main = root == null || !root.endsWith(DIRECTORY) ? null : root.getParent();
+        return main != null && KeyFile.exists(files, main) && !KeyFile.exists(files, path) ? main : path;
     }
 
     /** Opens the stored databases, and returns warnings about those that are damaged or missing. */

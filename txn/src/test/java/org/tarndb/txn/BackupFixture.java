@@ -27,6 +27,7 @@ import org.tarndb.txn.access.ExternalAccess;
 import org.tarndb.txn.backup.Archiver;
 import org.tarndb.txn.backup.BackupInfo;
 import org.tarndb.txn.backup.BackupLocation;
+import org.tarndb.txn.backup.Backups.EncryptionChange;
 import org.tarndb.txn.backup.RecoveryTarget;
 import org.tarndb.txn.check.DirectoryCheck;
 import org.tarndb.txn.job.JobOptions;
@@ -51,7 +52,11 @@ final class BackupFixture implements AutoCloseable {
     private final Random random;
 
     BackupFixture(long seed, DatabaseOptions options) {
-        this(seed, new SimulatedFileSystem(), options, new TreeMap<>(Map.of(0L, Map.of())));
+        this(seed, options, false);
+    }
+
+    BackupFixture(long seed, DatabaseOptions options, boolean encrypted) {
+        this(seed, new SimulatedFileSystem().encrypted(encrypted), options, new TreeMap<>(Map.of(0L, Map.of())));
     }
 
     private BackupFixture(
@@ -183,7 +188,7 @@ final class BackupFixture implements AutoCloseable {
         Path directory = newDirectory();
         long csn = db.database
                 .backups()
-                .restore(LOCATION, target, directory.toString(), ALL, Cancellation.never())
+                .restore(LOCATION, target, directory.toString(), EncryptionChange.KEEP, ALL, Cancellation.never())
                 .csn();
         assertEquals(expected(csn), read(files, directory), "rows at CSN " + csn);
         return csn;
@@ -195,8 +200,11 @@ final class BackupFixture implements AutoCloseable {
 
     /** Checks a closed database, and returns the rows of table T. */
     static Map<Long, Object> read(SimulatedFileSystem files, Path directory) {
-        assertEquals(List.of(), DirectoryCheck.run(files.env(5), directory).problems());
-        try (RecoveredDatabase opened = RecoveredDatabase.open(files.env(6), directory, StorageOptions.defaults())) {
+        assertEquals(
+                List.of(),
+                DirectoryCheck.run(files.env(5, directory), directory).problems());
+        try (RecoveredDatabase opened =
+                RecoveredDatabase.open(files.env(6, directory), directory, StorageOptions.defaults())) {
             DatabaseVersion version = opened.recovered().state().version();
             TableDef table = version.catalog().table(TestDatabase.T);
             return table == null

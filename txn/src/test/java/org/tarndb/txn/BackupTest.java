@@ -24,7 +24,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -39,6 +41,7 @@ import org.tarndb.storage.journal.SyncPolicy;
 import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.backup.BackupInfo;
 import org.tarndb.txn.backup.BackupLocation;
+import org.tarndb.txn.backup.Backups.EncryptionChange;
 import org.tarndb.txn.backup.RecoveryTarget;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.snapshot.RetentionPolicy;
@@ -50,8 +53,13 @@ class BackupTest {
 
     private static final DatabaseOptions LSM = TestStorage.LSM.options();
 
-    private static BackupFixture archiving(long seed, DatabaseOptions options) {
-        BackupFixture source = new BackupFixture(seed, options);
+    /** Returns whether the databases have a key. */
+    boolean encrypted() {
+        return false;
+    }
+
+    private BackupFixture archiving(long seed, DatabaseOptions options) {
+        BackupFixture source = new BackupFixture(seed, options, encrypted());
         source.setArchive(REPOSITORY.toString());
         source.write(20, 60);
         source.backUp(null);
@@ -66,6 +74,12 @@ class BackupTest {
 
     private static List<Path> filesIn(BackupFixture source, String folder) {
         return source.files.list(REPOSITORY.resolve(folder));
+    }
+
+    private static long contentBytes(BackupFixture source, Path file) {
+        try (FileHandle handle = source.db.database.env().files().open(file, OpenMode.READ)) {
+            return handle.size();
+        }
     }
 
     private static List<Path> unfinishedPuts(BackupFixture source) {
@@ -122,7 +136,7 @@ class BackupTest {
     @ParameterizedTest
     @EnumSource(names = {"MEMORY", "LSM"})
     void unchangedDataIsNotCopiedAgain(TestStorage storage) {
-        try (BackupFixture source = new BackupFixture(1, storage.options())) {
+        try (BackupFixture source = new BackupFixture(1, storage.options(), encrypted())) {
             source.write(1500, 1 << 20);
             source.pass(1);
             BackupInfo full = source.backUp(null);
@@ -154,7 +168,7 @@ class BackupTest {
             assertEquals(
                     last.sizeBytes(),
                     filesIn(source, "runs").stream()
-                            .mapToLong(run -> source.files.contents(run).length)
+                            .mapToLong(run -> contentBytes(source, run))
                             .sum());
             assertEquals(source.csn(), source.restore(RecoveryTarget.LATEST));
         }
@@ -244,7 +258,7 @@ class BackupTest {
 
     @Test
     void damagedBackupIsReportedAndReplaced() {
-        try (BackupFixture source = new BackupFixture(1, LSM)) {
+        try (BackupFixture source = new BackupFixture(1, LSM, encrypted())) {
             source.write(200, 400);
             source.backUp(null);
             Path run = filesIn(source, "runs").get(0);
@@ -263,13 +277,14 @@ class BackupTest {
 
     @Test
     void doesNotBackUpDamagedRun() {
-        try (BackupFixture source = new BackupFixture(1, LSM)) {
+        try (BackupFixture source = new BackupFixture(1, LSM, encrypted())) {
             source.write(200, 400);
             source.checkpoint();
             source.files.allFiles().stream()
                     .filter(file -> file.toString().endsWith(".run"))
                     .forEach(run -> flip(source.files, run, 40));
-            assertFails(ErrorCode.FILE_CORRUPTED, "checksum", () -> source.backUp(null));
+            assertFails(
+                    ErrorCode.FILE_CORRUPTED, encrypted() ? "authentication" : "checksum", () -> source.backUp(null));
             assertEquals(List.of(), source.list());
         }
     }
@@ -310,7 +325,7 @@ class BackupTest {
     @Test
     void repositoryHasOneOwnerAndOneWriter() {
         try (BackupFixture source = archiving(1, LSM);
-                Database other = Database.openInMemory("other", source.files.env(1), DatabaseOptions.defaults())) {
+                Database other = Database.openInMemory("other", source.files.keyedEnv(1), DatabaseOptions.defaults())) {
             assertFails(
                     ErrorCode.BACKUP_TARGET_NOT_EMPTY,
                     "another database",
@@ -347,12 +362,18 @@ class BackupTest {
                             && !done.getAndSet(true)) {
                         action.run();
                     }
-                    return called.invoke(source.files, arguments);
+                    return called.getName().equals("plain") ? proxy : called.invoke(source.files, arguments);
                 });
-        Env env = source.files.env(1);
+        Env env = source.files.keyedEnv(1);
+        Encryption encryption = env.files().encryption();
         return Database.openInMemory(
                 "other",
-                new Env(files, source.db.scheduler, env.waits(), env.threads(), env.entropy()),
+                new Env(
+                        encryption == null ? files : encryption.protect(files),
+                        source.db.scheduler,
+                        env.waits(),
+                        env.threads(),
+                        env.entropy()),
                 DatabaseOptions.defaults());
     }
 
@@ -367,13 +388,19 @@ class BackupTest {
                     ErrorCode.BACKUP_NOT_FOUND,
                     "deleted during the restore",
                     () -> other.backups()
-                            .restore(LOCATION, RecoveryTarget.LATEST, "/target", ALL, Cancellation.never()));
+                            .restore(
+                                    LOCATION,
+                                    RecoveryTarget.LATEST,
+                                    "/target",
+                                    EncryptionChange.KEEP,
+                                    ALL,
+                                    Cancellation.never()));
         }
     }
 
     @Test
     void backupOutlastsItsLease() {
-        try (BackupFixture source = new BackupFixture(1, LSM);
+        try (BackupFixture source = new BackupFixture(1, LSM, encrypted());
                 Database other = intercepting(source, "list", "runs", () -> source.pass(3600))) {
             assertEquals(
                     1,
@@ -404,7 +431,12 @@ class BackupTest {
             Path backup = filesIn(source, "backups").get(0);
             String name = String.valueOf(backup.getFileName());
             source.files.rename(backup, backup.resolveSibling(name.replaceFirst("-\\d+-", "-" + micros + "-")));
-            assertEquals(source.csn(), source.restore(new RecoveryTarget(null, null, micros)));
+            RecoveryTarget target = new RecoveryTarget(null, null, micros);
+            if (encrypted()) { // Renaming is tampering.
+                assertFails(ErrorCode.FILE_CORRUPTED, "authentication", () -> source.restore(target));
+            } else {
+                assertEquals(source.csn(), source.restore(target));
+            }
         }
     }
 
@@ -448,7 +480,8 @@ class BackupTest {
             String name = String.valueOf(backup.getFileName());
             source.files.rename(backup, backup.resolveSibling(name.replaceFirst("-(\\d+\\.)", "-9$1")));
             source.backUp(new RetentionPolicy(1, null));
-            assertEquals(2, source.list().size());
+            // An encrypted descriptor is bound to its name, so renaming damages it.
+            assertEquals(encrypted() ? 1 : 2, source.list().size());
         }
     }
 
@@ -564,9 +597,15 @@ class BackupTest {
             for (long cut = 0; !succeeded; cut++) {
                 SimulatedFileSystem files = source.files.kill();
                 files.cutPowerAt(files.changes() + cut);
-                try (Database tool = Database.openInMemory("tool", files.env(1), DatabaseOptions.defaults())) {
+                try (Database tool = Database.openInMemory("tool", files.keyedEnv(1), DatabaseOptions.defaults())) {
                     tool.backups()
-                            .restore(LOCATION, RecoveryTarget.LATEST, target.toString(), ALL, Cancellation.never());
+                            .restore(
+                                    LOCATION,
+                                    RecoveryTarget.LATEST,
+                                    target.toString(),
+                                    EncryptionChange.KEEP,
+                                    ALL,
+                                    Cancellation.never());
                     succeeded = true;
                 } catch (TarnException e) {
                     assertEquals(ErrorCode.IO_ERROR, e.code());
@@ -576,7 +615,9 @@ class BackupTest {
                         assertEquals(source.expected(source.csn()), BackupFixture.read(image, target));
                     } else if (!image.list(target).stream().allMatch(path -> path.endsWith("tarn.lock"))) {
                         assertFails(
-                                ErrorCode.CANNOT_CONNECT, "incomplete", () -> Database.open(target, image.env(1), LSM));
+                                ErrorCode.CANNOT_CONNECT,
+                                "incomplete",
+                                () -> Database.open(target, image.env(1, target), LSM));
                     }
                 }
             }
@@ -586,7 +627,8 @@ class BackupTest {
     /** Each node has its own file system here, so that the test sees what each one archives. */
     @Test
     void everyClusterNodeArchivesCommittedRecords() {
-        try (SimulatedCluster cluster = new SimulatedCluster(LSM.withExternalAccess(ALL), JobOptions.DEFAULT)) {
+        try (SimulatedCluster cluster =
+                new SimulatedCluster(LSM.withExternalAccess(ALL), JobOptions.DEFAULT, encrypted())) {
             cluster.write((db, transaction) -> BackupFixture.setArchive(transaction, REPOSITORY.toString()));
             cluster.nodes.forEach(node -> node.db.database.backups().create(LOCATION, null, ALL, Cancellation.never()));
             Map<Long, Object> expected = new TreeMap<>();
@@ -611,7 +653,13 @@ class BackupTest {
                 node.db
                         .database
                         .backups()
-                        .restore(LOCATION, RecoveryTarget.LATEST, target.toString(), ALL, Cancellation.never());
+                        .restore(
+                                LOCATION,
+                                RecoveryTarget.LATEST,
+                                target.toString(),
+                                EncryptionChange.KEEP,
+                                ALL,
+                                Cancellation.never());
                 assertEquals(expected, BackupFixture.read(TestDatabase.withTemporaryDirectory(node.files), target));
             }
         }

@@ -46,6 +46,7 @@ import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.backup.Backups;
+import org.tarndb.txn.backup.Backups.EncryptionChange;
 import org.tarndb.txn.backup.CommitPoint;
 import org.tarndb.txn.backup.RecoveryTarget;
 import org.tarndb.txn.ddl.ForeignKeySpec;
@@ -292,6 +293,7 @@ class BuildMixedWorkloadTest {
                     BackupFixture.LOCATION,
                     RecoveryTarget.LATEST,
                     target.toString(),
+                    EncryptionChange.KEEP,
                     BackupFixture.ALL,
                     Cancellation.never());
             assertEquals(confirmed.csn(), restored.csn());

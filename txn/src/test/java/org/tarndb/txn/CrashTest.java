@@ -150,6 +150,11 @@ class CrashTest {
 
     private TestStorage storage = TestStorage.MEMORY;
 
+    /** Returns whether the databases have a key. */
+    boolean encrypted() {
+        return false;
+    }
+
     private TestDatabase open(SimulatedFileSystem files) {
         return TestDatabase.onFiles(
                 1,
@@ -169,7 +174,7 @@ class CrashTest {
     }
 
     private SimulatedFileSystem newDatabase() {
-        SimulatedFileSystem files = new SimulatedFileSystem();
+        SimulatedFileSystem files = new SimulatedFileSystem().encrypted(encrypted());
         TestDatabase db = open(files);
         assertNull(perform(db, opened -> opened.database.close()));
         db.close();

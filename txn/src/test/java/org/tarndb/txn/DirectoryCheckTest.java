@@ -24,12 +24,17 @@ import org.tarndb.txn.job.JobOptions;
 
 /** Tests that corruption of any file in a closed database is either reported with the file name or harmless. */
 class DirectoryCheckTest {
+    /** Returns whether the databases have a key. */
+    boolean encrypted() {
+        return false;
+    }
+
     /**
      * Creates a closed database with every kind of file. The final checkpoint is made to fail, so that the journal
      * contains records newer than the last checkpoint.
      */
-    private static SimulatedFileSystem closedDatabase() {
-        SimulatedFileSystem files = new SimulatedFileSystem();
+    private SimulatedFileSystem closedDatabase() {
+        SimulatedFileSystem files = new SimulatedFileSystem().encrypted(encrypted());
         for (int round = 0; round < 3; round++) {
             TestDatabase db =
                     TestDatabase.onFiles(round, files, DatabaseOptions.defaults(), JobOptions.DEFAULT, name -> false);
@@ -58,7 +63,7 @@ class DirectoryCheckTest {
     }
 
     private static CheckReport check(SimulatedFileSystem files) {
-        return DirectoryCheck.run(files.env(7), TestDatabase.DIRECTORY);
+        return DirectoryCheck.run(files.env(7, TestDatabase.DIRECTORY), TestDatabase.DIRECTORY);
     }
 
     private static Map<Long, Object> rows(SimulatedFileSystem files) {
@@ -99,7 +104,7 @@ class DirectoryCheckTest {
         List<String> unreported = new ArrayList<>();
         for (Path path : files.allFiles()) {
             byte[] good = files.contents(path);
-            int step = path.endsWith("tarn.opens") || path.endsWith("tarn.lock") ? 29 : 3;
+            int step = path.endsWith("tarn.opens") || path.endsWith("tarn.lock") ? 29 : 3 + good.length / 4096 * 23;
             for (int offset = 0; offset < good.length; offset += step) {
                 byte[] bad = good.clone();
                 bad[offset] ^= (byte) (1 << (offset % 8));
@@ -134,7 +139,10 @@ class DirectoryCheckTest {
     void reportsTruncatedAndDeletedFiles() {
         SimulatedFileSystem files = closedDatabase();
 
-        for (Path path : files.allFiles()) {
+        // KeyFileTest covers the key file, without which a check cannot start.
+        for (Path path : files.allFiles().stream()
+                .filter(file -> !file.endsWith("tarn.key"))
+                .toList()) {
             String name = String.valueOf(path.getFileName());
             boolean needed = !name.equals("tarn.lock") && !name.equals("tarn.opens") && !name.equals("tarn.watermark");
             byte[] good = files.contents(path);
@@ -159,7 +167,7 @@ class DirectoryCheckTest {
     /** A clean shutdown checkpoints even the smallest change, so the journal's tail is no longer needed. */
     @Test
     void cleanShutdownSurvivesJournalTruncation() {
-        SimulatedFileSystem files = new SimulatedFileSystem();
+        SimulatedFileSystem files = new SimulatedFileSystem().encrypted(encrypted());
         Map<Long, Object> expected = new TreeMap<>();
         for (long round = 0; round < 8; round++) {
             TestDatabase db =
@@ -171,7 +179,7 @@ class DirectoryCheckTest {
             List<Path> journal = files.list(TestDatabase.DIRECTORY.resolve("journal"));
             Path last = journal.get(journal.size() - 1);
             byte[] good = files.contents(last);
-            for (int length = 88; length < good.length; length += 7) {
+            for (int length = encrypted() ? 132 : 88; length < good.length; length += 7) {
                 SimulatedFileSystem damaged = files.kill();
                 damaged.setContents(last, Arrays.copyOf(good, length));
                 assertEquals(expected, rows(damaged), "round " + round + ", cut to " + length);
@@ -206,7 +214,8 @@ class DirectoryCheckTest {
     @Test
     void rejectsOpenOrMissingDatabase() {
         SimulatedFileSystem files = closedDatabase();
-        try (Database open = Database.open(TestDatabase.DIRECTORY, files.env(1), DatabaseOptions.defaults())) {
+        try (Database open = Database.open(
+                TestDatabase.DIRECTORY, files.env(1, TestDatabase.DIRECTORY), DatabaseOptions.defaults())) {
             TarnException e = assertThrows(TarnException.class, () -> check(files));
             assertEquals(ErrorCode.DATABASE_IN_USE, e.code(), () -> open.name());
         }

@@ -26,6 +26,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.txn.backup.Backups.EncryptionChange;
 import org.tarndb.txn.backup.RecoveryTarget;
 import org.tarndb.txn.backup.Salvage;
 import org.tarndb.txn.check.DirectoryCheck;
@@ -136,6 +137,7 @@ class LaterReleaseTest {
                                 BackupFixture.LOCATION,
                                 RecoveryTarget.LATEST,
                                 target.toString(),
+                                EncryptionChange.KEEP,
                                 BackupFixture.ALL,
                                 Cancellation.never()));
         assertEquals(before, contents(source.files, REPOSITORY));

@@ -61,7 +61,7 @@ final class ModelRun {
     private final ModelVersions model = new ModelVersions();
     private final List<String> trace = new ArrayList<>();
     private final List<ModelTransaction> transactions = new ArrayList<>();
-    private SimulatedFileSystem files = new SimulatedFileSystem();
+    private SimulatedFileSystem files;
     private TestDatabase db;
     private ModelBuild build;
     private ModelDisk disk;
@@ -71,6 +71,7 @@ final class ModelRun {
 
     ModelRun(long seed) {
         this.seed = seed;
+        this.files = new SimulatedFileSystem().encrypted(Math.floorMod(seed, 5) == 1);
         this.random = new Random(seed);
         this.onFiles = random.nextBoolean();
         this.policy = POLICIES.get(random.nextInt(POLICIES.size()));

@@ -33,7 +33,8 @@ class ReplicationModelTest {
     void outcomesMatchTheDataOnEveryNode(long seed) {
         Random random = new Random(seed);
         List<Commit> commits = new ArrayList<>();
-        try (SimulatedCluster cluster = new SimulatedCluster(JobOptions.DEFAULT.withStepRows(2))) {
+        try (SimulatedCluster cluster =
+                new SimulatedCluster(DatabaseOptions.defaults(), JobOptions.DEFAULT.withStepRows(2), seed % 4 == 1)) {
             int buildAt = random.nextInt(80);
             for (int i = 0; i < 80; i++) {
                 if (i == buildAt) {

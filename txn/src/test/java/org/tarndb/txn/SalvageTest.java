@@ -34,10 +34,15 @@ class SalvageTest {
     private static final Path TARGET = Path.of("/salvaged").toAbsolutePath();
 
     /** Creates a database with several layers, a unique index, and commits that only the journal has. */
-    private static BackupFixture create(long seed) {
+    /** Returns whether the databases have a key. */
+    boolean encrypted() {
+        return false;
+    }
+
+    private BackupFixture create(long seed) {
         StorageOptions storage = new StorageOptions(seed % 4 == 1 ? TableEngine.MEMORY : TableEngine.LSM, 64 << 10, 0);
         BackupFixture source =
-                new BackupFixture(seed, DatabaseOptions.defaults().withStorage(storage));
+                new BackupFixture(seed, DatabaseOptions.defaults().withStorage(storage), encrypted());
         source.db.startBuild("I", true);
         for (int rows : new int[] {2500, 300, 200}) {
             source.write(rows, KEYS);
@@ -126,7 +131,7 @@ class SalvageTest {
                         verify(
                                 source,
                                 image,
-                                Salvage.run(image.env(seed), TestDatabase.DIRECTORY, TARGET),
+                                Salvage.run(image.env(seed, TestDatabase.DIRECTORY), TestDatabase.DIRECTORY, TARGET),
                                 "seed " + seed);
                     } catch (TarnException e) {
                         assertTrue(e.toString().contains("neither a manifest nor"), "seed " + seed + ": " + e);
@@ -146,7 +151,7 @@ class SalvageTest {
     void flippedBitsLoseOnlyTheirBlocks() {
         try (BackupFixture source = create(2)) {
             SimulatedFileSystem intact = source.files.kill();
-            Salvage.Report report = Salvage.run(intact.env(1), TestDatabase.DIRECTORY, TARGET);
+            Salvage.Report report = Salvage.run(intact.env(1, TestDatabase.DIRECTORY), TestDatabase.DIRECTORY, TARGET);
             assertEquals(List.of(), report.losses());
             assertEquals(0, verify(source, intact, report, "intact"));
 
@@ -168,7 +173,7 @@ class SalvageTest {
                     image.setContents(file, bytes);
                 }
             }
-            report = Salvage.run(image.env(1), TestDatabase.DIRECTORY, TARGET);
+            report = Salvage.run(image.env(1, TestDatabase.DIRECTORY), TestDatabase.DIRECTORY, TARGET);
             assertEquals(List.of(), report.losses());
             int lost = verify(source, image, report, "damaged");
             assertTrue(lost > 0 && lost < KEYS / 5, lost + " keys");
@@ -177,7 +182,7 @@ class SalvageTest {
 
     @Test
     void appliesLargeRecordCompletelyOrNotAtAll() {
-        try (BackupFixture source = new BackupFixture(1, TestStorage.MEMORY.options())) {
+        try (BackupFixture source = new BackupFixture(1, TestStorage.MEMORY.options(), encrypted())) {
             long before = source.csn();
             source.db.insert(LongStream.range(0, 15_000)
                     .mapToObj(a -> new Object[] {a, 8 * a, null})
@@ -190,7 +195,8 @@ class SalvageTest {
                 byte[] bytes = image.contents(segment);
                 bytes[JournalRecord.MAX_PART_BYTES + 10_000] ^= (byte) (damaged ? 1 : 0);
                 image.setContents(segment, bytes);
-                Salvage.Report report = Salvage.run(image.env(1), TestDatabase.DIRECTORY, TARGET);
+                Salvage.Report report =
+                        Salvage.run(image.env(1, TestDatabase.DIRECTORY), TestDatabase.DIRECTORY, TARGET);
                 assertEquals(damaged ? before : source.csn(), report.point().csn());
                 assertEquals(damaged ? 1 : 0, report.losses().size());
                 assertEquals(Map.of(TestDatabase.T, damaged ? 0L : 15_000L), report.rows());

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -49,12 +50,19 @@ final class SimulatedCluster implements AutoCloseable {
     }
 
     SimulatedCluster(DatabaseOptions options, JobOptions buildOptions) {
+        this(options, buildOptions, false);
+    }
+
+    SimulatedCluster(DatabaseOptions options, JobOptions buildOptions, boolean encrypted) {
         this.options = TestDatabase.withLargeValues(options);
         this.buildOptions = buildOptions;
         UUID id = UUID.randomUUID();
         for (int i = 0; i < 3; i++) {
-            Node node = new Node("n" + i, new SimulatedFileSystem());
+            Node node = new Node("n" + i, new SimulatedFileSystem().encrypted(encrypted));
             nodes.add(node);
+            if (encrypted) {
+                node.encryption().importKey(nodes.get(0).encryption().exportKey());
+            }
             node.replica().found(id, 0);
             node.run(node.replica()::checkpoint);
         }
@@ -164,6 +172,10 @@ final class SimulatedCluster implements AutoCloseable {
             this.files = files;
             this.db = new TestDatabase(files, options, buildOptions, this);
             this.applier = db.scheduler.actor("log");
+        }
+
+        private Encryption encryption() {
+            return Objects.requireNonNull(db.database.env().files().encryption());
         }
 
         Replica replica() {

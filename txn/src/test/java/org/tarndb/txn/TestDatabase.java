@@ -22,7 +22,9 @@ import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.check.TableCheck;
+import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.Clock;
+import org.tarndb.storage.env.EncryptionKey;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
@@ -120,7 +122,8 @@ public final class TestDatabase implements AutoCloseable {
         scheduler = new DeterministicScheduler(seed);
         scheduler.holdFutureActors(heldThreads);
         FileSystem fileSystem = yielding ? new YieldingFileSystem(files, scheduler) : files;
-        database = Database.open(DIRECTORY, env(fileSystem), withFixedMemtableSize(options), buildOptions);
+        database =
+                Database.open(DIRECTORY, unlock(env(fileSystem), files), withFixedMemtableSize(options), buildOptions);
     }
 
     /**
@@ -172,7 +175,8 @@ public final class TestDatabase implements AutoCloseable {
     /** Opens a cluster node without creating table T. */
     TestDatabase(SimulatedFileSystem files, DatabaseOptions options, JobOptions buildOptions, ReplicatedLog log) {
         scheduler = new DeterministicScheduler(1);
-        database = Database.open(DIRECTORY, env(files), withFixedMemtableSize(options), buildOptions, log);
+        database =
+                Database.open(DIRECTORY, unlock(env(files), files), withFixedMemtableSize(options), buildOptions, log);
     }
 
     private static TestDatabase withTable(TestDatabase opened, TableSpec table) {
@@ -186,6 +190,11 @@ public final class TestDatabase implements AutoCloseable {
     static <F extends FileSystem> F withTemporaryDirectory(F files) {
         files.createDirectories(Path.of(System.getProperty("java.io.tmpdir")));
         return files;
+    }
+
+    private static Env unlock(Env env, SimulatedFileSystem files) {
+        EncryptionKey key = files.key();
+        return key == null ? env : KeyFile.unlockOrCreate(env, DIRECTORY, key);
     }
 
     private Env env(FileSystem files) {

@@ -1,6 +1,7 @@
 package org.tarndb.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import java.io.File;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -105,6 +107,39 @@ class ClusterTest {
 
     private void assertRejected(String name, String properties, String message) {
         assertFails("08001", message, () -> once(cluster.url(name) + properties, "SELECT 1"));
+    }
+
+    /** Each node has its own key. The founder's data key reaches the others with their first copy. */
+    @Test
+    @Tag("slow")
+    void encryptsLogAndSharesRepository() throws Exception {
+        Path backups = directory.resolve("backups");
+        String common = PATIENT + ";allowed_locations=" + directory + ";encryption_key=";
+        for (String node : List.of("a", "b", "c")) {
+            cluster.start(node, "abc", common + node.repeat(64));
+        }
+        cluster.write("CREATE TABLE IF NOT EXISTS t (id int PRIMARY KEY, v text)");
+        cluster.write("INSERT INTO t VALUES (1, 'top secret') ON CONFLICT DO NOTHING");
+        for (String node : List.of("a", "b", "c")) {
+            cluster.assertReads("top secret", node, "SELECT v FROM t");
+            cluster.run(node, "BACKUP TO '" + backups + "'");
+        }
+        assertEquals("OK,OK,OK", cluster.run("b", "CHECK BACKUPS FROM '" + backups + "'"));
+
+        String follower = cluster.followers().get(0);
+        cluster.stop(follower);
+        cluster.write("INSERT INTO t VALUES (2, 'top secret') ON CONFLICT DO NOTHING");
+        assertFails("28000", "missing encryption key", () -> cluster.start(follower, "abc", PATIENT));
+        cluster.start(follower, "abc", common + follower.repeat(64));
+        cluster.assertReads("1,2", follower, "SELECT id FROM t ORDER BY id");
+        cluster.close();
+        try (Stream<Path> paths = Files.walk(directory)) {
+            List<Path> files = paths.filter(Files::isRegularFile).toList();
+            assertTrue(files.stream().anyMatch(file -> file.toString().contains("log_")));
+            for (Path file : files) {
+                assertFalse(Files.readString(file, StandardCharsets.ISO_8859_1).contains("top secret"), file::toString);
+            }
+        }
     }
 
     @Test

@@ -10,6 +10,9 @@ import org.tarndb.parser.error.Suggestions;
 public enum ConnectionProperty {
     USER("user", false, "", "User name reported in metadata; not authenticated"),
     PASSWORD("password", false, "", "Ignored; embedded connections are trusted"),
+    ENCRYPTION_KEY("encryption_key", false, "", "Passphrase, or key of 64 hexadecimal digits, that encrypts all files"),
+    PREVIOUS_ENCRYPTION_KEY(
+            "previous_encryption_key", false, "", "Key that encryption_key replaces, if it is still in use"),
     SCHEMA("schema", false, "public", "Schema for unqualified names"),
     ISOLATION(
             "isolation",
@@ -111,6 +114,11 @@ public enum ConnectionProperty {
     /** Returns whether the property applies to the whole database and is fixed by the connection that opens it. */
     public boolean isDatabaseWide() {
         return isDatabaseWide;
+    }
+
+    /** Returns whether the value is case-sensitive and must not be shown. */
+    public boolean isSecret() {
+        return this == PASSWORD || this == ENCRYPTION_KEY || this == PREVIOUS_ENCRYPTION_KEY;
     }
 
     public String defaultValue() {

@@ -98,11 +98,12 @@ public final class ConnectionSettings {
         }
         Map<String, String> updated = new HashMap<>(properties);
         String previous = updated.putIfAbsent(key, value);
-        if (previous != null && !previous.equalsIgnoreCase(value)) {
+        boolean secret = property != null && property.isSecret();
+        if (previous != null && !(secret ? previous.equals(value) : previous.equalsIgnoreCase(value))) {
             throw new TarnException(
                             ErrorCode.INVALID_PROPERTY, "conflicting values for connection property \"" + key + "\"")
                     .withDetail(
-                            property == null || property == ConnectionProperty.PASSWORD
+                            property == null || secret
                                     ? null
                                     : "The values are \"" + previous + "\" and \"" + value + "\".");
         }

@@ -25,6 +25,9 @@ import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.planner.api.SessionFactory;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.KeyFile;
+import org.tarndb.storage.env.Encryption;
+import org.tarndb.storage.env.EncryptionKey;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.ErrorCode;
@@ -155,8 +158,8 @@ public final class DatabaseRegistry implements SessionFactory {
         ExternalAccess access = parsed.access().protecting(directory);
         String key = directory == null ? settings.address() : directory.toString();
         Opener opener = (address, options) -> directory == null
-                ? openInMemory(settings, options)
-                : openDirectory(directory, options, parsed.cluster());
+                ? openInMemory(settings, options, parsed.key())
+                : openDirectory(directory, options, parsed);
         // Retry if the database closes between the lookup and the connect.
         while (true) {
             SharedDatabase database = isPrivate(settings)
@@ -169,15 +172,30 @@ public final class DatabaseRegistry implements SessionFactory {
         }
     }
 
-    private static Database openDirectory(Path directory, DatabaseOptions options, @Nullable ClusterOptions cluster) {
+    private static Database openDirectory(Path directory, DatabaseOptions options, ParsedSettings parsed) {
+        EncryptionKey key = parsed.key();
+        Env env = key == null ? Env.system() : KeyFile.unlockOrCreate(Env.system(), directory, key);
+        ClusterOptions cluster = parsed.cluster();
         return cluster == null
-                ? Database.open(directory, Env.system(), options)
-                : Database.openReplicated(directory, options, cluster);
+                ? Database.open(directory, env, options)
+                : Database.openReplicated(directory, env, options, cluster);
     }
 
-    private static Database openInMemory(ConnectionSettings settings, DatabaseOptions options) {
+    /** Checks the key of a connection, and changes it if the connection also has the previous one. */
+    private static void authorize(Database database, @Nullable EncryptionKey key) {
+        Encryption encryption = database.env().files().encryption();
+        if (encryption != null) {
+            encryption.authorize(key, "database \"" + database.name() + "\"");
+        } else if (key != null) {
+            throw Encryption.notEncrypted("database \"" + database.name() + "\"");
+        }
+    }
+
+    private static Database openInMemory(
+            ConnectionSettings settings, DatabaseOptions options, @Nullable EncryptionKey key) {
         if (!settings.isSet(ConnectionProperty.TEMPLATE)) {
-            return Database.openInMemory(settings.address(), Env.system(), options);
+            Env env = key == null ? Env.system() : KeyFile.withNewKey(Env.system(), key);
+            return Database.openInMemory(settings.address(), env, options);
         }
         String name = settings.value(ConnectionProperty.TEMPLATE);
         Database template = findOpen(ConnectionSettings.MEMORY_PREFIX + name);
@@ -185,6 +203,7 @@ public final class DatabaseRegistry implements SessionFactory {
             throw new TarnException(ErrorCode.UNDEFINED_TEMPLATE, "template database \"" + name + "\" does not exist")
                     .withHint("Specify the name of an open in-memory database, without \"mem:\".");
         }
+        authorize(template, key);
         return template.fork(settings.address(), options);
     }
 
@@ -318,6 +337,7 @@ public final class DatabaseRegistry implements SessionFactory {
                                     : ParsedSettings.parseServer(settings, settings.isInMemory() ? null : Path.of(key));
                     DatabaseOptions options = parsed.options().withExternalAccess(access);
                     engine = new SqlEngine(opener.open(settings.address(), options), this::close);
+                    authorize(engine.database(), parsed.key());
                     warnings.addAll(engine.database().recoveryWarnings());
                     warnings.addAll(engine.server().databases.recover());
                     if (server != null) {
@@ -331,6 +351,7 @@ public final class DatabaseRegistry implements SessionFactory {
 
                 } else {
                     requireCompatible(Objects.requireNonNull(openedWith), settings);
+                    authorize(engine.database(), parsed.key());
                 }
                 references++;
                 return engine;

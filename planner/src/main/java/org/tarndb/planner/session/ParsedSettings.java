@@ -16,6 +16,7 @@ import org.tarndb.planner.api.ConnectionSettings;
 import org.tarndb.planner.api.ServerSettings;
 import org.tarndb.storage.catalog.ByteSize;
 import org.tarndb.storage.catalog.TableEngine;
+import org.tarndb.storage.env.EncryptionKey;
 import org.tarndb.storage.env.UserPath;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -37,6 +38,7 @@ record ParsedSettings(
         @Nullable Path directory,
         DatabaseOptions options,
         @Nullable ClusterOptions cluster,
+        @Nullable EncryptionKey key,
         IsolationLevel isolation,
         @Nullable String schema,
         boolean readOnly,
@@ -67,6 +69,7 @@ record ParsedSettings(
                 settings.isInMemory() ? null : parseDirectory(settings.address()),
                 options,
                 parseCluster(settings),
+                parseKey(settings),
                 IsolationLevel.valueOf(
                         parseChoice(settings, ConnectionProperty.ISOLATION).toUpperCase(Locale.ROOT)),
                 settings.isSet(ConnectionProperty.SCHEMA)
@@ -82,6 +85,23 @@ record ParsedSettings(
                         parseChoice(settings, ConnectionProperty.ONLINE_DDL)),
                 ExternalAccess.allowing(settings.value(ConnectionProperty.ALLOWED_LOCATIONS))
                         .withStores(settings.storeProperties()));
+    }
+
+    private static @Nullable EncryptionKey parseKey(ConnectionSettings settings) {
+        String current = settings.value(ConnectionProperty.ENCRYPTION_KEY);
+        String previous = settings.value(ConnectionProperty.PREVIOUS_ENCRYPTION_KEY);
+        if (!settings.isSet(ConnectionProperty.ENCRYPTION_KEY) && previous.isEmpty()) {
+            return null;
+        }
+        // An undefined variable in a configuration file must not turn encryption off.
+        if (current.isBlank()) {
+            throw invalidValue(ConnectionProperty.ENCRYPTION_KEY, "", "a passphrase, or 64 hexadecimal digits");
+        }
+        if (!previous.isEmpty() && parseBoolean(settings, ConnectionProperty.READ_ONLY)) {
+            throw new TarnException(
+                    ErrorCode.INVALID_PROPERTY, "a read-only connection cannot change the encryption key");
+        }
+        return new EncryptionKey(current, previous.isEmpty() ? null : previous);
     }
 
     /** Parses a duration, 0 or -1, and returns it in the syntax of SET. */

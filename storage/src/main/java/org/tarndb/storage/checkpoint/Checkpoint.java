@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.CatalogCodec;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
@@ -60,7 +61,7 @@ public final class Checkpoint {
         byte[] encode(UUID databaseId) {
             ByteWriter out = header(databaseId, number).putBytes(CatalogCodec.encode(version.catalog()));
             writeListedTables(out, version, DatabaseVersion.empty());
-            return twoCopies(out);
+            return FileSection.encode(SECTION_TYPE, out.toBytes());
         }
     }
 
@@ -139,7 +140,7 @@ public final class Checkpoint {
         return runs.stream().mapToLong(Run::sizeBytes).sum();
     }
 
-    /** Returns the manifest file. */
+    /** Returns the section of the manifest. */
     byte[] encode(UUID databaseId) {
         ByteWriter out = header(databaseId, sequence);
         if (base == null) {
@@ -148,7 +149,7 @@ public final class Checkpoint {
             writeCommit(out).putBytes(Run.NO_VALUE).putVarint(base.number);
             writeListedTables(out, version, base.version);
         }
-        return twoCopies(out);
+        return FileSection.encode(SECTION_TYPE, out.toBytes());
     }
 
     private static ByteWriter header(UUID databaseId, long number) {
@@ -158,10 +159,14 @@ public final class Checkpoint {
                 .putVarint(number);
     }
 
-    /** Returns a file with two copies of a section, because salvage is impossible without one. */
-    private static byte[] twoCopies(ByteWriter body) {
-        byte[] section = FileSection.encode(SECTION_TYPE, body.toBytes());
-        return ByteBuffer.allocate(2 * section.length).put(section).put(section).array();
+    /** Returns a file with two copies of a section, because salvage is impossible without one. They share no page. */
+    static byte[] twoCopies(FileSystem files, byte[] section) {
+        int copyBytes =
+                section.length + (files.encryption() == null ? 0 : -section.length & (Encryption.PAGE_BYTES - 1));
+        return ByteBuffer.allocate(2 * copyBytes)
+                .put(0, section)
+                .put(copyBytes, section)
+                .array();
     }
 
     private ByteWriter writeCommit(ByteWriter out) {
@@ -225,9 +230,8 @@ public final class Checkpoint {
     private static ByteReader open(FileSystem files, Path path, UUID databaseId, long number) {
         ByteReader in;
         try (FileHandle file = files.open(path, OpenMode.READ)) {
-            int length = copyBytes(file);
-            in = new ByteReader(FileSection.readBody(SECTION_TYPE, path, file, 0, length), nameOf(path));
-            FileSection.read(SECTION_TYPE, path, file, length, length);
+            in = readCopy(path, file, 0);
+            readCopy(path, file, 1);
         }
         UUID owner = new UUID(in.getLong(), in.getLong());
         if (!owner.equals(databaseId)) {
@@ -261,10 +265,7 @@ public final class Checkpoint {
     private static <T> T readIntactCopy(FileSystem files, Path path, BiFunction<ByteReader, Long, T> reader) {
         for (int copy = 0; ; copy++) {
             try (FileHandle file = files.open(path, OpenMode.READ)) {
-                // The first copy does not depend on the file size, so it survives a truncation.
-                int length = copy == 0 ? FileSection.storedLength(file) : copyBytes(file);
-                ByteReader in = new ByteReader(
-                        FileSection.readBody(SECTION_TYPE, path, file, (long) copy * length, length), nameOf(path));
+                ByteReader in = readCopy(path, file, copy);
                 in.getLong();
                 in.getLong();
                 return reader.apply(in, in.getVarint());
@@ -281,8 +282,11 @@ public final class Checkpoint {
         return "checkpoint manifest \"" + path + "\"";
     }
 
-    private static int copyBytes(FileHandle file) {
-        return (int) Math.min((file.size() + 1) / 2, Integer.MAX_VALUE - 8);
+    /** The first copy does not depend on the file size, so it survives a truncation. */
+    private static ByteReader readCopy(Path path, FileHandle file, int copy) {
+        long offset = copy * ((file.size() + 1) / 2);
+        int length = FileSection.storedLength(file, offset);
+        return new ByteReader(FileSection.readBody(SECTION_TYPE, path, file, offset, length), nameOf(path));
     }
 
     private static Checkpoint read(

@@ -194,7 +194,8 @@ public final class CheckpointStore {
         return base;
     }
 
-    private void writeForced(Path path, byte[] bytes) {
+    private void writeForced(Path path, byte[] section) {
+        byte[] bytes = Checkpoint.twoCopies(files, section);
         deleteIfExists(path);
         try (FileHandle file = files.open(path, OpenMode.CREATE)) {
             file.write(0, bytes, 0, bytes.length);

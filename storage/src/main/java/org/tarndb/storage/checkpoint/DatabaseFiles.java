@@ -5,7 +5,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileLease;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
@@ -20,6 +22,7 @@ import org.tarndb.storage.journal.JournalFiles;
  *
  * <pre>
  *   tarn.identity    database ID and format version; written last during creation
+ *   tarn.key         wrapped keys of an encrypted database
  *   tarn.lock        locked while the database is open; names the owning process
  *   tarn.opens       number of times the database has been opened
  *   tarn.unfinished  marks a restore or salvage in progress
@@ -45,8 +48,13 @@ public final class DatabaseFiles implements AutoCloseable {
     private static final String UNFINISHED_NAME = "tarn.unfinished";
 
     /** The names that an interrupted database creation can leave behind. */
-    private static final Set<String> CREATION_FILES =
-            Set.of(LOCK_NAME, JOURNAL_NAME, CHECKPOINT_NAME, DatabaseIdentity.TEMPORARY_NAME);
+    private static final Set<String> CREATION_FILES = Set.of(
+            LOCK_NAME,
+            JOURNAL_NAME,
+            CHECKPOINT_NAME,
+            DatabaseIdentity.TEMPORARY_NAME,
+            KeyFile.FILE_NAME,
+            KeyFile.TEMPORARY_NAME);
 
     private final Path directory;
     private final UUID databaseId;
@@ -69,9 +77,7 @@ public final class DatabaseFiles implements AutoCloseable {
     public static DatabaseFiles open(Env env, Path path) {
         FileSystem files = env.files();
         Path directory = path.toAbsolutePath().normalize();
-        requireUsable(files, directory);
-        files.createDirectories(directory);
-        FileLease lease = files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe());
+        FileLease lease = lockUsable(files, directory);
         try {
             // Check again under the lock, because another process may have created the database.
             requireUsable(files, directory);
@@ -85,9 +91,17 @@ public final class DatabaseFiles implements AutoCloseable {
         }
     }
 
-    /** Throws CANNOT_CONNECT unless the directory contains a database. Does not write or lock anything. */
-    public static void requireExists(FileSystem files, Path directory) {
+    static FileLease lockUsable(FileSystem files, Path directory) {
         requireUsable(files, directory);
+        files.createDirectories(directory);
+        return files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe());
+    }
+
+    /** Throws CANNOT_CONNECT unless the directory contains a database. Needs no key, and writes and locks nothing. */
+    public static void requireExists(FileSystem files, Path directory) {
+        if (!lacksKey(files, directory)) {
+            requireUsable(files, directory);
+        }
         if (!files.exists(directory.resolve(DatabaseIdentity.FILE_NAME))) {
             throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + directory + "\" does not exist");
         }
@@ -110,7 +124,7 @@ public final class DatabaseFiles implements AutoCloseable {
         FileSystem files = env.files();
         Path directory = path.toAbsolutePath().normalize();
         requireExists(files, directory);
-        FileLease lease = files.lock(directory.resolve(LOCK_NAME), ProcessIdentity.describe());
+        FileLease lease = lockUsable(files, directory);
         try {
             return read(files, directory, lease);
         } catch (RuntimeException | Error e) {
@@ -130,6 +144,7 @@ public final class DatabaseFiles implements AutoCloseable {
                 && !files.isDirectory(directory.resolve(JOURNAL_NAME))) {
             throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + directory + "\" does not exist");
         }
+        requireKey(files, directory);
         FileLease lease = () -> {};
         try {
             if (files.exists(directory.resolve(LOCK_NAME))) {
@@ -209,11 +224,12 @@ public final class DatabaseFiles implements AutoCloseable {
     private void removeAll(FileSystem files, Throwable cause) {
         try {
             markUnfinished(files, directory);
-            Path identity = directory.resolve(DatabaseIdentity.FILE_NAME);
-            for (Path path : List.of(identity, directory.resolve(DatabaseIdentity.TEMPORARY_NAME))) {
-                if (files.exists(path)) {
-                    files.delete(path);
-                }
+            for (String name : List.of(
+                    DatabaseIdentity.FILE_NAME,
+                    DatabaseIdentity.TEMPORARY_NAME,
+                    KeyFile.FILE_NAME,
+                    KeyFile.TEMPORARY_NAME)) {
+                deleteTree(files, directory.resolve(name));
             }
             files.syncDirectory(directory);
             files.list(journalDirectory()).forEach(files::delete);
@@ -224,8 +240,20 @@ public final class DatabaseFiles implements AutoCloseable {
         }
     }
 
+    private static boolean lacksKey(FileSystem files, Path directory) {
+        return files.encryption() == null && files.exists(directory.resolve(KeyFile.FILE_NAME));
+    }
+
+    /** Keeps encrypted files from being mistaken for damaged ones. */
+    private static void requireKey(FileSystem files, Path directory) {
+        if (lacksKey(files, directory)) {
+            throw Encryption.invalidKey(KeyFile.subject(directory), null);
+        }
+    }
+
     /** Checks, without writing, that the directory is a supported database or can become one. */
     private static void requireUsable(FileSystem files, Path directory) {
+        requireKey(files, directory);
         if (files.exists(directory) && !files.isDirectory(directory)) {
             throw new TarnException(
                             ErrorCode.CANNOT_CONNECT, "could not open database \"" + directory + "\": not a directory")
@@ -312,6 +340,20 @@ public final class DatabaseFiles implements AutoCloseable {
         }
     }
 
+    /** Creates or replaces a file atomically and durably. */
+    static void writeAtomically(FileSystem files, Path directory, String name, byte[] content) {
+        Path temporary = directory.resolve(name + ".tmp");
+        if (files.exists(temporary)) {
+            files.delete(temporary);
+        }
+        try (FileHandle file = files.open(temporary, OpenMode.CREATE)) {
+            file.write(0, content, 0, content.length);
+            file.force();
+        }
+        files.rename(temporary, directory.resolve(name));
+        files.syncDirectory(directory);
+    }
+
     private static void requireDirectory(FileSystem files, Path directory) {
         if (!files.isDirectory(directory)) {
             throw FileErrors.missing(directory, "Every database has this subdirectory.");
@@ -333,7 +375,7 @@ public final class DatabaseFiles implements AutoCloseable {
      * @return a number greater than {@code floor} and greater than all earlier results
      */
     public long incrementOpenCount(FileSystem fileSystem, long floor) {
-        return OpenCounter.next(fileSystem, directory, floor);
+        return OpenCounter.next(fileSystem.plain(), directory, floor);
     }
 
     /**
@@ -342,7 +384,7 @@ public final class DatabaseFiles implements AutoCloseable {
      * @throws TarnException FILE_CORRUPTED if it is not
      */
     public void verifyOpenCounter(FileSystem fileSystem) {
-        OpenCounter.verify(fileSystem, directory);
+        OpenCounter.verify(fileSystem.plain(), directory);
     }
 
     public JournalFiles journalFiles() {

@@ -26,19 +26,10 @@ final class DatabaseIdentity {
 
     /** Creates the file atomically and durably. */
     static void create(FileSystem files, Path directory, UUID id) {
-        Path temporary = directory.resolve(TEMPORARY_NAME);
-        if (files.exists(temporary)) {
-            files.delete(temporary);
-        }
+
         ByteBuffer body = ByteBuffer.allocate(BODY_BYTES);
         body.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
-        byte[] section = FileSection.encode(SECTION_TYPE, body.array());
-        try (FileHandle file = files.open(temporary, OpenMode.CREATE)) {
-            file.write(0, section, 0, section.length);
-            file.force();
-        }
-        files.rename(temporary, directory.resolve(FILE_NAME));
-        files.syncDirectory(directory);
+        DatabaseFiles.writeAtomically(files, directory, FILE_NAME, FileSection.encode(SECTION_TYPE, body.array()));
     }
 
     static UUID read(FileSystem files, Path directory) {

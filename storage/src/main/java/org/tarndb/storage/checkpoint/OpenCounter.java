@@ -2,6 +2,7 @@ package org.tarndb.storage.checkpoint;
 
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
@@ -15,12 +16,12 @@ import org.tarndb.storage.format.SectionType;
  * A durable count of how many times the database has been opened.
  *
  * <p>The file has two slots of {@value #SLOT_BYTES} bytes, each holding a {@link FileSection} with an 8-byte count. An
- * increment overwrites the older slot in place, so it survives a torn write and works on a full disk.
+ * increment overwrites the older slot in place, so it survives a torn write and works on a full disk. The
+ * file is not encrypted, because both slots would share a page.
  */
 final class OpenCounter {
     static final SectionType SECTION_TYPE = new SectionType("TARN-OPN", 1, "open counter");
     static final String FILE_NAME = "tarn.opens";
-    static final String TEMPORARY_NAME = FILE_NAME + ".tmp";
 
     private static final int SLOT_BYTES = 512;
     private static final int SECTION_BYTES = Long.BYTES + FileSection.OVERHEAD_BYTES;
@@ -73,19 +74,7 @@ final class OpenCounter {
     }
 
     private static void create(FileSystem files, Path directory, long number) {
-        Path temporary = directory.resolve(TEMPORARY_NAME);
-        if (files.exists(temporary)) {
-            files.delete(temporary);
-        }
-        byte[] content = new byte[2 * SLOT_BYTES];
-        byte[] section = section(number);
-        System.arraycopy(section, 0, content, 0, section.length);
-        try (FileHandle file = files.open(temporary, OpenMode.CREATE)) {
-            file.write(0, content, 0, content.length);
-            file.force();
-        }
-        files.rename(temporary, directory.resolve(FILE_NAME));
-        files.syncDirectory(directory);
+        DatabaseFiles.writeAtomically(files, directory, FILE_NAME, Arrays.copyOf(section(number), 2 * SLOT_BYTES));
     }
 
     private static byte[] section(long number) {

@@ -1,6 +1,8 @@
 package org.tarndb.storage.env;
 
+import java.nio.ByteBuffer;
 import java.security.SecureRandom;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
@@ -11,6 +13,14 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface Entropy {
     long nextLong();
+
+    default byte[] nextBytes(int count) {
+        ByteBuffer bytes = ByteBuffer.allocate(count + Long.BYTES);
+        while (bytes.position() < count) {
+            bytes.putLong(nextLong());
+        }
+        return Arrays.copyOf(bytes.array(), count);
+    }
 
     /** Returns a random version 4 UUID (RFC 9562). */
     default UUID nextUuid() {

@@ -19,6 +19,11 @@ public record Env(FileSystem files, Clock clock, Waits waits, Threads threads, E
                 Processors.system());
     }
 
+    /** Returns this environment with the {@linkplain FileSystem#plain plain} file system. */
+    public Env plain() {
+        return files.encryption() == null ? this : withFiles(files.plain());
+    }
+
     public Env withFiles(FileSystem other) {
         return new Env(other, clock, waits, threads, entropy, processors);
     }

@@ -3,6 +3,7 @@ package org.tarndb.storage.env;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The file operations that Tarn uses. Crash safety relies only on the following guarantees:
@@ -37,6 +38,19 @@ public interface FileSystem {
     }
 
     FileHandle open(Path file, OpenMode mode);
+
+    /** Returns the keys with which {@link #open} encrypts every file, or null. */
+    default @Nullable Encryption encryption() {
+        return null;
+    }
+
+    /**
+     * Returns the same files without encryption. The caller must write only sealed messages, files without user data,
+     * or files that are meant for other readers. An architecture test lists the callers.
+     */
+    default FileSystem plain() {
+        return this;
+    }
 
     boolean exists(Path path);
 

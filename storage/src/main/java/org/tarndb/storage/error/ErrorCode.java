@@ -164,6 +164,8 @@ public enum ErrorCode {
     INVALID_URL(1403, "08001", false),
     INVALID_PROPERTY(1404, "08001", false),
     DATABASE_IN_USE(1405, "08001", true),
+    /** The key is wrong or missing, or the database or backup is not encrypted. */
+    INVALID_ENCRYPTION_KEY(1409, "28000", false),
     /** The template of a fork is not an open in-memory database. */
     UNDEFINED_TEMPLATE(1470, "3D000", false),
     DATABASE_CLOSED(1406, "08006", true),

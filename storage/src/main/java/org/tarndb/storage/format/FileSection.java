@@ -67,10 +67,19 @@ public final class FileSection {
         return Arrays.copyOfRange(section, BODY_OFFSET, section.length - CRC_BYTES);
     }
 
-    /** Returns the unverified length of the section at the start of a file, limited to the file's size. */
-    public static int storedLength(FileHandle file) {
+    /** Behaves like {@link #decode} for a section that other bytes may follow. */
+    public static byte[] decodeAt(SectionType type, Path path, byte[] bytes, int offset) {
+        int available = bytes.length - offset;
+        int length = available < OVERHEAD_BYTES ? 0 : BigEndian.getInt(bytes, offset + LENGTH_OFFSET);
+        byte[] section = new byte[Math.max(0, Math.min(length, available))];
+        System.arraycopy(bytes, Math.min(offset, bytes.length), section, 0, section.length);
+        return decode(type, path, section);
+    }
+
+    /** Returns the unverified length of the section at an offset, limited to the file's size. */
+    public static int storedLength(FileHandle file, long offset) {
         byte[] length = new byte[Integer.BYTES];
-        file.read(LENGTH_OFFSET, length, 0, length.length);
+        file.read(offset + LENGTH_OFFSET, length, 0, length.length);
         return (int) Math.min(ByteBuffer.wrap(length).getInt(), file.size());
     }
 

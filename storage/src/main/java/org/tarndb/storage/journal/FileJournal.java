@@ -150,8 +150,9 @@ public final class FileJournal implements Journal {
     }
 
     private static boolean isEmpty(FileSystem files, Path segment) {
-        try (FileHandle file = files.open(segment, OpenMode.READ)) {
-            return file.size() == JournalLayout.HEADER_BYTES;
+        try (FileHandle file = files.plain().open(segment, OpenMode.READ)) {
+            // The interrupted call may have had no key.
+            return file.size() == JournalLayout.HEADER_BYTES || file.size() == JournalLayout.headerBytes(files);
         }
     }
 }

@@ -1,6 +1,10 @@
 package org.tarndb.storage.journal;
 
+import java.util.Arrays;
 import java.util.zip.CRC32C;
+import org.tarndb.storage.env.Encryption;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.env.Sealer;
 import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
@@ -20,7 +24,7 @@ import org.tarndb.storage.format.SectionType;
  *     last CSN covered by earlier segments or a checkpoint   8
  *     padding                                                4
  *
- *   frame (aligned to 8 bytes):
+ *   frame (padded to a multiple of 8 bytes):
  *     0       4        8        12      16    24         32
  *     +-------+--------+--------+-------+-----+----------+---------+---------+
  *     | magic | CRC32C | length | flags | CSN | syncedTo | payload | padding |
@@ -32,6 +36,10 @@ import org.tarndb.storage.format.SectionType;
  *
  * <p>{@code syncedTo} is the offset up to which the segment had been forced when the frame was written.
  * {@link JournalReader} uses it to distinguish a torn tail from corruption.
+ *
+ * <p>Segments bypass the encrypting file system, whose pages cannot be extended safely once they are forced. Instead,
+ * the header's body and each payload are sealed. The checksums cover the sealed bytes, so a frame with a valid checksum
+ * that fails authentication is never a torn write.
  */
 final class JournalLayout {
     static final SectionType SEGMENT = new SectionType("TARN-JNL", 2, "journal segment");
@@ -45,7 +53,7 @@ final class JournalLayout {
     static final int ALIGNMENT_BYTES = 8;
     static final int FRAME_HEADER_BYTES = 32;
     static final int MAX_PAYLOAD_BYTES = 256 << 10;
-    static final int MAX_FRAME_BYTES = FRAME_HEADER_BYTES + MAX_PAYLOAD_BYTES;
+    static final int MAX_FRAME_BYTES = FRAME_HEADER_BYTES + MAX_PAYLOAD_BYTES + Sealer.OVERHEAD_BYTES + Integer.BYTES;
 
     static final int MAGIC_OFFSET = 0;
     static final int CHECKSUM_OFFSET = 4;
@@ -62,6 +70,18 @@ final class JournalLayout {
     static final int FLAG_CLOSED = 4;
 
     private JournalLayout() {}
+
+    /** Returns the offset of a segment's first frame. */
+    static int headerBytes(FileSystem files) {
+        return HEADER_BYTES + (files.encryption() == null ? 0 : Encryption.OVERHEAD_BYTES);
+    }
+
+    /** Returns the context that binds a sealed payload to the frame's offset and header fields. */
+    static byte[] frameContext(long offset, byte[] buffer, int start) {
+        byte[] context = Arrays.copyOfRange(buffer, start, start + FRAME_HEADER_BYTES);
+        BigEndian.putLong(context, MAGIC_OFFSET, offset);
+        return context;
+    }
 
     static int frameBytes(int payloadBytes) {
         int unpadded = FRAME_HEADER_BYTES + payloadBytes;

@@ -93,8 +93,8 @@ public final class JournalReader implements AutoCloseable {
     private void openFirst() {
         if (!remaining.isEmpty()) {
             segment = SegmentReader.open(files, remaining.getFirst(), databaseId);
-            offset = JournalLayout.HEADER_BYTES;
-            forcedTo = JournalLayout.HEADER_BYTES;
+            offset = JournalLayout.headerBytes(files);
+            forcedTo = JournalLayout.headerBytes(files);
             lastCsn = segment.header().previousCsn();
         }
     }
@@ -215,8 +215,8 @@ public final class JournalReader implements AutoCloseable {
         previous.close();
         segment = following;
         checkLink(previous, following);
-        offset = JournalLayout.HEADER_BYTES;
-        forcedTo = JournalLayout.HEADER_BYTES;
+        offset = JournalLayout.headerBytes(files);
+        forcedTo = JournalLayout.headerBytes(files);
         lastCsn = following.header().previousCsn();
     }
 

@@ -46,7 +46,7 @@ public final class JournalSalvage {
                 continue;
             }
             try (segment) {
-                salvage.read(segment);
+                salvage.read(segment, JournalLayout.headerBytes(files));
             }
         }
         try (Watermark watermark = new Watermark(files, location.watermark(), location.databaseId())) {
@@ -58,13 +58,13 @@ public final class JournalSalvage {
         }
     }
 
-    private void read(SegmentReader segment) {
+    private void read(SegmentReader segment, long firstOffset) {
         long previousCsn = segment.header().previousCsn();
         stopped |= previousCsn > appliedCsn;
         damagedTail = false;
         List<Long> offsets = new ArrayList<>();
         long sizeBytes = 0;
-        long offset = JournalLayout.HEADER_BYTES;
+        long offset = firstOffset;
         while (!stopped && offset < segment.size()) {
             Frame frame = frameAt(segment, offset);
             if (frame == null) {

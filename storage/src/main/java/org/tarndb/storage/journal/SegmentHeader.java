@@ -4,7 +4,10 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.FileHandle;
+import org.tarndb.storage.env.FileSystem;
+import org.tarndb.storage.env.Sealer;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.format.FileSection;
 
@@ -18,19 +21,37 @@ record SegmentHeader(
         long previousEnd,
         long previousCsn) {
 
-    byte[] encode() {
+    private byte[] body() {
         ByteBuffer body = ByteBuffer.allocate(JournalLayout.HEADER_BODY_BYTES);
         body.putLong(databaseId.getMostSignificantBits()).putLong(databaseId.getLeastSignificantBits());
         body.putLong(sequence).putLong(firstCsn).putLong(salt);
         body.putLong(previousSalt).putLong(previousEnd).putLong(previousCsn);
-        return FileSection.encode(JournalLayout.SEGMENT, body.array());
+        return body.array();
+    }
+
+    byte[] encode(FileSystem files, SegmentName name) {
+        Encryption encryption = files.encryption();
+        return FileSection.encode(
+                JournalLayout.SEGMENT, encryption == null ? body() : encryption.seal(contextOf(name), body()));
+    }
+
+    private static String contextOf(SegmentName name) {
+        return "header of journal segment \"" + name.path().getFileName() + "\"";
+    }
+
+    /** Returns the sealer for the segment's frames, or null if the database is not encrypted. */
+    @Nullable
+    Sealer sealer(FileSystem files) {
+        Encryption encryption = files.encryption();
+        return encryption == null ? null : encryption.sealer("journal", body());
     }
 
     /** Reads a header and checks it against the file name and, unless it is null, the database ID. */
-    static SegmentHeader read(SegmentName name, FileHandle file, @Nullable UUID databaseId) {
+    static SegmentHeader read(FileSystem files, SegmentName name, FileHandle file, @Nullable UUID databaseId) {
         Path path = name.path();
-        byte[] section = FileSection.read(JournalLayout.SEGMENT, path, file, 0, JournalLayout.HEADER_BYTES);
-        ByteBuffer body = FileSection.body(section);
+        byte[] stored = FileSection.readBody(JournalLayout.SEGMENT, path, file, 0, JournalLayout.headerBytes(files));
+        Encryption encryption = files.encryption();
+        ByteBuffer body = ByteBuffer.wrap(encryption == null ? stored : encryption.open(contextOf(name), stored));
         SegmentHeader header = new SegmentHeader(
                 new UUID(body.getLong(), body.getLong()),
                 body.getLong(),

@@ -4,9 +4,11 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
+import org.tarndb.storage.env.Sealer;
 
 /** A random-access reader for the frames of one segment. Not thread-safe. */
 final class SegmentReader implements AutoCloseable {
@@ -22,6 +24,7 @@ final class SegmentReader implements AutoCloseable {
     private final FileHandle file;
     private final SegmentHeader header;
     private final long size;
+    private final @Nullable Sealer sealer;
 
     /** A read buffer that holds the file contents starting at {@code windowOffset}. */
     private final byte[] window = new byte[JournalLayout.MAX_FRAME_BYTES];
@@ -30,7 +33,8 @@ final class SegmentReader implements AutoCloseable {
     private long windowOffset;
     private int windowLength;
 
-    private SegmentReader(SegmentName name, FileHandle file, SegmentHeader header) {
+    private SegmentReader(SegmentName name, FileHandle file, SegmentHeader header, @Nullable Sealer sealer) {
+        this.sealer = sealer;
         this.name = name;
         this.file = file;
         this.header = header;
@@ -38,9 +42,10 @@ final class SegmentReader implements AutoCloseable {
     }
 
     static SegmentReader open(FileSystem files, SegmentName name, @Nullable UUID databaseId) {
-        FileHandle file = files.open(name.path(), OpenMode.READ);
+        FileHandle file = files.plain().open(name.path(), OpenMode.READ);
         try {
-            return new SegmentReader(name, file, SegmentHeader.read(name, file, databaseId));
+            SegmentHeader header = SegmentHeader.read(files, name, file, databaseId);
+            return new SegmentReader(name, file, header, header.sealer(files));
         } catch (RuntimeException | Error e) {
             file.close();
             throw e;
@@ -70,7 +75,7 @@ final class SegmentReader implements AutoCloseable {
         return true;
     }
 
-    /** Returns the frame at the offset, or null if no valid frame starts there. */
+    /** Returns the frame at the offset, or null if no valid frame starts there. Throws FILE_CORRUPTED for a forgery. */
     @Nullable
     Frame frameAt(long offset) {
         int start = load(offset, JournalLayout.FRAME_HEADER_BYTES);
@@ -78,7 +83,7 @@ final class SegmentReader implements AutoCloseable {
             return null;
         }
         int length = fields.getInt(start + JournalLayout.LENGTH_OFFSET);
-        if (length < 0 || length > JournalLayout.MAX_PAYLOAD_BYTES) {
+        if (length < 0 || length > JournalLayout.MAX_PAYLOAD_BYTES + (sealer == null ? 0 : Sealer.OVERHEAD_BYTES)) {
             return null;
         }
         int frameBytes = JournalLayout.frameBytes(length);
@@ -88,12 +93,18 @@ final class SegmentReader implements AutoCloseable {
                         != JournalLayout.frameChecksum(header.salt(), offset, window, start, frameBytes)) {
             return null;
         }
-        int payload = start + JournalLayout.FRAME_HEADER_BYTES;
+        int from = start + JournalLayout.FRAME_HEADER_BYTES;
+        byte[] payload = sealer == null
+                ? Arrays.copyOfRange(window, from, from + length)
+                : sealer.open(JournalLayout.frameContext(offset, window, start), window, from, length);
+        if (payload == null) {
+            throw Encryption.notAuthentic("file \"" + name.path() + "\" is corrupted at offset " + offset);
+        }
         return new Frame(
                 fields.getLong(start + JournalLayout.CSN_OFFSET),
                 fields.getInt(start + JournalLayout.FLAGS_OFFSET),
                 fields.getLong(start + JournalLayout.SYNCED_TO_OFFSET),
-                Arrays.copyOfRange(window, payload, payload + length),
+                payload,
                 offset + frameBytes);
     }
 

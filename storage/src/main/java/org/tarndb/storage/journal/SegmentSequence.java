@@ -84,7 +84,7 @@ final class SegmentSequence implements AutoCloseable {
     private void makeDurable(long forcedTo) {
         SegmentInfo last = completed.peekLast();
         if (last != null) {
-            try (FileHandle file = files.open(last.name().path(), OpenMode.READ_WRITE)) {
+            try (FileHandle file = files.plain().open(last.name().path(), OpenMode.READ_WRITE)) {
                 file.truncate(last.sizeBytes());
                 rewrite(file, forcedTo, last.sizeBytes());
                 file.force();
@@ -164,7 +164,7 @@ final class SegmentSequence implements AutoCloseable {
             return;
         }
         advanceWatermark(false);
-        if (segment.size() > JournalLayout.HEADER_BYTES) {
+        if (segment.size() > JournalLayout.headerBytes(files)) {
             completeCurrent(segment);
         } else {
             current = null;

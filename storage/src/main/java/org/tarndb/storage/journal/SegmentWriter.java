@@ -2,9 +2,11 @@ package org.tarndb.storage.journal;
 
 import java.nio.file.Path;
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
+import org.tarndb.storage.env.Sealer;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.journal.JournalEnd.SegmentInfo;
@@ -28,16 +30,16 @@ final class SegmentWriter implements AutoCloseable {
     private final SegmentName name;
     private final SegmentHeader header;
     private final FileHandle file;
-    private final FrameBuffer buffer = new FrameBuffer();
+    private final FrameBuffer buffer;
 
     /** The end of the data passed to the operating system. Buffered frames start here. */
-    private long writtenOffset = JournalLayout.HEADER_BYTES;
+    private long writtenOffset;
 
     /** The end of the data forced to disk. */
-    private long forcedOffset = JournalLayout.HEADER_BYTES;
+    private long forcedOffset;
 
     /** The end of the data acknowledged to the listener. */
-    private long reportedOffset = JournalLayout.HEADER_BYTES;
+    private long reportedOffset;
 
     /** Whether a failed write may have left bytes beyond {@code writtenOffset}. */
     private boolean writeFailed;
@@ -50,10 +52,14 @@ final class SegmentWriter implements AutoCloseable {
     private long lastCsn;
     private long reportedCsn;
 
-    private SegmentWriter(SegmentName name, SegmentHeader header, FileHandle file) {
+    private SegmentWriter(FileSystem files, SegmentName name, SegmentHeader header) {
         this.name = name;
         this.header = header;
-        this.file = file;
+        this.buffer = new FrameBuffer(header.sealer(files));
+        this.file = files.plain().open(name.path(), OpenMode.READ_WRITE);
+        this.writtenOffset = JournalLayout.headerBytes(files);
+        this.forcedOffset = writtenOffset;
+        this.reportedOffset = writtenOffset;
         this.lastCsn = header.previousCsn();
         this.reportedCsn = lastCsn;
     }
@@ -68,14 +74,14 @@ final class SegmentWriter implements AutoCloseable {
         if (files.exists(temporary)) {
             files.delete(temporary);
         }
-        try (FileHandle file = files.open(temporary, OpenMode.CREATE)) {
-            byte[] bytes = header.encode();
+        try (FileHandle file = files.plain().open(temporary, OpenMode.CREATE)) {
+            byte[] bytes = header.encode(files, name);
             file.write(0, bytes, 0, bytes.length);
             file.force();
         }
         files.rename(temporary, name.path());
         files.syncDirectory(directory);
-        return new SegmentWriter(name, header, files.open(name.path(), OpenMode.READ_WRITE));
+        return new SegmentWriter(files, name, header);
     }
 
     /** Buffers one frame for each part of the record, writing the buffer whenever it fills. */
@@ -210,22 +216,33 @@ final class SegmentWriter implements AutoCloseable {
 
     /** A buffer that encodes frames so that several can be written in one call. */
     private static final class FrameBuffer {
+        private final @Nullable Sealer sealer;
         private byte[] bytes = new byte[64 * 1024];
         private int length;
 
+        FrameBuffer(@Nullable Sealer sealer) {
+            this.sealer = sealer;
+        }
+
         /** Appends a frame. {@code bufferOffset} is the file offset at which the buffer will be written. */
         void add(long salt, long bufferOffset, long syncedTo, long csn, int flags, byte[] payload) {
-            int frameBytes = JournalLayout.frameBytes(payload.length);
+            int storedBytes = payload.length + (sealer == null ? 0 : Sealer.OVERHEAD_BYTES);
+            int frameBytes = JournalLayout.frameBytes(storedBytes);
             int start = length;
             reserve(frameBytes);
             BigEndian.putInt(bytes, start + JournalLayout.MAGIC_OFFSET, JournalLayout.FRAME_MAGIC);
-            BigEndian.putInt(bytes, start + JournalLayout.LENGTH_OFFSET, payload.length);
+            BigEndian.putInt(bytes, start + JournalLayout.LENGTH_OFFSET, storedBytes);
             BigEndian.putInt(bytes, start + JournalLayout.FLAGS_OFFSET, flags);
             BigEndian.putLong(bytes, start + JournalLayout.CSN_OFFSET, csn);
             BigEndian.putLong(bytes, start + JournalLayout.SYNCED_TO_OFFSET, syncedTo);
             int payloadStart = start + JournalLayout.FRAME_HEADER_BYTES;
-            System.arraycopy(payload, 0, bytes, payloadStart, payload.length);
-            Arrays.fill(bytes, payloadStart + payload.length, start + frameBytes, (byte) 0);
+            if (sealer == null) {
+                System.arraycopy(payload, 0, bytes, payloadStart, payload.length);
+            } else {
+                byte[] context = JournalLayout.frameContext(bufferOffset + start, bytes, start);
+                sealer.seal(context, payload, 0, payload.length, bytes, payloadStart);
+            }
+            Arrays.fill(bytes, payloadStart + storedBytes, start + frameBytes, (byte) 0);
             int checksum = JournalLayout.frameChecksum(salt, bufferOffset + start, bytes, start, frameBytes);
             BigEndian.putInt(bytes, start + JournalLayout.CHECKSUM_OFFSET, checksum);
             length += frameBytes;

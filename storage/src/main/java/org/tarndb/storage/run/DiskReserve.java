@@ -24,7 +24,7 @@ public final class DiskReserve {
     private final Path path;
 
     DiskReserve(FileSystem files, Path directory) {
-        this.files = files;
+        this.files = files.plain(); // A torn page would prevent completing the file.
         this.directory = directory;
         this.path = directory.resolve("reserve");
     }

@@ -174,6 +174,10 @@ public final class SortFiles {
         return name;
     }
 
+    public FileSystem fileSystem() {
+        return files;
+    }
+
     FileHandle create(Path file) {
         return files.open(file, OpenMode.CREATE);
     }

@@ -14,6 +14,8 @@ import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 
@@ -91,6 +93,7 @@ public final class SimulatedFileSystem implements FileSystem {
     @GuardedBy("this")
     private final List<byte[]> stale = new ArrayList<>();
 
+    private @Nullable EncryptionKey key;
     private boolean deletesOpenFiles;
     private boolean syncsDirectories = true;
     private volatile long usableBytes = Long.MAX_VALUE;
@@ -142,7 +145,7 @@ public final class SimulatedFileSystem implements FileSystem {
     public synchronized SimulatedFileSystem crash(long seed) {
         Random random = new Random(seed);
         int[] keepPercents = {0, 50, 90, 100};
-        SimulatedFileSystem after = new SimulatedFileSystem();
+        SimulatedFileSystem after = new SimulatedFileSystem().encrypted(key != null);
         synchronized (after) {
             for (Map.Entry<Path, SimulatedDirectory> entry : directories.entrySet()) {
                 NavigableMap<String, SimulatedFile> disk = new TreeMap<>();
@@ -162,7 +165,7 @@ public final class SimulatedFileSystem implements FileSystem {
 
     /** Returns the state after a process crash. All writes are visible, but unforced writes are still not durable. */
     public synchronized SimulatedFileSystem kill() {
-        SimulatedFileSystem after = new SimulatedFileSystem();
+        SimulatedFileSystem after = new SimulatedFileSystem().encrypted(key != null);
         Map<SimulatedFile, SimulatedFile> copies = new IdentityHashMap<>();
         synchronized (after) {
             for (Map.Entry<Path, SimulatedDirectory> entry : directories.entrySet()) {
@@ -591,6 +594,33 @@ public final class SimulatedFileSystem implements FileSystem {
                 throw new IllegalStateException(path + " is not open" + (forWriting ? " for writing" : ""));
             }
         }
+    }
+
+    /** Selects whether the fixtures encrypt the databases on these files and on their images. */
+    public SimulatedFileSystem encrypted(boolean encrypted) {
+        key = encrypted ? new EncryptionKey("5a".repeat(32), null) : null;
+        return this;
+    }
+
+    /** Returns the key of the databases on these files, or null. */
+    public @Nullable EncryptionKey key() {
+        return key;
+    }
+
+    /** Returns an environment that can read the existing database in a directory. */
+    public Env env(long seed, Path directory) {
+        return KeyFile.unlock(env(seed), directory, key);
+    }
+
+    /** Returns an environment without a database directory. Its data key, if any, is the same for all seeds. */
+    public Env keyedEnv(long seed) {
+        if (key == null) {
+            return env(seed);
+        }
+        byte[] wrapped = Encryption.create(key, env(0).entropy(), keys -> {}).wrappedKeys();
+        Env env = env(seed);
+        return env.withFiles(Encryption.unwrap(wrapped, key, "test", env.entropy(), keys -> {})
+                .protect(this));
     }
 
     /** Returns an environment with this file system, real threads, the system clock and seeded randomness. */

@@ -19,6 +19,10 @@ import org.tarndb.storage.testkit.Sweep;
  */
 class JournalCrashTest {
 
+    SimulatedFileSystem newFiles() {
+        return JournalFixture.newFiles();
+    }
+
     /** The appended records and their reported outcomes, across restarts. */
     private static final class Model {
         final TreeMap<Long, byte[]> appended = new TreeMap<>();
@@ -52,11 +56,11 @@ class JournalCrashTest {
     @Test
     @Tag("both-tiers")
     void recoversFromCrashAtEveryOperation() throws InterruptedException {
-        long changes = runWorkload(JournalFixture.newFiles(), new Model());
+        long changes = runWorkload(newFiles(), new Model());
         assertTrue(changes > 60, "the schedule makes " + changes + " changes");
         for (long crashPoint = 0; crashPoint < changes; crashPoint++) {
             for (long seed = 0; seed < Sweep.count(1, 8); seed++) {
-                SimulatedFileSystem files = JournalFixture.newFiles();
+                SimulatedFileSystem files = newFiles();
                 files.cutPowerAt(crashPoint + files.changes());
                 Model model = new Model();
                 runWorkload(files, model);
@@ -135,7 +139,7 @@ class JournalCrashTest {
     void recoversFromRandomCrashes() throws InterruptedException {
         for (long seed = 0; seed < Sweep.count(15, 150); seed++) {
             Random random = new Random(seed);
-            SimulatedFileSystem files = JournalFixture.newFiles();
+            SimulatedFileSystem files = newFiles();
             Model model = new Model();
             for (int round = 0; round < 6; round++) {
                 String context = "seed " + seed + ", round " + round;
@@ -170,7 +174,7 @@ class JournalCrashTest {
     void recoversFromCrashInPreallocatedSpace() throws InterruptedException {
         int preallocated = 0;
         for (int crashPoint = 180; crashPoint < 420; crashPoint++) {
-            SimulatedFileSystem files = JournalFixture.newFiles();
+            SimulatedFileSystem files = newFiles();
             JournalFixture fixture = JournalFixture.open(files, 0, new JournalOptions(SyncPolicy.SYNC, 9000), 1);
             files.cutPowerAt(crashPoint + files.changes());
             Model model = new Model();

@@ -42,7 +42,7 @@ final class JournalFixture {
     }
 
     static JournalFixture open(SimulatedFileSystem files, long afterCsn, JournalOptions options, long seed) {
-        return open(files, afterCsn, options, files.env(seed));
+        return open(files, afterCsn, options, files.keyedEnv(seed));
     }
 
     static JournalFixture open(SimulatedFileSystem files, long afterCsn, JournalOptions options, Env env) {
@@ -56,7 +56,7 @@ final class JournalFixture {
 
     static ReadResult read(SimulatedFileSystem files, long afterCsn) {
         Map<Long, byte[]> records = new LinkedHashMap<>();
-        try (JournalReader reader = JournalReader.open(files, LOCATION, afterCsn)) {
+        try (JournalReader reader = JournalReader.open(files.keyedEnv(0).files(), LOCATION, afterCsn)) {
             while (reader.next()) {
                 records.put(reader.csn(), bytes(reader.record()));
             }

@@ -12,7 +12,10 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.FileOutputStream;
+import java.io.FileWriter;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.time.Instant;
@@ -28,8 +31,10 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.locks.Condition;
 import java.util.concurrent.locks.LockSupport;
+import javax.crypto.Cipher;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.tarndb.storage.env.Env;
 
 /** Architecture rules for all modules. Each module extends this class and adds its own dependency rules. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -37,6 +42,15 @@ public abstract class ArchitectureSuite {
     private static final String ENVIRONMENT = "org.tarndb.storage.env..";
     private static final String[] ENGINE = {
         "org.tarndb.storage..", "org.tarndb.txn..", "org.tarndb.parser..", "org.tarndb.planner..", "org.tarndb.jdbc.."
+    };
+
+    private static final String[] PLAIN_FILE_USERS = {
+        // These write sealed messages, or copy encrypted files.
+        "KeyFile|FileJournal|SegmentReader|SegmentSequence|SegmentWriter|BackupRepository",
+        // These write no user data.
+        "DatabaseFiles|DiskReserve|SortFiles|Preloader",
+        // These choose the environment of a database, of COPY and of published tables.
+        "DatabaseRegistry|Backups|StatementContext|DatabaseRuntime"
     };
 
     /** The module's classes, excluding tests. */
@@ -113,6 +127,30 @@ public abstract class ArchitectureSuite {
                 .orShould()
                 .callMethod(Object.class, "wait", long.class)
                 .because("a test replaces org.tarndb.storage.env to replay a schedule from its seed")
+                .check(classes);
+    }
+
+    /** See docs/internals/encryption.md for why each of these classes may write without the encrypting file system. */
+    @Test
+    void onlyListedClassesBypassEncryption() {
+        noClasses()
+                .that()
+                .resideInAnyPackage(ENGINE)
+                .and()
+                .resideOutsideOfPackage(ENVIRONMENT)
+                .and()
+                .haveNameNotMatching(".*\\.(" + String.join("|", PLAIN_FILE_USERS) + ")")
+                .should()
+                .accessTargetWhere(DescribedPredicate.describe(
+                        "is a plain file system",
+                        access -> access.getTargetOwner().getPackageName().equals(Env.class.getPackageName())
+                                && (access.getName().matches("plain|local")
+                                        || (access.getName().equals("system")
+                                                && access.getTargetOwner().isEquivalentTo(Env.class)))))
+                .orShould()
+                .dependOnClassesThat()
+                .belongToAnyOf(FileOutputStream.class, FileWriter.class, RandomAccessFile.class, Cipher.class)
+                .allowEmptyShould(true)
                 .check(classes);
     }
 

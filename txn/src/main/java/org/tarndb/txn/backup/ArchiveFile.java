@@ -56,7 +56,11 @@ record ArchiveFile(CommitPoint previous, CommitPoint last) {
         private CommitPoint last;
         private int checksum;
 
-        Writer(FileHandle file, CommitPoint previous) {
+        /** @param encrypted whether to record the previous commit, so that a renamed file is detected */
+        Writer(FileHandle file, CommitPoint previous, boolean encrypted) {
+            if (encrypted) {
+                buffer.putLong(previous.csn()).putLong(previous.micros());
+            }
             this.file = file;
             this.previous = previous;
             this.last = previous;
@@ -115,6 +119,12 @@ record ArchiveFile(CommitPoint previous, CommitPoint last) {
             this.file = file;
             this.spool = new RecordSpool(temporary);
             this.point = name.previous;
+        }
+
+        /** Reads the previous commit at the start of an encrypted file. Throws FILE_CORRUPTED. */
+        void verifyStart() {
+            fill(2 * Long.BYTES);
+            require(new CommitPoint(buffer.getLong(), buffer.getLong()).equals(point), "file has another name");
         }
 
         /** Returns the commit of the last record that was read, or the one before the file. */

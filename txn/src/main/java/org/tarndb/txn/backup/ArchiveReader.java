@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -113,10 +114,12 @@ final class ArchiveReader implements AutoCloseable {
             current = file;
             Path path = temporary.reservePath();
             copy = path;
-            repository.download(file.key(), path, false);
-            ArchiveFile.Reader opened =
-                    new ArchiveFile.Reader(file, repository.env.files().open(path, OpenMode.READ), temporary);
+            FileSystem files = repository.download(file.key(), temporary.fileSystem(), path, false);
+            ArchiveFile.Reader opened = new ArchiveFile.Reader(file, files.open(path, OpenMode.READ), temporary);
             reader = opened;
+            if (repository.isEncrypted()) {
+                opened.verifyStart();
+            }
             while (opened.point().csn() < point.csn()) {
                 opened.next();
             }

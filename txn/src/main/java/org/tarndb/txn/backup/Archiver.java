@@ -229,7 +229,7 @@ public final class Archiver implements AutoCloseable {
             if (files.exists(unsealed)) {
                 files.delete(unsealed);
             }
-            writer = new ArchiveFile.Writer(files.open(unsealed, OpenMode.CREATE), sealed);
+            writer = new ArchiveFile.Writer(files.open(unsealed, OpenMode.CREATE), sealed, files.encryption() != null);
         }
         return writer;
     }

@@ -20,7 +20,10 @@ import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.KeyFile;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.TimeSlice;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -131,12 +134,13 @@ final class BackupJob implements AutoCloseable {
     /** Names a temporary run by its content, because its number says nothing. Naming other runs reads no file. */
     private String nameOf(Run run, boolean isTemporary) {
         if (!isTemporary) {
-            return String.format(Locale.ROOT, "%010d-%d-%08x.run", run.number(), run.sizeBytes(), run.checksum());
+            return repository.runName(
+                    String.format(Locale.ROOT, "%010d-%d-%08x", run.number(), run.sizeBytes(), run.checksum()));
         }
         try {
             MessageDigest digest = MessageDigest.getInstance("SHA-256");
             DirectoryStore.readFile(env.files(), run.path(), cancellation, digest::update);
-            return HexFormat.of().formatHex(digest.digest()) + ".run";
+            return repository.runName(HexFormat.of().formatHex(digest.digest()));
         } catch (NoSuchAlgorithmException e) {
             throw new AssertionError("every JVM provides SHA-256", e);
         }
@@ -147,7 +151,8 @@ final class BackupJob implements AutoCloseable {
         Map<String, Run> missing = new TreeMap<>();
         for (Run run : runs) {
             String name = Objects.requireNonNull(names.get(run.number()));
-            if (storedSizes.getOrDefault(name, -1L) != run.sizeBytes() && missing.put(name, run) == null) {
+            long storedBytes = repository.isEncrypted() ? Encryption.storedBytes(run.sizeBytes()) : run.sizeBytes();
+            if (storedSizes.getOrDefault(name, -1L) != storedBytes && missing.put(name, run) == null) {
                 totalBytes.addAndGet(run.sizeBytes());
             }
         }
@@ -159,24 +164,31 @@ final class BackupJob implements AutoCloseable {
         });
     }
 
-    /** Creates a database from a backup and the archive, and returns its last commit. */
-    CommitPoint restore(RecoveryTarget target, Path directory) {
+    /**
+     * Creates a database from a backup and the archive, and returns its last commit.
+     *
+     * @param copyEnv the environment with the keys of the new database, if any
+     */
+    CommitPoint restore(RecoveryTarget target, Path directory, Env copyEnv) {
+        FileSystem copyFiles = copyEnv.files();
         BackupRepository.Descriptor backup = repository.read(selectBackup(target));
         CommitPoint[] reached = new CommitPoint[1];
-        DatabaseFiles.createCopy(env, directory, files -> {
+        DatabaseFiles.createCopy(copyEnv, directory, files -> {
+            KeyFile.write(copyFiles, files.directory());
+            SortFiles sorts = SortFiles.in(copyFiles, files.temporaryDirectory());
             StoreManager stores =
-                    StoreManager.inDirectory(env.files(), StorageOptions.defaults(), files.checkpointDirectory(), null);
-            CheckpointStore checkpoints = CheckpointStore.open(env.files(), stores.directory(), files.databaseId());
+                    StoreManager.inDirectory(copyFiles, StorageOptions.defaults(), files.checkpointDirectory(), null);
+            CheckpointStore checkpoints = CheckpointStore.open(copyFiles, stores.directory(), files.databaseId());
             try (StoreMaintenance maintenance = new StoreMaintenance(stores, checkpoints)) {
                 Checkpoint checkpoint = Checkpoint.read(backup.manifest(), stores.directory());
                 totalBytes.set(checkpoint.sizeBytes()
                         + repository.archiveBytesAfter(backup.info().point()));
                 for (Run run : new LinkedHashSet<>(checkpoint.runs())) {
                     stores.directory().reserveNumber(run.number());
-                    download(backup, run, run.path(), true);
+                    download(backup, run, sorts, run.path(), true);
                 }
                 checkpoints.write(checkpoint.version(), checkpoint.properties());
-                SortFiles sorts = SortFiles.in(env.files(), files.temporaryDirectory());
+
                 Recovery recovery = new Recovery(maintenance, sorts, false);
                 replay(backup.info(), target, recovery, maintenance, sorts);
                 recovery.checkpointCopy(recovery.version());
@@ -206,10 +218,21 @@ final class BackupJob implements AutoCloseable {
                                 + named.get(0).point()));
     }
 
-    private void download(BackupRepository.Descriptor backup, Run run, Path file, boolean force) {
+    private void download(BackupRepository.Descriptor backup, Run run, SortFiles staging, Path file, boolean force) {
         String key = BackupRepository.RUNS + "/" + backup.runNames().get(run.number());
         try {
-            repository.download(key, file, force);
+            FileSystem files = staging.fileSystem();
+            if (repository.isEncrypted()) {
+                Path stored = staging.reservePath();
+                try {
+                    FileSystem source = repository.download(key, files, stored, false);
+                    DirectoryStore.copyFile(source, stored, files, file, force, cancellation);
+                } finally {
+                    staging.delete(stored);
+                }
+            } else {
+                repository.download(key, files, file, force);
+            }
             run.verifyCopy(file, pacer);
         } catch (TarnException e) {
             if (e.code() != ErrorCode.FILE_CORRUPTED) {
@@ -296,7 +319,7 @@ final class BackupJob implements AutoCloseable {
             if (!intactRuns.contains(name)) {
                 Path file = temporary.reservePath();
                 try {
-                    download(backup, run, file, false);
+                    download(backup, run, temporary, file, false);
                     intactRuns.add(name);
                 } finally {
                     temporary.delete(file);

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -23,7 +24,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.KeyFile;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.UserPath;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -47,6 +51,8 @@ final class BackupRepository implements AutoCloseable {
     private static final String NODES = "nodes";
     private static final String ARCHIVED = "archived";
     private static final String LOCKS = "locks";
+    private static final String ENCRYPTION = "encryption";
+    private static final String KEY_FILE = ENCRYPTION + "/tarn.key";
     private static final SectionType DESCRIPTOR = new SectionType("TARN-BAK", 1, "backup descriptor");
     private static final Pattern BACKUP_NAME =
             Pattern.compile("(\\d{10,18})-(\\d{1,18})-" + CommitPoint.NAME + "\\.backup");
@@ -66,6 +72,10 @@ final class BackupRepository implements AutoCloseable {
     final Env env;
     final String address;
     final BackupStore store;
+    /** The keys of the backups and archive files, or null. Those of the database, until {@link #unlock}. */
+    private @Nullable Encryption encryption;
+
+    private byte @Nullable [] storedKeys;
     private @Nullable String lockKey;
     private Instant renewed = Instant.EPOCH;
 
@@ -74,11 +84,46 @@ final class BackupRepository implements AutoCloseable {
         BackupLocation authorized = location.authorize(access, env.files());
         this.env = env;
         this.address = authorized.address();
-        this.store = authorized.open(access, env, cancellation);
+        this.store = authorized.open(access, env.plain(), cancellation); // Files are copied as they are stored.
+        this.encryption = env.files().encryption();
     }
 
     /**
-     * Makes a database the owner of an empty location, and records its directory. Throws like {@link #requireAvailable}.
+     * Prepares to read the repository of any database with this database's key.
+     *
+     * @param plain whether the repository must be unencrypted although this database has a key
+     * @throws TarnException INVALID_ENCRYPTION_KEY
+     */
+    void unlock(UUID databaseId, boolean plain) {
+        String subject = "backup location \"" + address + "\"";
+        Encryption own = encryption;
+        if (own != null && !plain && owners().equals(Set.of(databaseId.toString()))) {
+            return; // The repository may still have the keys from before a change of the secret.
+        }
+        if (completed(ENCRYPTION).isEmpty()) {
+            if (own != null && !plain && !backups().isEmpty()) {
+                throw Encryption.notEncrypted(subject);
+            }
+            encryption = null;
+        } else if (plain) {
+            throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, subject + " is already encrypted");
+        } else {
+            byte[] wrapped = KeyFile.decode(Path.of(KEY_FILE), readAll(KEY_FILE));
+            encryption = Encryption.unwrap(wrapped, own == null ? null : own.key(), subject, env.entropy(), keys -> {});
+        }
+    }
+
+    boolean isEncrypted() {
+        return encryption != null;
+    }
+
+    /** Returns the name under which a run is stored. An encrypted repository must not reveal checksums. */
+    String runName(String identity) {
+        return (encryption == null ? identity : encryption.conceal(identity)) + ".run";
+    }
+
+    /**
+     * Makes a database the owner of an empty location, and records its directory and keys. Throws like {@link #requireAvailable}.
      *
      * @param node the database's files, or null if it is in memory
      */
@@ -97,6 +142,14 @@ final class BackupRepository implements AutoCloseable {
         }
         if (node != null && !checkDirectory(node)) {
             store.put(NODES + "/" + node.databaseId(), realPath(node).getBytes(StandardCharsets.UTF_8));
+        }
+        byte[] keys = encryption == null ? null : encryption.wrappedKeys();
+        if (keys != null && !Arrays.equals(keys, storedKeys)) {
+            byte[] content = KeyFile.encode(keys);
+            if (completed(ENCRYPTION).isEmpty() || !Arrays.equals(content, readAll(KEY_FILE))) {
+                store.put(KEY_FILE, content);
+            }
+            storedKeys = keys;
         }
     }
 
@@ -265,13 +318,16 @@ final class BackupRepository implements AutoCloseable {
         runNames.forEach((number, name) -> out.putVarint(number).putString(name));
         checkpoint.write(out);
         requireLock();
-        store.put(keyOf(backup), FileSection.encode(DESCRIPTOR, out.toBytes()));
+        String key = keyOf(backup);
+        byte[] body = encryption == null ? out.toBytes() : encryption.seal(key, out.toBytes());
+        store.put(key, FileSection.encode(DESCRIPTOR, body));
     }
 
     /** Reads a descriptor. Throws FILE_CORRUPTED or FILE_FORMAT_UNKNOWN. */
     Descriptor read(BackupInfo backup) {
         String key = keyOf(backup);
-        ByteReader in = new ByteReader(FileSection.decode(DESCRIPTOR, Path.of(key), readAll(key)), key);
+        byte[] body = FileSection.decode(DESCRIPTOR, Path.of(key), readAll(key));
+        ByteReader in = new ByteReader(encryption == null ? body : encryption.open(key, body), key);
         BackupInfo info =
                 new BackupInfo(backup.id(), backup.createdMicros(), backup.point(), in.getVarint(), in.getVarint());
         Map<Long, String> runNames = new HashMap<>();
@@ -290,9 +346,14 @@ final class BackupRepository implements AutoCloseable {
         return content.toByteArray();
     }
 
-    /** Copies an object to a new local file. */
-    void download(String key, Path file, boolean force) {
-        DirectoryStore.writeFile(env.files(), file, force, pieces -> store.read(key, pieces));
+    /**
+     * Copies an object to a new file, and returns the file system that can read it. The file keeps the repository's
+     * encryption if there is one, and otherwise gets that of {@code files}.
+     */
+    FileSystem download(String key, FileSystem files, Path file, boolean force) {
+        DirectoryStore.writeFile(
+                encryption == null ? files : files.plain(), file, force, pieces -> store.read(key, pieces));
+        return encryption == null ? files : encryption.protect(files);
     }
 
     /** Returns the archive files. */
@@ -364,6 +425,7 @@ final class BackupRepository implements AutoCloseable {
         retained.forEach(backup -> neededRuns.addAll(read(backup).runNames().values()));
         all.subList(0, all.indexOf(retained.get(0))).forEach(backup -> delete(keyOf(backup)));
         deleteIf(BACKUPS, name -> name.endsWith(DirectoryStore.TEMPORARY_SUFFIX));
+        deleteIf(ENCRYPTION, name -> name.endsWith(DirectoryStore.TEMPORARY_SUFFIX));
         deleteIf(RUNS, name -> !neededRuns.contains(name));
         Predicate<CommitPoint> isObsolete =
                 point -> retained.stream().allMatch(backup -> point.isWithin(backup.point()));

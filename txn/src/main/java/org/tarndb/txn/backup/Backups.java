@@ -15,6 +15,8 @@ import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.KeyFile;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.TimeSlice;
@@ -43,6 +45,13 @@ import org.tarndb.txn.status.TransactionOutcomes;
  * cancellation error. Thread-safe.
  */
 public final class Backups {
+    /** The difference in encryption between a repository and its restored copy. Any copy gets new data keys. */
+    public enum EncryptionChange {
+        KEEP,
+        ADD,
+        REMOVE
+    }
+
     private final Env env;
     private final CommitPipeline pipeline;
     private final SortSpace sorts;
@@ -149,6 +158,7 @@ public final class Backups {
     /** Returns the backups in a repository, oldest first. A backup with a damaged descriptor has no sizes. */
     public List<BackupInfo> list(BackupLocation location, ExternalAccess access, Cancellation cancellation) {
         try (BackupRepository repository = new BackupRepository(env, location, access, cancellation)) {
+            repository.unlock(ownerId(), false);
             List<BackupInfo> backups = new ArrayList<>();
             for (BackupInfo backup : repository.backups()) {
                 try {
@@ -165,6 +175,7 @@ public final class Backups {
     /** Verifies every backup in a repository, and the continuity of its archive. Throws BACKUP_NOT_FOUND. */
     public List<CheckResult> check(BackupLocation location, ExternalAccess access, Cancellation cancellation) {
         try (BackupJob job = start(location, access, cancellation)) {
+            job.repository.unlock(ownerId(), false);
             return job.check();
         }
     }
@@ -174,21 +185,34 @@ public final class Backups {
      *
      * @param directory a directory that is empty or does not exist
      * @return the last commit in the new database, which is durable
-     * @throws TarnException BACKUP_NOT_FOUND, BACKUP_TARGET_NOT_EMPTY, RECOVERY_TARGET_UNREACHABLE or FILE_CORRUPTED
+     * @throws TarnException BACKUP_NOT_FOUND, BACKUP_TARGET_NOT_EMPTY, RECOVERY_TARGET_UNREACHABLE,
+     *     INVALID_ENCRYPTION_KEY or FILE_CORRUPTED
      */
     public CommitPoint restore(
             BackupLocation location,
             RecoveryTarget target,
             String directory,
+            EncryptionChange change,
             ExternalAccess access,
             Cancellation cancellation) {
         Path path = access.directoryToWrite(directory, env.files());
+        Encryption own = env.files().encryption();
+        if (own == null && change == EncryptionChange.ADD) {
+            throw Encryption.invalidKey("database \"" + path + "\"", null);
+        }
         try (BackupJob job = start(location, access, cancellation)) {
-            return job.restore(target, path);
+            job.repository.unlock(ownerId(), change == EncryptionChange.ADD);
+
+            return job.restore(
+                    target,
+                    path,
+                    own == null || change == EncryptionChange.REMOVE
+                            ? env.plain()
+                            : KeyFile.withNewKey(env, own.key()));
         }
     }
 
-    /** Creates a database in an empty directory from a pinned version. The two share their runs if possible. */
+    /** Creates a database in an empty directory from a pinned version. The two share their keys, and if possible their runs. */
     public void copy(DatabaseVersion version, Path directory, Cancellation cancellation) {
         FileSystem files = env.files();
         DatabaseVersion forked = BackupJob.withFixedLayers(version);
@@ -203,11 +227,7 @@ public final class Backups {
                     stores.directory().reserveNumber(run.number());
                     Path link = copy.checkpointDirectory().resolve(run.path().getFileName());
                     if (!tryLink(files, run.path(), link)) {
-                        DirectoryStore.writeFile(
-                                files,
-                                link,
-                                true,
-                                pieces -> DirectoryStore.readFile(files, run.path(), cancellation, pieces));
+                        DirectoryStore.copyFile(files, run.path(), files, link, true, cancellation);
                     }
                 }
                 long inlineBytes =

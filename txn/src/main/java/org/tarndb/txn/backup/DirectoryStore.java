@@ -99,6 +99,12 @@ final class DirectoryStore implements BackupStore {
         }
     }
 
+    /** Copies the content of a file to a new one, which may have another encryption. */
+    static void copyFile(
+            FileSystem source, Path from, FileSystem target, Path to, boolean force, Cancellation cancellation) {
+        writeFile(target, to, force, pieces -> readFile(source, from, cancellation, pieces));
+    }
+
     static void readFile(FileSystem files, Path path, Cancellation cancellation, Consumer<byte[]> pieces) {
         try (FileHandle file = files.open(path, OpenMode.READ)) {
             for (long offset = 0, size = file.size(); offset < size; offset += PIECE_BYTES) {

@@ -22,6 +22,7 @@ import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.codec.LargeValue;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
@@ -84,7 +85,7 @@ public final class Salvage {
     }
 
     /**
-     * Salvages a closed database. An incomplete copy cannot be opened.
+     * Salvages a closed database. An incomplete copy cannot be opened. The copy has the same keys.
      *
      * @param target a directory outside the source that is empty or does not exist
      * @throws TarnException FILE_CORRUPTED if the catalog is lost; CANNOT_CONNECT, DATABASE_IN_USE,
@@ -105,6 +106,7 @@ public final class Salvage {
 
     private long copyTo(DatabaseFiles target) {
         FileSystem files = env.files();
+        KeyFile.write(files, target.directory());
         SortFiles sorts = SortFiles.in(files, target.temporaryDirectory());
         StoreManager stores =
                 StoreManager.inDirectory(files, StorageOptions.defaults(), target.checkpointDirectory(), null);

@@ -8,6 +8,7 @@ import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -69,6 +70,7 @@ public final class DirectoryCheck {
     private void checkFiles(DatabaseFiles files) {
         report.checked("identity: database " + files.databaseId());
         attempt(() -> files.verifyOpenCounter(env.files()));
+        attempt(() -> KeyFile.verify(env.files(), files.directory()));
         SortFiles temporary = SortFiles.inSystemDirectory(env.files(), env.entropy()::nextUuid);
         StoreManager stores = StoreManager.inDirectory(
                 env.files(), StorageOptions.defaults(), files.checkpointDirectory(), temporary);

@@ -10,6 +10,9 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.CatalogCodec;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.env.Encryption;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.format.Crc32c;
@@ -31,18 +34,20 @@ import org.tarndb.txn.commit.ConfirmedState;
  * side holds more than one chunk. The receiver builds incomplete indexes itself. Not thread-safe.
  */
 public final class StateTransfer implements AutoCloseable {
-    private static final int VERSION = 3;
+    private static final int VERSION = 4;
     private static final int CHUNK_BYTES = 1 << 20;
     private static final String SOURCE = "database transfer";
 
     private final ConfirmedState state;
     private final Pin pin;
+    private final @Nullable Encryption encryption;
     private final Deque<SortedStore> stores = new ArrayDeque<>();
     private @Nullable Cursor<byte[]> cursor;
     private long chunks;
 
     /** Takes ownership of a pin that was acquired before the state. */
-    public StateTransfer(ConfirmedState state, Pin pin) {
+    public StateTransfer(ConfirmedState state, Pin pin, @Nullable Encryption encryption) {
+        this.encryption = encryption;
         this.state = state;
         this.pin = pin;
     }
@@ -65,7 +70,8 @@ public final class StateTransfer implements AutoCloseable {
 
     private void writeHeader(ByteWriter writer) {
         DatabaseVersion version = state.version();
-        writer.putVarint(version.csn())
+        writer.putBytes(encryption == null ? new byte[0] : encryption.exportKey())
+                .putVarint(version.csn())
                 .putVarint(version.commitMicros())
                 .putBytes(CatalogCodec.encode(version.catalog()))
                 .putBytes(CheckpointProperties.encode(state));
@@ -108,12 +114,14 @@ public final class StateTransfer implements AutoCloseable {
     }
 
     /**
-     * Builds a private state from chunks. The caller must hold a pin.
+     * Builds a private state from chunks. The caller must hold a pin. An encrypted node first takes over the sender's
+     * data key, because all nodes share the log and the backup repository.
      *
-     * @throws org.tarndb.storage.error.TarnException FILE_CORRUPTED, FILE_FORMAT_UNKNOWN, DISK_FULL or IO_ERROR
+     * @throws TarnException CLUSTER_MISMATCH, FILE_CORRUPTED, FILE_FORMAT_UNKNOWN, DISK_FULL or IO_ERROR
      */
-    public static ConfirmedState receive(Supplier<byte[]> chunks, StoreManager stores) {
-        return new Receiver(chunks, stores).readState();
+    public static ConfirmedState receive(
+            Supplier<byte[]> chunks, StoreManager stores, @Nullable Encryption encryption) {
+        return new Receiver(chunks, stores).readState(encryption);
     }
 
     private static final class Receiver {
@@ -129,8 +137,18 @@ public final class StateTransfer implements AutoCloseable {
             this.stores = stores;
         }
 
-        ConfirmedState readState() {
+        ConfirmedState readState(@Nullable Encryption encryption) {
             ByteReader header = nextChunk();
+            byte[] dataKey = header.getBytes();
+            if ((encryption == null) != (dataKey.length == 0)) {
+                throw new TarnException(
+                                ErrorCode.CLUSTER_MISMATCH,
+                                "either all nodes of a cluster or none must have an encryption key")
+                        .withHint("Delete the directory of the new node, and start it with the right properties.");
+            }
+            if (encryption != null) {
+                encryption.importKey(dataKey);
+            }
             long csn = header.getVarint();
             long commitMicros = header.getVarint();
             Catalog catalog = CatalogCodec.decode(header.getBytes(), SOURCE);

@@ -2,6 +2,8 @@ package org.tarndb.txn.replica;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.format.ByteReader;
 import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.journal.JournalRecord;
@@ -16,6 +18,7 @@ import org.tarndb.storage.journal.JournalRecord;
  */
 record LogEntry(long term, long previousCsn, long offsetBytes, boolean complete, List<Item> items) {
     private static final int VERSION = 1;
+    private static final String SOURCE = "replicated log entry";
 
     /** A record or fragment with its CSN. */
     record Item(long csn, JournalRecord record) {}
@@ -28,18 +31,19 @@ record LogEntry(long term, long previousCsn, long offsetBytes, boolean complete,
         return offsetBytes > 0 || !complete;
     }
 
-    byte[] encode() {
+    /** Returns the entry as every node stores it. Ratis writes its files itself, so encryption happens here. */
+    byte[] encode(@Nullable Encryption encryption) {
         ByteWriter writer = new ByteWriter().putByte(VERSION).putVarint(term).putVarint(previousCsn);
         writer.putVarint(offsetBytes).putBoolean(complete).putVarint(items.size());
         for (Item item : items) {
             writer.putVarint(item.csn).putVarint(item.record.parts().size());
             item.record.parts().forEach(writer::putBytes);
         }
-        return writer.toBytes();
+        return encryption == null ? writer.toBytes() : encryption.seal(SOURCE, writer.toBytes());
     }
 
-    static LogEntry decode(byte[] bytes) {
-        ByteReader reader = new ByteReader(bytes, "replicated log entry");
+    static LogEntry decode(byte[] bytes, @Nullable Encryption encryption) {
+        ByteReader reader = new ByteReader(encryption == null ? bytes : encryption.open(SOURCE, bytes), SOURCE);
         reader.requireVersion(VERSION);
         LogEntry entry = new LogEntry(
                 reader.getVarint(), reader.getVarint(), reader.getVarint(), reader.getBoolean(), readItems(reader));

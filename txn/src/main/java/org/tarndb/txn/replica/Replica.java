@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -50,6 +51,7 @@ public final class Replica {
     private final Checkpointer checkpointer;
     private final Archiver archiver;
     private final DatabaseFiles files;
+    private final @Nullable Encryption encryption;
     private final Replay replay;
     private final RecordSpool fragments;
     private final Cancellation closing = new Cancellation();
@@ -77,6 +79,7 @@ public final class Replica {
         this.journal = journal;
         this.checkpointer = checkpointer;
         this.files = files;
+        this.encryption = context.env.files().encryption();
         this.replay = new Replay(context.sorts, true);
         this.fragments = context.sorts.newSpool();
 
@@ -199,7 +202,7 @@ public final class Replica {
             }
             DatabaseVersion before = pipeline.confirmed();
             LogPosition position = previous.at(term, index);
-            LogEntry entry = content == null ? null : LogEntry.decode(content);
+            LogEntry entry = content == null ? null : LogEntry.decode(content, encryption);
             if (entry != null && content != null && followsOn(entry, term)) {
                 apply(entry, position);
                 journal.onApplied(entry, content.length);
@@ -321,7 +324,7 @@ public final class Replica {
                 LogPosition position = Objects.requireNonNull(position());
                 if (term > spentTerm && term == position.term()) {
                     spentTerm = term;
-                    journal.setQueue(new SendQueue(term, csn()));
+                    journal.setQueue(new SendQueue(term, csn(), encryption));
                     pipeline.setLimit(new MemoryTableLimit(context.memory.limitBytes()));
                     pipeline.promote(position.epoch());
                     TransientObjects.dropAll(pipeline);
@@ -412,7 +415,7 @@ public final class Replica {
     public StateTransfer export() {
         throwIfPresent(damage());
         Pin pin = context.stores.pin();
-        return new StateTransfer(pipeline.confirmedState(), pin);
+        return new StateTransfer(pipeline.confirmedState(), pin, encryption);
     }
 
     /**
@@ -424,7 +427,7 @@ public final class Replica {
      */
     public void install(Supplier<byte[]> chunks, Consumer<LogPosition> beforeSwap) {
         try (Pin pin = context.stores.pin()) {
-            ConfirmedState state = StateTransfer.receive(chunks, context.stores);
+            ConfirmedState state = StateTransfer.receive(chunks, context.stores, encryption);
             LogPosition position = Objects.requireNonNull(state.position());
             if (position.index() >= appliedIndex()) {
                 beforeSwap.accept(position);

@@ -9,11 +9,13 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.journal.JournalRecord;
 
 /** The records of one term on their way into the log. Committers add records, and one thread takes entries. */
 final class SendQueue {
     private final long term;
+    private final @Nullable Encryption encryption;
     private final Queue<LogEntry.Item> records = new ConcurrentLinkedQueue<>();
     private final AtomicLong sizeBytes = new AtomicLong();
 
@@ -32,7 +34,8 @@ final class SendQueue {
     @GuardedBy("this")
     private boolean closed;
 
-    SendQueue(long term, long confirmedCsn) {
+    SendQueue(long term, long confirmedCsn, @Nullable Encryption encryption) {
+        this.encryption = encryption;
         this.term = term;
         this.packedCsn = confirmedCsn;
         this.appendedCsn = confirmedCsn;
@@ -62,7 +65,7 @@ final class SendQueue {
         if (entry.complete()) {
             packedCsn = entry.lastCsn();
         }
-        return new Proposal(this, packedCsn, entry.encode());
+        return new Proposal(this, packedCsn, entry.encode(encryption));
     }
 
     private LogEntry batch() {

@@ -66,7 +66,7 @@ final class CrashSimulation implements AutoCloseable {
     private static final JobOptions TWO_ROW_STEPS = JobOptions.DEFAULT.withStepRows(2);
 
     private final long seed;
-    private SimulatedFileSystem files = new SimulatedFileSystem();
+    private SimulatedFileSystem files;
 
     private TestDatabase db;
     private BuildStage reached = BuildStage.NOT_STARTED;
@@ -75,6 +75,7 @@ final class CrashSimulation implements AutoCloseable {
 
     CrashSimulation(long seed) {
         this.seed = seed;
+        this.files = new SimulatedFileSystem().encrypted(Math.floorMod(seed, 5) == 1);
         db = open();
         List<Object[]> rows = new ArrayList<>();
         for (int i = 0; i < Change.ROWS.size(); i += 2) {

@@ -22,9 +22,11 @@ import org.tarndb.planner.exec.statement.Command;
 import org.tarndb.planner.exec.statement.CommandPlan;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.backup.BackupInfo;
 import org.tarndb.txn.backup.BackupLocation;
+import org.tarndb.txn.backup.Backups.EncryptionChange;
 import org.tarndb.txn.backup.CommitPoint;
 import org.tarndb.txn.backup.RecoveryTarget;
 import org.tarndb.txn.snapshot.RetentionPolicy;
@@ -32,6 +34,7 @@ import org.tarndb.txn.snapshot.RetentionPolicy;
 /** Planner for the statements that create, list, check and restore backups. Stateless and thread-safe. */
 public final class BackupPlanner {
     private static final String OBJECT_STORE = "object_store";
+    private static final String ENCRYPTION = "encryption";
     private static final List<ResultColumn> BACKUP_COLUMNS = List.of(
             ListRows.number("backup"),
             ResultColumn.of("created", SqlType.TIMESTAMP_TZ),
@@ -59,7 +62,7 @@ public final class BackupPlanner {
 
     private static Map<String, String> options(Backup node) {
         List<String> known = node.kind() == Backup.Kind.RESTORE_FROM
-                ? List.of(OBJECT_STORE, "backup", "csn", "time")
+                ? List.of(OBJECT_STORE, "backup", "csn", "time", ENCRYPTION)
                 : List.of(OBJECT_STORE);
         SnapshotLocationParser.rejectDuplicateOptions(node.options());
         Map<String, String> options = new HashMap<>();
@@ -133,6 +136,15 @@ public final class BackupPlanner {
     }
 
     private static CommandPlan restore(BackupLocation location, String directory, Map<String, String> options) {
+        EncryptionChange change = switch (options.getOrDefault(ENCRYPTION, "keep")
+                .toLowerCase(Locale.ROOT)) {
+            case "keep" -> EncryptionChange.KEEP;
+            case "add" -> EncryptionChange.ADD;
+            case "remove" -> EncryptionChange.REMOVE;
+            default -> // The value may be a key.
+                throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, "invalid value for option \"encryption\"")
+                        .withHint("Valid values: keep, add, remove.");
+        };
         return Command.withResult(RESTORE_COLUMNS, session -> {
             ZoneId zone = session.context().session().zone();
             RecoveryTarget target = new RecoveryTarget(
@@ -141,7 +153,13 @@ public final class BackupPlanner {
                     parse(options.get("time"), SqlType.TIMESTAMP_TZ, zone));
             CommitPoint point = session.database()
                     .backups()
-                    .restore(location, target, directory, session.context().externalAccess(), session.cancellation());
+                    .restore(
+                            location,
+                            target,
+                            directory,
+                            change,
+                            session.context().externalAccess(),
+                            session.cancellation());
             List<@Nullable Object[]> rows = new ArrayList<>();
             rows.add(new @Nullable Object[] {point.csn(), point.micros()});
             return new ListRows(RESTORE_COLUMNS, rows);

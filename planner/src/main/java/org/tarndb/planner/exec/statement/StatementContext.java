@@ -267,8 +267,9 @@ public final class StatementContext implements PooledContext, VersionResolver {
         return parameterTargets;
     }
 
+    /** Returns the file system for COPY, whose files other programs read and write. */
     public FileSystem files() {
-        return env().files();
+        return env().files().plain();
     }
 
     /** Returns STDIN. Fails if the statement has been restarted, because the data cannot be read again. */
@@ -310,7 +311,7 @@ public final class StatementContext implements PooledContext, VersionResolver {
 
     /** Creates the context for a call to the snapshot provider. */
     public SnapshotCall snapshotCall() {
-        return new SnapshotCall(env(), externalAccess, session().services()::warn, cancellation);
+        return new SnapshotCall(env().plain(), externalAccess, session().services()::warn, cancellation);
     }
 
     @Override

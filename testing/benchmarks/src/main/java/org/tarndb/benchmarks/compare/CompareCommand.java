@@ -31,7 +31,8 @@ public final class CompareCommand extends BaseCommand {
             names = "--engine",
             split = ",",
             paramLabel = "NAME",
-            description = "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all), and POSTGRESQL for some suites.")
+            description =
+                    "Any of TARN, H2, HSQLDB, SQLITE, DUCKDB (default: all), TARN_ENCRYPTED, and POSTGRESQL for some suites.")
     List<Engine> engines = List.of(Engine.TARN, Engine.H2, Engine.HSQLDB, Engine.SQLITE, Engine.DUCKDB);
 
     @Option(

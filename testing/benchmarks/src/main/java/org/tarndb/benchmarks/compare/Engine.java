@@ -12,6 +12,7 @@ import org.tarndb.cli.workload.Target;
 public enum Engine {
     TARN("Tarn"),
     TARN_BLOCKING("Tarn (blocking)"),
+    TARN_ENCRYPTED("Tarn (encrypted)"),
     H2("H2"),
     HSQLDB("HSQLDB"),
     DERBY("Derby"),
@@ -42,7 +43,7 @@ public enum Engine {
     }
 
     public boolean isTarn() {
-        return this == TARN || this == TARN_BLOCKING;
+        return this == TARN || this == TARN_BLOCKING || this == TARN_ENCRYPTED;
     }
 
     /**
@@ -55,7 +56,7 @@ public enum Engine {
         // In SQLite, an INTEGER key is the row ID and needs no separate index. Its driver reports no SQLSTATEs.
         return this == SQLITE
                 ? new Target(label, url, false, "INTEGER", error -> error.getErrorCode() == SQLITE_CONSTRAINT)
-                : new Target(label, url, this == TARN);
+                : new Target(label, url, this == TARN || this == TARN_ENCRYPTED);
     }
 
     private String url(Path directory, Storage storage) {
@@ -64,9 +65,10 @@ public enum Engine {
         boolean memory = storage == Storage.MEMORY;
         boolean sync = storage == Storage.SYNCED_FILE;
         return switch (this) {
-            case TARN, TARN_BLOCKING ->
+            case TARN, TARN_BLOCKING, TARN_ENCRYPTED ->
                 "jdbc:tarn:" + (memory ? "mem:" + name : file + (sync ? "" : ";sync=interval"))
-                        + ";lock_timeout=600s;allowed_locations=*";
+                        + ";lock_timeout=600s;allowed_locations=*"
+                        + (this == TARN_ENCRYPTED ? ";encryption_key=" + "5a".repeat(32) : "");
             // By default, H2 answers a repeated query from its previous result.
             case H2 ->
                 "jdbc:h2:" + (memory ? "mem:" + name : file + (sync ? ";WRITE_DELAY=0" : ""))
@@ -93,7 +95,7 @@ public enum Engine {
 
     private String cacheOption(int megabytes) {
         return switch (this) {
-            case TARN, TARN_BLOCKING -> ";cache_size=" + megabytes + "MB";
+            case TARN, TARN_BLOCKING, TARN_ENCRYPTED -> ";cache_size=" + megabytes + "MB";
             case H2 -> ";CACHE_SIZE=" + megabytes * 1024;
             case SQLITE -> "&cache_size=-" + megabytes * 1024;
             case HSQLDB, DERBY, DUCKDB, POSTGRESQL -> "";
