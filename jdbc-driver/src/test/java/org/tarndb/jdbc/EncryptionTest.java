@@ -1,5 +1,6 @@
 package org.tarndb.jdbc;
 
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -238,6 +239,20 @@ class EncryptionTest {
         assertRejected("28000", "missing", () -> run("mem:", "", "RESTORE FROM '@second' TO '@decrypted'"));
         run("mem:", KEY, "RESTORE FROM '@second' TO '@decrypted' WITH (encryption = 'remove')");
         assertOpens("decrypted", "");
+    }
+
+    @Test
+    @Tag("slow")
+    void restoredDatabaseOfServerSharesItsKey() throws SQLException {
+        run("db", KEY, "CREATE DATABASE second; BACKUP TO '@main'");
+        run("other", KEY, CREATE + "; BACKUP TO '@second'");
+        String name = "/databases/" + FileSystem.local().list(temporary.resolve("db/databases")).get(0).getFileName();
+        run("mem:", KEY, "RESTORE FROM '@main' TO '@copy'; RESTORE FROM '@second' TO '@copy" + name + "'");
+        assertFalse(Files.exists(temporary.resolve("copy" + name + "/tarn.key")));
+        run("copy", CHANGE, "SELECT 1");
+        try (Connection connection = connect("copy", OTHER_KEY)) {
+            assertNull(connection.getWarnings());
+        }
     }
 
     @Test

@@ -31,7 +31,7 @@ import org.tarndb.txn.recovery.RecoveredDatabase;
  * or deletes it, if necessary after a crash. Thread-safe.
  */
 public final class Databases implements AutoCloseable {
-    private static final String DIRECTORY = "databases";
+    private static final String DIRECTORY = DatabaseFiles.DATABASES_NAME;
     private static final String PENDING = ".pending";
 
     private final Database main;
@@ -65,14 +65,6 @@ public final class Databases implements AutoCloseable {
                         .filter(path -> String.valueOf(path.getFileName()).matches("\\d+")
                                 && !files.exists(root.resolve(path.getFileName() + PENDING)))
                         .toList();
-    }
-
-    /** Returns the directory of the main database, whose keys apply to all databases of its server. */
-    public static Path mainDirectory(FileSystem files, Path directory) {
-        Path path = directory.toAbsolutePath().normalize();
-        Path root = path.getParent();
-        Path main = root == null || !root.endsWith(DIRECTORY) ? null : root.getParent();
-        return main != null && KeyFile.exists(files, main) && !KeyFile.exists(files, path) ? main : path;
     }
 
     /** Opens the stored databases, and returns warnings about those that are damaged or missing. */

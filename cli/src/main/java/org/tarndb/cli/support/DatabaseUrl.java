@@ -66,7 +66,7 @@ public record DatabaseUrl(String url) {
         String key = variable(KEY);
         return KeyFile.unlock(
                 env,
-                Databases.mainDirectory(env.files(), directory),
+                directory,
                 key == null ? null : new EncryptionKey(key, variable(PREVIOUS_KEY)));
     }
 

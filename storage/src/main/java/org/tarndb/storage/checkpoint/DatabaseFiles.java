@@ -32,11 +32,13 @@ import org.tarndb.storage.journal.JournalFiles;
  *   archive/         journal records that await upload to the archive
  *   tmp/             temporary files, deleted at startup
  *   raft/            the log of a cluster node
+  *   databases/       the other databases of a server
  *   damaged/         the unreadable database of a cluster node, until it has copied another node's
  * </pre>
  */
 public final class DatabaseFiles implements AutoCloseable {
     public static final String RAFT_NAME = "raft";
+public static final String DATABASES_NAME = "databases";
 
     private static final String DAMAGED_NAME = "damaged";
     private static final String LOCK_NAME = "tarn.lock";
@@ -212,7 +214,8 @@ public final class DatabaseFiles implements AutoCloseable {
 
     private void writeAll(Env env, ToLongFunction<DatabaseFiles> checkpointWriter) {
         FileSystem files = env.files();
-        files.createDirectories(journalDirectory());
+        KeyFile.writeIfMain(files, directory);
+files.createDirectories(journalDirectory());
         files.createDirectories(checkpointDirectory());
         FileJournal.create(env, journalDirectory(), databaseId, checkpointWriter.applyAsLong(this));
         DatabaseIdentity.create(files, directory, databaseId);
@@ -241,7 +244,7 @@ public final class DatabaseFiles implements AutoCloseable {
     }
 
     private static boolean lacksKey(FileSystem files, Path directory) {
-        return files.encryption() == null && files.exists(directory.resolve(KeyFile.FILE_NAME));
+        return files.encryption() == null && KeyFile.exists(files, directory);
     }
 
     /** Keeps encrypted files from being mistaken for damaged ones. */

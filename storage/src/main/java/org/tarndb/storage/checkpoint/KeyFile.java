@@ -31,8 +31,9 @@ public final class KeyFile {
      *
      * @throws TarnException INVALID_ENCRYPTION_KEY if the key is wrong or missing, or the database is not encrypted
      */
-    public static Env unlock(Env env, Path directory, @Nullable EncryptionKey key) {
-        FileSystem files = env.files().plain();
+    public static Env unlock(Env env, Path database, @Nullable EncryptionKey key) {
+FileSystem files = env.files().plain();
+Path directory = keyDirectory(files, database);
         Path path = directory.resolve(FILE_NAME);
         if (!files.exists(path)) {
             if (key != null && files.exists(directory.resolve(DatabaseIdentity.FILE_NAME))) {
@@ -78,7 +79,7 @@ public final class KeyFile {
             try (FileLease lease = DatabaseFiles.lockUsable(env.files(), directory)) {
                 // Another process may have created the database in the meantime.
                 if (unlock(env, directory, key).files().encryption() == null) {
-                    write(withNewKey(env, key).files(), directory);
+                    writeIfMain(withNewKey(env, key).files(), directory);
                 }
             }
         }
@@ -90,7 +91,25 @@ public final class KeyFile {
         return env.withFiles(Encryption.create(key, env.entropy(), keys -> {}).protect(env.files()));
     }
 
-    public static boolean exists(FileSystem files, Path directory) {
+    /**
+     * Returns the environment for a restored or salvaged copy. The copy gets a new data key, unless it becomes a
+     * database of an encrypted server.
+     */
+    public static Env forCopy(Env env, Path directory, @Nullable EncryptionKey key) {
+        if (!keyDirectory(env.files(), directory).equals(directory)) {
+            return unlock(env, directory, key);
+        }
+        return key == null ? env.plain() : withNewKey(env, key);
+    }
+
+    /** Returns the directory of the main database if the specified one belongs to an encrypted server. */
+    private static Path keyDirectory(FileSystem files, Path directory) {
+        Path root = directory.toAbsolutePath().normalize().getParent();
+        Path main = root == null || !root.endsWith(DatabaseFiles.DATABASES_NAME) ? null : root.getParent();
+        return main != null && exists(files, main) && !exists(files, directory) ? main : directory;
+    }
+
+    static boolean exists(FileSystem files, Path directory) {
         return files.exists(directory.resolve(FILE_NAME));
     }
 
@@ -98,10 +117,10 @@ public final class KeyFile {
         return "database \"" + directory + "\"";
     }
 
-    /** Durably writes the keys of a file system, if it is encrypted. */
-    public static void write(FileSystem files, Path directory) {
+    /** Durably writes the keys of an encrypted file system, unless the database uses those of its server. */
+static void writeIfMain(FileSystem files, Path directory) {
         Encryption encryption = files.encryption();
-        if (encryption != null) {
+        if (encryption != null && keyDirectory(files, directory).equals(directory)) {
             write(files.plain(), directory, encryption.wrappedKeys());
         }
     }

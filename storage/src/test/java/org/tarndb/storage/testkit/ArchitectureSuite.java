@@ -50,7 +50,7 @@ public abstract class ArchitectureSuite {
         // These write no user data.
         "DatabaseFiles|DiskReserve|SortFiles|Preloader",
         // These choose the environment of a database, of COPY and of published tables.
-        "DatabaseRegistry|Backups|StatementContext|DatabaseRuntime"
+        "DatabaseRegistry|StatementContext|DatabaseRuntime"
     };
 
     /** The module's classes, excluding tests. */

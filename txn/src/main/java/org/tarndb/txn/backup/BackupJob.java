@@ -174,7 +174,7 @@ final class BackupJob implements AutoCloseable {
         BackupRepository.Descriptor backup = repository.read(selectBackup(target));
         CommitPoint[] reached = new CommitPoint[1];
         DatabaseFiles.createCopy(copyEnv, directory, files -> {
-            KeyFile.write(copyFiles, files.directory());
+            
             SortFiles sorts = SortFiles.in(copyFiles, files.temporaryDirectory());
             StoreManager stores =
                     StoreManager.inDirectory(copyFiles, StorageOptions.defaults(), files.checkpointDirectory(), null);

@@ -45,7 +45,7 @@ import org.tarndb.txn.status.TransactionOutcomes;
  * cancellation error. Thread-safe.
  */
 public final class Backups {
-    /** The difference in encryption between a repository and its restored copy. Any copy gets new data keys. */
+    /** The difference in encryption between a repository and its restored copy.  */
     public enum EncryptionChange {
         KEEP,
         ADD,
@@ -203,12 +203,8 @@ public final class Backups {
         try (BackupJob job = start(location, access, cancellation)) {
             job.repository.unlock(ownerId(), change == EncryptionChange.ADD);
 
-            return job.restore(
-                    target,
-                    path,
-                    own == null || change == EncryptionChange.REMOVE
-                            ? env.plain()
-                            : KeyFile.withNewKey(env, own.key()));
+            
+return job.restore(target, path, KeyFile.forCopy(env, path, own == null || change == EncryptionChange.REMOVE ? null : own.key()));
         }
     }
 

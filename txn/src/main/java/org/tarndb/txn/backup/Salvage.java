@@ -1,5 +1,6 @@
 package org.tarndb.txn.backup;
 
+import org.tarndb.storage.env.Encryption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -85,7 +86,7 @@ public final class Salvage {
     }
 
     /**
-     * Salvages a closed database. An incomplete copy cannot be opened. The copy has the same keys.
+     * Salvages a closed database. An incomplete copy cannot be opened. 
      *
      * @param target a directory outside the source that is empty or does not exist
      * @throws TarnException FILE_CORRUPTED if the catalog is lost; CANNOT_CONNECT, DATABASE_IN_USE,
@@ -99,18 +100,20 @@ public final class Salvage {
         }
         try (DatabaseFiles source = DatabaseFiles.openDamaged(env.files(), directory)) {
             Salvage salvage = new Salvage(env, source);
-            DatabaseFiles.createCopy(env, target, salvage::copyTo);
+            Encryption encryption = env.files().encryption();
+Env targetEnv = KeyFile.forCopy(env, target, encryption == null ? null : encryption.key());
+DatabaseFiles.createCopy(targetEnv, target, copy -> salvage.copyTo(copy, targetEnv.files()));
             return salvage.report();
         }
     }
 
-    private long copyTo(DatabaseFiles target) {
+    private long copyTo(DatabaseFiles target, FileSystem targetFiles) {
         FileSystem files = env.files();
-        KeyFile.write(files, target.directory());
-        SortFiles sorts = SortFiles.in(files, target.temporaryDirectory());
+        
+        SortFiles sorts = SortFiles.in(targetFiles, target.temporaryDirectory());
         StoreManager stores =
-                StoreManager.inDirectory(files, StorageOptions.defaults(), target.checkpointDirectory(), null);
-        CheckpointStore checkpoints = CheckpointStore.open(files, stores.directory(), target.databaseId());
+                StoreManager.inDirectory(targetFiles, StorageOptions.defaults(), target.checkpointDirectory(), null);
+        CheckpointStore checkpoints = CheckpointStore.open(targetFiles, stores.directory(), target.databaseId());
         // With a place for temporary runs, a run directory deletes nothing.
         RunDirectory damaged = StoreManager.inDirectory(
                         files, StorageOptions.defaults(), source.checkpointDirectory(), sorts)

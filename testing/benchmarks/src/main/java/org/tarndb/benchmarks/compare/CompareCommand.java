@@ -23,9 +23,8 @@ public final class CompareCommand extends BaseCommand {
             split = ",",
             paramLabel = "NAME",
             description =
-                    "Any of ${COMPLETION-CANDIDATES} (default: all but ROUTINES, SEARCH, BULK, MIGRATIONS and SHORT).")
-    List<Suite> suites = List.copyOf(
-            EnumSet.complementOf(EnumSet.of(Suite.ROUTINES, Suite.SEARCH, Suite.BULK, Suite.MIGRATIONS, Suite.SHORT)));
+                    "Any of ${COMPLETION-CANDIDATES} (default: those before ROUTINES).")
+    List<Suite> suites = List.copyOf(EnumSet.range(Suite.MEMORY, Suite.TPCC_SYNC));
 
     @Option(
             names = "--engine",

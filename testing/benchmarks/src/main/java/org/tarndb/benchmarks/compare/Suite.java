@@ -38,13 +38,15 @@ enum Suite {
     /** Backfills and a table copy beside two writers, each run once on synced files with default caches. */
     MIGRATIONS,
     /** Transfers without a warm-up, a counter beside a large value, and checkpoints of many tables, on unsynced files. */
-    SHORT;
+    SHORT,
+/** Loads, scans, reads and commits on synced files with a small cache, to compare TARN with TARN_ENCRYPTED. */
+ENCRYPTION;
 
-    Engine.Storage storage() {
+Engine.Storage storage() {
         return switch (this) {
             case MEMORY, PLANNING, TEST_RUN -> Engine.Storage.MEMORY;
             case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH, SHORT -> Engine.Storage.FILE;
-            case SYNC, TPCC_SYNC, BULK, MIGRATIONS -> Engine.Storage.SYNCED_FILE;
+            case SYNC, TPCC_SYNC, BULK, MIGRATIONS, ENCRYPTION -> Engine.Storage.SYNCED_FILE;
         };
     }
 
@@ -52,7 +54,7 @@ enum Suite {
         if (this == SEARCH || this == BULK || this == MIGRATIONS || this == SHORT || this == TEST_RUN) {
             return 0;
         }
-        return Math.max(this == PATTERNS ? 250 : 1, Math.min(2000, rows / (this == UNCACHED ? 62_500 : 4_000)));
+        return Math.max(this == PATTERNS ? 250 : 1, Math.min(2000, rows / (this == UNCACHED || this == ENCRYPTION ? 62_500 : 4_000)));
     }
 
     /** Returns whether the engine can be configured like the others. */
@@ -64,7 +66,8 @@ enum Suite {
             case ROUTINES, MIGRATIONS -> engine.isTarn() || engine == Engine.POSTGRESQL;
             case UNCACHED, PATTERNS, SHORT, TEST_RUN ->
                 engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
-            default -> engine != Engine.POSTGRESQL;
+            case ENCRYPTION -> engine.isTarn();
+default -> engine != Engine.POSTGRESQL;
         };
     }
 
@@ -76,7 +79,8 @@ enum Suite {
                 case FILE -> workloads.cachedFile();
                 case SYNC -> workloads.syncedWrites();
                 case UNCACHED -> workloads.uncachedFile();
-                case PLANNING -> workloads.newStatements();
+                case ENCRYPTION -> workloads.fileAccess();
+case PLANNING -> workloads.newStatements();
                 case STARTUP -> workloads.startup();
                 case TEST_RUN -> TestRun.measure(trial);
                 case ROUTINES -> workloads.routines();

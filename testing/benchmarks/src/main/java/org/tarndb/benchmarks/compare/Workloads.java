@@ -89,7 +89,17 @@ final class Workloads {
         batchInserts("Random batch insert, 2 indexes, uncached", id -> Long.reverse(id) >>> 1);
     }
 
-    /** Updates twice as many random rows as the table has. */
+    void fileAccess() throws SQLException, InterruptedException, ExecutionException {
+long start = System.nanoTime();
+loadAndCheckpoint();
+trial.report(new Measurement("Load and checkpoint", "ms", Trial.millisSince(start)).asCold());
+scans("uncached");
+pointReads("uncached");
+inserts("fsync", 1);
+batchInserts("Batch insert, fsync", id -> id);
+}
+
+/** Updates twice as many random rows as the table has. */
     private void sustainedUpdates() throws SQLException, IOException {
         SplittableRandom random = new SplittableRandom(42);
         long updates = 2L * trial.rows;
