@@ -1,9 +1,9 @@
 package org.tarndb.jdbc;
 
-import static org.junit.jupiter.api.Assertions.assertNull;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -246,7 +246,11 @@ class EncryptionTest {
     void restoredDatabaseOfServerSharesItsKey() throws SQLException {
         run("db", KEY, "CREATE DATABASE second; BACKUP TO '@main'");
         run("other", KEY, CREATE + "; BACKUP TO '@second'");
-        String name = "/databases/" + FileSystem.local().list(temporary.resolve("db/databases")).get(0).getFileName();
+        String name = "/databases/"
+                + FileSystem.local()
+                        .list(temporary.resolve("db/databases"))
+                        .get(0)
+                        .getFileName();
         run("mem:", KEY, "RESTORE FROM '@main' TO '@copy'; RESTORE FROM '@second' TO '@copy" + name + "'");
         assertFalse(Files.exists(temporary.resolve("copy" + name + "/tarn.key")));
         run("copy", CHANGE, "SELECT 1");

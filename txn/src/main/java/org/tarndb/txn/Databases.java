@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
-import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;

@@ -11,7 +11,6 @@ import org.tarndb.jdbc.TarnDriver;
 import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.EncryptionKey;
 import org.tarndb.storage.env.Env;
-import org.tarndb.txn.Databases;
 
 /** The JDBC URL of a database that is named on the command line. */
 public record DatabaseUrl(String url) {
@@ -64,10 +63,7 @@ public record DatabaseUrl(String url) {
     /** Returns the environment that reads the files of a closed database. Throws INVALID_ENCRYPTION_KEY. */
     public static Env unlock(Env env, Path directory) {
         String key = variable(KEY);
-        return KeyFile.unlock(
-                env,
-                directory,
-                key == null ? null : new EncryptionKey(key, variable(PREVIOUS_KEY)));
+        return KeyFile.unlock(env, directory, key == null ? null : new EncryptionKey(key, variable(PREVIOUS_KEY)));
     }
 
     /** Opens a connection. DriverManager would delay it by loading every driver on the class path. */

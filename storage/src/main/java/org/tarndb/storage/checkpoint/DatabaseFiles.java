@@ -32,13 +32,13 @@ import org.tarndb.storage.journal.JournalFiles;
  *   archive/         journal records that await upload to the archive
  *   tmp/             temporary files, deleted at startup
  *   raft/            the log of a cluster node
-  *   databases/       the other databases of a server
+ *   databases/       the other databases of a server
  *   damaged/         the unreadable database of a cluster node, until it has copied another node's
  * </pre>
  */
 public final class DatabaseFiles implements AutoCloseable {
     public static final String RAFT_NAME = "raft";
-public static final String DATABASES_NAME = "databases";
+    public static final String DATABASES_NAME = "databases";
 
     private static final String DAMAGED_NAME = "damaged";
     private static final String LOCK_NAME = "tarn.lock";
@@ -215,7 +215,7 @@ public static final String DATABASES_NAME = "databases";
     private void writeAll(Env env, ToLongFunction<DatabaseFiles> checkpointWriter) {
         FileSystem files = env.files();
         KeyFile.writeIfMain(files, directory);
-files.createDirectories(journalDirectory());
+        files.createDirectories(journalDirectory());
         files.createDirectories(checkpointDirectory());
         FileJournal.create(env, journalDirectory(), databaseId, checkpointWriter.applyAsLong(this));
         DatabaseIdentity.create(files, directory, databaseId);

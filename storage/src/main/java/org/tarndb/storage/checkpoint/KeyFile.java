@@ -32,8 +32,8 @@ public final class KeyFile {
      * @throws TarnException INVALID_ENCRYPTION_KEY if the key is wrong or missing, or the database is not encrypted
      */
     public static Env unlock(Env env, Path database, @Nullable EncryptionKey key) {
-FileSystem files = env.files().plain();
-Path directory = keyDirectory(files, database);
+        FileSystem files = env.files().plain();
+        Path directory = keyDirectory(files, database);
         Path path = directory.resolve(FILE_NAME);
         if (!files.exists(path)) {
             if (key != null && files.exists(directory.resolve(DatabaseIdentity.FILE_NAME))) {
@@ -118,7 +118,7 @@ Path directory = keyDirectory(files, database);
     }
 
     /** Durably writes the keys of an encrypted file system, unless the database uses those of its server. */
-static void writeIfMain(FileSystem files, Path directory) {
+    static void writeIfMain(FileSystem files, Path directory) {
         Encryption encryption = files.encryption();
         if (encryption != null && keyDirectory(files, directory).equals(directory)) {
             write(files.plain(), directory, encryption.wrappedKeys());

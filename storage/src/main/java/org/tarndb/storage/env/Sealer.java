@@ -8,6 +8,7 @@ import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
 import javax.crypto.spec.GCMParameterSpec;
+import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,9 +21,16 @@ import org.jspecify.annotations.Nullable;
 public final class Sealer {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
+    private static final int TAG_BITS = TAG_BYTES * Byte.SIZE;
+    private static final int WARM_UP_CALLS = 20_000;
+    private static final String ALGORITHM = "AES/GCM/NoPadding";
 
     /** The number of bytes by which a sealed message exceeds its content. */
     public static final int OVERHEAD_BYTES = NONCE_BYTES + TAG_BYTES;
+
+    static {
+        warmUp();
+    }
 
     /** The first key seals, and any of them opens. */
     private final List<SecretKey> keys;
@@ -35,7 +43,25 @@ public final class Sealer {
         this.keys = keys;
         this.entropy = entropy;
         try {
-            this.cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            this.cipher = Cipher.getInstance(ALGORITHM);
+        } catch (GeneralSecurityException e) {
+            throw Encryption.unavailable(e);
+        }
+    }
+
+    /**
+     * Makes the JIT compile the cipher. The JDK uses the processor's AES instructions only in methods that have been
+     * called thousands of times, and is 20 times slower before. Calls with one block get there with the least work.
+     */
+    private static void warmUp() {
+        byte[] block = new byte[TAG_BYTES];
+        byte[] discarded = new byte[2 * TAG_BYTES];
+        try {
+            Cipher cipher = Cipher.getInstance(ALGORITHM);
+            cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(block, "AES"), new GCMParameterSpec(TAG_BITS, block));
+            for (int i = 0; i < WARM_UP_CALLS; i++) {
+                cipher.update(block, 0, block.length, discarded, 0);
+            }
         } catch (GeneralSecurityException e) {
             throw Encryption.unavailable(e);
         }
@@ -50,7 +76,7 @@ public final class Sealer {
                 nonce.putLong(Integer.BYTES, nonce.getLong(Integer.BYTES) + 1).array();
         System.arraycopy(next, 0, target, to, NONCE_BYTES);
         try {
-            cipher.init(Cipher.ENCRYPT_MODE, keys.get(0), new GCMParameterSpec(TAG_BYTES * Byte.SIZE, next));
+            cipher.init(Cipher.ENCRYPT_MODE, keys.get(0), new GCMParameterSpec(TAG_BITS, next));
             cipher.updateAAD(context);
             return to + NONCE_BYTES + cipher.doFinal(source, from, length, target, to + NONCE_BYTES);
         } catch (GeneralSecurityException e) {
@@ -70,9 +96,7 @@ public final class Sealer {
         for (int i = 0; i < keys.size() && length >= OVERHEAD_BYTES; i++) {
             try {
                 cipher.init(
-                        Cipher.DECRYPT_MODE,
-                        keys.get(i),
-                        new GCMParameterSpec(TAG_BYTES * Byte.SIZE, source, from, NONCE_BYTES));
+                        Cipher.DECRYPT_MODE, keys.get(i), new GCMParameterSpec(TAG_BITS, source, from, NONCE_BYTES));
                 cipher.updateAAD(context);
                 cipher.doFinal(source, from + NONCE_BYTES, length - NONCE_BYTES, target, to);
                 return true;

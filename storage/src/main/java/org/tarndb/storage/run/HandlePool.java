@@ -32,12 +32,12 @@ final class HandlePool {
         this.files = files;
     }
 
-    /** Fills the start of an array and returns true, or returns false if the file is too short. */
-    boolean read(RunFile file, long position, byte[] target, int length) {
+    /** Fills a part of an array and returns true, or returns false if the file is too short. */
+    boolean read(RunFile file, long position, byte[] target, int start, int length) {
         FileHandle pooled = take(file);
         FileHandle handle = pooled == null ? open(file, OpenMode.READ) : pooled;
         try {
-            return handle.read(position, target, 0, length) == length;
+            return handle.read(position, target, start, length) == length;
         } finally {
             FileHandle surplus = put(file, handle);
             if (surplus != null) {

@@ -1,6 +1,7 @@
 package org.tarndb.storage.run;
 
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.error.TarnException;
 
@@ -29,12 +30,17 @@ final class ReadAhead {
             if (streak < MIN_STREAK || handle.length() > BUFFER_BYTES / 2) {
                 return null;
             }
-            file = null;
             buffer = buffer.length == 0 ? new byte[BUFFER_BYTES] : buffer;
+            // Consecutive reads meet at a boundary of the file system's pages, so that none is decrypted twice.
+            int kept =
+                    file == run.file && handle.offset() >= bufferOffset ? Math.max(0, bufferEnd - handle.offset()) : 0;
+            System.arraycopy(buffer, bufferEnd - bufferOffset - kept, buffer, 0, kept);
+            file = null;
             bufferOffset = handle.offset();
-            bufferEnd = (int) Math.min((long) bufferOffset + BUFFER_BYTES, run.sizeBytes());
+            bufferEnd = (int) Math.min(((long) bufferOffset + BUFFER_BYTES) & -Encryption.PAGE_BYTES, run.sizeBytes());
             try {
-                NotInlined.run(() -> run.directory.read(run.file, bufferOffset, buffer, bufferEnd - bufferOffset));
+                NotInlined.run(() -> run.directory.read(
+                        run.file, bufferOffset + kept, buffer, kept, bufferEnd - bufferOffset - kept));
             } catch (TarnException e) {
                 streak = 0;
                 return null; // Damage to a later page must not fail this one.

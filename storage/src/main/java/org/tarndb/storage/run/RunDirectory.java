@@ -136,14 +136,14 @@ public final class RunDirectory {
     /** Reads part of a run file. */
     byte[] read(RunFile file, int offset, int length) {
         byte[] bytes = new byte[length];
-        read(file, offset, bytes, length);
+        read(file, offset, bytes, 0, length);
         return bytes;
     }
 
-    void read(RunFile file, int offset, byte[] target, int length) {
+    void read(RunFile file, int offset, byte[] target, int start, int length) {
         requireAvailable(file);
         try {
-            if (handles.read(file, offset, target, length)) {
+            if (handles.read(file, offset, target, start, length)) {
                 return;
             }
         } catch (TarnException e) {

@@ -20,7 +20,6 @@ import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
-import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
@@ -174,7 +173,6 @@ final class BackupJob implements AutoCloseable {
         BackupRepository.Descriptor backup = repository.read(selectBackup(target));
         CommitPoint[] reached = new CommitPoint[1];
         DatabaseFiles.createCopy(copyEnv, directory, files -> {
-            
             SortFiles sorts = SortFiles.in(copyFiles, files.temporaryDirectory());
             StoreManager stores =
                     StoreManager.inDirectory(copyFiles, StorageOptions.defaults(), files.checkpointDirectory(), null);

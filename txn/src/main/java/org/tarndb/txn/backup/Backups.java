@@ -203,8 +203,10 @@ public final class Backups {
         try (BackupJob job = start(location, access, cancellation)) {
             job.repository.unlock(ownerId(), change == EncryptionChange.ADD);
 
-            
-return job.restore(target, path, KeyFile.forCopy(env, path, own == null || change == EncryptionChange.REMOVE ? null : own.key()));
+            return job.restore(
+                    target,
+                    path,
+                    KeyFile.forCopy(env, path, own == null || change == EncryptionChange.REMOVE ? null : own.key()));
         }
     }
 

@@ -1,6 +1,5 @@
 package org.tarndb.txn.backup;
 
-import org.tarndb.storage.env.Encryption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +24,7 @@ import org.tarndb.storage.checkpoint.CheckpointStore;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.codec.LargeValue;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.UserPath;
@@ -86,7 +86,7 @@ public final class Salvage {
     }
 
     /**
-     * Salvages a closed database. An incomplete copy cannot be opened. 
+     * Salvages a closed database. An incomplete copy cannot be opened.
      *
      * @param target a directory outside the source that is empty or does not exist
      * @throws TarnException FILE_CORRUPTED if the catalog is lost; CANNOT_CONNECT, DATABASE_IN_USE,
@@ -101,15 +101,15 @@ public final class Salvage {
         try (DatabaseFiles source = DatabaseFiles.openDamaged(env.files(), directory)) {
             Salvage salvage = new Salvage(env, source);
             Encryption encryption = env.files().encryption();
-Env targetEnv = KeyFile.forCopy(env, target, encryption == null ? null : encryption.key());
-DatabaseFiles.createCopy(targetEnv, target, copy -> salvage.copyTo(copy, targetEnv.files()));
+            Env targetEnv = KeyFile.forCopy(env, target, encryption == null ? null : encryption.key());
+            DatabaseFiles.createCopy(targetEnv, target, copy -> salvage.copyTo(copy, targetEnv.files()));
             return salvage.report();
         }
     }
 
     private long copyTo(DatabaseFiles target, FileSystem targetFiles) {
         FileSystem files = env.files();
-        
+
         SortFiles sorts = SortFiles.in(targetFiles, target.temporaryDirectory());
         StoreManager stores =
                 StoreManager.inDirectory(targetFiles, StorageOptions.defaults(), target.checkpointDirectory(), null);

@@ -22,8 +22,7 @@ public final class CompareCommand extends BaseCommand {
             names = "--suite",
             split = ",",
             paramLabel = "NAME",
-            description =
-                    "Any of ${COMPLETION-CANDIDATES} (default: those before ROUTINES).")
+            description = "Any of ${COMPLETION-CANDIDATES} (default: those before ROUTINES).")
     List<Suite> suites = List.copyOf(EnumSet.range(Suite.MEMORY, Suite.TPCC_SYNC));
 
     @Option(

@@ -39,10 +39,10 @@ enum Suite {
     MIGRATIONS,
     /** Transfers without a warm-up, a counter beside a large value, and checkpoints of many tables, on unsynced files. */
     SHORT,
-/** Loads, scans, reads and commits on synced files with a small cache, to compare TARN with TARN_ENCRYPTED. */
-ENCRYPTION;
+    /** Loads, scans, reads and commits on synced files with a small cache, to compare TARN with TARN_ENCRYPTED. */
+    ENCRYPTION;
 
-Engine.Storage storage() {
+    Engine.Storage storage() {
         return switch (this) {
             case MEMORY, PLANNING, TEST_RUN -> Engine.Storage.MEMORY;
             case FILE, UNCACHED, STARTUP, PATTERNS, TPCH, TPCC, ROUTINES, SEARCH, SHORT -> Engine.Storage.FILE;
@@ -54,7 +54,9 @@ Engine.Storage storage() {
         if (this == SEARCH || this == BULK || this == MIGRATIONS || this == SHORT || this == TEST_RUN) {
             return 0;
         }
-        return Math.max(this == PATTERNS ? 250 : 1, Math.min(2000, rows / (this == UNCACHED || this == ENCRYPTION ? 62_500 : 4_000)));
+        return Math.max(
+                this == PATTERNS ? 250 : 1,
+                Math.min(2000, rows / (this == UNCACHED || this == ENCRYPTION ? 62_500 : 4_000)));
     }
 
     /** Returns whether the engine can be configured like the others. */
@@ -67,7 +69,7 @@ Engine.Storage storage() {
             case UNCACHED, PATTERNS, SHORT, TEST_RUN ->
                 engine.isTarn() || engine == Engine.H2 || engine == Engine.SQLITE;
             case ENCRYPTION -> engine.isTarn();
-default -> engine != Engine.POSTGRESQL;
+            default -> engine != Engine.POSTGRESQL;
         };
     }
 
@@ -80,7 +82,7 @@ default -> engine != Engine.POSTGRESQL;
                 case SYNC -> workloads.syncedWrites();
                 case UNCACHED -> workloads.uncachedFile();
                 case ENCRYPTION -> workloads.fileAccess();
-case PLANNING -> workloads.newStatements();
+                case PLANNING -> workloads.newStatements();
                 case STARTUP -> workloads.startup();
                 case TEST_RUN -> TestRun.measure(trial);
                 case ROUTINES -> workloads.routines();

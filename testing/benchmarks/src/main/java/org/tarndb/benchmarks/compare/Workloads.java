@@ -90,16 +90,16 @@ final class Workloads {
     }
 
     void fileAccess() throws SQLException, InterruptedException, ExecutionException {
-long start = System.nanoTime();
-loadAndCheckpoint();
-trial.report(new Measurement("Load and checkpoint", "ms", Trial.millisSince(start)).asCold());
-scans("uncached");
-pointReads("uncached");
-inserts("fsync", 1);
-batchInserts("Batch insert, fsync", id -> id);
-}
+        long start = System.nanoTime();
+        loadAndCheckpoint();
+        trial.report(new Measurement("Load and checkpoint", "ms", Trial.millisSince(start)).asCold());
+        scans("uncached");
+        pointReads("uncached");
+        inserts("fsync", 1);
+        batchInserts("Batch insert, fsync", id -> id);
+    }
 
-/** Updates twice as many random rows as the table has. */
+    /** Updates twice as many random rows as the table has. */
     private void sustainedUpdates() throws SQLException, IOException {
         SplittableRandom random = new SplittableRandom(42);
         long updates = 2L * trial.rows;
