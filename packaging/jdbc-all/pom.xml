@@ -252,6 +252,44 @@
     </plugins>
   </build>
   <profiles>
+    <!-- The module has no sources of its own, so its sources jar gets those of Tarn's modules in the shaded jar. -->
+    <profile>
+      <id>sources</id>
+      <activation>
+        <property>
+          <name>tarn.release</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>build-helper-maven-plugin</artifactId>
+            <version>3.6.0</version>
+            <executions>
+              <execution>
+                <id>sources</id>
+                <!-- After compilation, so that they are not compiled again. -->
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>add-source</goal>
+                </goals>
+                <configuration>
+                  <sources>
+                    <source>../../storage/src/main/java</source>
+                    <source>../../txn/src/main/java</source>
+                    <source>../../parser/src/main/java</source>
+                    <source>../../planner/src/main/java</source>
+                    <source>../../jdbc-driver/src/main/java</source>
+                    <source>../../extensions/snowball/src/main/java</source>
+                  </sources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- A release builds no test jars. -->
     <profile>
       <id>tests</id>
