@@ -50,7 +50,9 @@ import org.tarndb.txn.history.VersionHistory;
 import org.tarndb.txn.isolation.IsolationLevel;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.lock.LockMode;
+import org.tarndb.txn.recovery.StateTransfer;
 import org.tarndb.txn.replica.Proposal;
+import org.tarndb.txn.replica.Replica;
 import org.tarndb.txn.status.TransactionStatus;
 
 /** Tests each rule of docs/internals/replication.md on a simulated log. */
@@ -400,6 +402,22 @@ class ReplicationTest {
     }
 
     /** The file holds the chunks that release 0.1.0 sent, one per line. It must never change. */
+    @Test
+    void rejectsCopyBetweenEncryptedAndPlainNodes() {
+        try (SimulatedCluster encrypted = new SimulatedCluster(DatabaseOptions.defaults(), JobOptions.DEFAULT, true)) {
+            List<Replica> replicas = List.of(
+                    cluster.nodes.get(1).replica(), encrypted.nodes.get(1).replica());
+            for (int i = 0; i < 2; i++) {
+                Replica receiver = replicas.get(1 - i);
+                try (StateTransfer transfer = replicas.get(i).export()) {
+                    TarnException error =
+                            assertThrows(TarnException.class, () -> receiver.install(transfer::next, position -> {}));
+                    assertEquals(ErrorCode.CLUSTER_MISMATCH, error.code());
+                }
+            }
+        }
+    }
+
     @Test
     void installsTransferFromFirstRelease() throws IOException {
         Iterator<String> chunks = Files.readAllLines(Path.of("src/test/formats/transfer-0.1.0.txt"))

@@ -34,7 +34,10 @@ import org.tarndb.txn.commit.ConfirmedState;
  * side holds more than one chunk. The receiver builds incomplete indexes itself. Not thread-safe.
  */
 public final class StateTransfer implements AutoCloseable {
-    private static final int VERSION = 4;
+    private static final int VERSION = 3;
+    /** The version that an encrypted node sends, whose header starts with the data key. */
+    private static final int ENCRYPTED_VERSION = 4;
+
     private static final int CHUNK_BYTES = 1 << 20;
     private static final String SOURCE = "database transfer";
 
@@ -62,7 +65,7 @@ public final class StateTransfer implements AutoCloseable {
         }
         byte[] body = writer.toBytes();
         return new ByteWriter()
-                .putByte(VERSION)
+                .putByte(encryption == null ? VERSION : ENCRYPTED_VERSION)
                 .putBytes(body)
                 .putLong(Crc32c.of(body, 0, body.length))
                 .toBytes();
@@ -70,8 +73,10 @@ public final class StateTransfer implements AutoCloseable {
 
     private void writeHeader(ByteWriter writer) {
         DatabaseVersion version = state.version();
-        writer.putBytes(encryption == null ? new byte[0] : encryption.exportKey())
-                .putVarint(version.csn())
+        if (encryption != null) {
+            writer.putBytes(encryption.exportKey());
+        }
+        writer.putVarint(version.csn())
                 .putVarint(version.commitMicros())
                 .putBytes(CatalogCodec.encode(version.catalog()))
                 .putBytes(CheckpointProperties.encode(state));
@@ -121,33 +126,29 @@ public final class StateTransfer implements AutoCloseable {
      */
     public static ConfirmedState receive(
             Supplier<byte[]> chunks, StoreManager stores, @Nullable Encryption encryption) {
-        return new Receiver(chunks, stores).readState(encryption);
+        return new Receiver(chunks, stores, encryption).readState();
     }
 
     private static final class Receiver {
         private final Supplier<byte[]> chunks;
         private final StoreManager stores;
+        private final @Nullable Encryption encryption;
         private long expected;
 
         /** The heap size of the LSM stores received so far. They share one limit, because no dump can reach them yet. */
         private long heapBytes;
 
-        Receiver(Supplier<byte[]> chunks, StoreManager stores) {
+        Receiver(Supplier<byte[]> chunks, StoreManager stores, @Nullable Encryption encryption) {
+            this.encryption = encryption;
             this.chunks = chunks;
             this.stores = stores;
         }
 
-        ConfirmedState readState(@Nullable Encryption encryption) {
+        ConfirmedState readState() {
             ByteReader header = nextChunk();
-            byte[] dataKey = header.getBytes();
-            if ((encryption == null) != (dataKey.length == 0)) {
-                throw new TarnException(
-                                ErrorCode.CLUSTER_MISMATCH,
-                                "either all nodes of a cluster or none must have an encryption key")
-                        .withHint("Delete the directory of the new node, and start it with the right properties.");
-            }
+
             if (encryption != null) {
-                encryption.importKey(dataKey);
+                encryption.importKey(header.getBytes());
             }
             long csn = header.getVarint();
             long commitMicros = header.getVarint();
@@ -197,8 +198,15 @@ public final class StateTransfer implements AutoCloseable {
         }
 
         private ByteReader nextChunk() {
-            ByteReader frame = new ByteReader(chunks.get(), SOURCE);
-            frame.requireVersion(VERSION);
+            byte[] chunk = chunks.get();
+            if (chunk.length > 0 && chunk[0] == (encryption == null ? ENCRYPTED_VERSION : VERSION)) {
+                throw new TarnException(
+                                ErrorCode.CLUSTER_MISMATCH,
+                                "either all nodes of a cluster or none must have an encryption key")
+                        .withHint("Delete the directory of the new node, and start it with the right properties.");
+            }
+            ByteReader frame = new ByteReader(chunk, SOURCE);
+            frame.requireVersion(encryption == null ? VERSION : ENCRYPTED_VERSION);
             byte[] body = frame.getBytes();
             ByteReader reader = new ByteReader(body, SOURCE);
             if (frame.getLong() != Crc32c.of(body, 0, body.length) || reader.getVarint() != expected) {
