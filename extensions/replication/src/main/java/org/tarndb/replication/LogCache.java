@@ -54,7 +54,7 @@ final class LogCache {
         }
     }
 
-    private static Object field(Object target, String name) {
+    static Object field(Object target, String name) {
         try {
             Field field = target.getClass().getDeclaredField(name);
             field.setAccessible(true);

@@ -1,6 +1,7 @@
 package org.tarndb.replication;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -17,6 +18,8 @@ import java.util.stream.Stream;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
 import org.apache.ratis.util.IOUtils;
+import org.apache.ratis.util.MemoizedSupplier;
+import org.apache.ratis.util.TimeoutExecutor;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -338,6 +341,24 @@ final class RatisLog implements ReplicatedLog {
         return running == null ? Map.of() : running.progress();
     }
 
+    /**
+     * Makes Ratis forget the timers that it shares within a class loader, for which it has no API. Each timer's thread
+     * then runs its remaining tasks, and ends after a garbage collection. Other nodes get new timers on demand.
+     */
+    private static void releaseTimers() {
+        try {
+            Field value = MemoizedSupplier.class.getSuperclass().getDeclaredField("value");
+            value.setAccessible(true);
+            for (Object timer : (List<?>) LogCache.field(TimeoutExecutor.getInstance(), "timers")) {
+                synchronized (timer) {
+                    value.set(timer, null);
+                }
+            }
+        } catch (ReflectiveOperationException e) {
+            throw new IllegalStateException("could not release the timers of Ratis", e);
+        }
+    }
+
     @Override
     public void close() {
         closing.cancel(new TarnException(ErrorCode.DATABASE_CLOSED, "database is closed"));
@@ -353,6 +374,7 @@ final class RatisLog implements ReplicatedLog {
             stopNode("");
             executor.shutdownNow();
             client.close();
+            releaseTimers();
             if (interrupted) {
                 Thread.currentThread().interrupt();
             }
