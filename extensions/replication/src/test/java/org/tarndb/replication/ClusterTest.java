@@ -24,6 +24,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -34,6 +35,8 @@ import org.apache.ratis.protocol.RaftGroup;
 import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.statemachine.impl.BaseStateMachine;
+import org.apache.ratis.util.TimeDuration;
+import org.apache.ratis.util.TimeoutExecutor;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -688,8 +691,23 @@ class ClusterTest {
                 .filter(thread -> thread.getName().matches("tarn-replication-z|z[@-].*"))
                 .count();
         assertNotEquals(0, threads.call());
+        Set<Thread> timers = new HashSet<>();
+        for (int i = 0; i < 8; i++) {
+            timers.add(nextTimerThread());
+        }
         cluster.stop("z");
         cluster.await(() -> threads.call() == 0);
+        assertFalse(timers.contains(nextTimerThread()), "Ratis must forget its timers, so that their threads can end");
+    }
+
+    private static Thread nextTimerThread() {
+        CompletableFuture<Thread> thread = new CompletableFuture<>();
+        TimeoutExecutor.getInstance()
+                .<RuntimeException>onTimeout(
+                        TimeDuration.ZERO,
+                        () -> thread.complete(Thread.currentThread()),
+                        thread::completeExceptionally);
+        return thread.join();
     }
 
     private RaftServer startEmptyPeer(String name) {

@@ -2,7 +2,6 @@ package org.tarndb.benchmarks.soak;
 
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -11,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.StringJoiner;
+import org.tarndb.cli.support.DatabaseUrl;
 
 /**
  * The soak test's tables and files.
@@ -73,8 +73,9 @@ record Bank(Path directory, int rows) {
 
     /** Connects to an address, which may include properties, with access to the backups and publications. */
     Connection connect(Object address) throws SQLException {
-        return DriverManager.getConnection("jdbc:tarn:" + address + ";allowed_locations=" + directory.getParent()
-                + ";manifest_store.main=directory:" + publications().resolve("manifests"));
+        return new DatabaseUrl("jdbc:tarn:" + address + ";allowed_locations=" + directory.getParent()
+                        + ";manifest_store.main=directory:" + publications().resolve("manifests"))
+                .connect();
     }
 
     void create() throws SQLException {

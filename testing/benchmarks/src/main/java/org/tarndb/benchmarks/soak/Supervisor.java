@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.Connection;
-import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -24,6 +23,7 @@ import java.util.stream.Stream;
 import org.HdrHistogram.Histogram;
 import org.tarndb.benchmarks.soak.Timeline.Metric;
 import org.tarndb.cli.support.Console;
+import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.cli.support.TemporaryDirectory;
 
 /** Records what a {@link Worker} reports, kills it, and verifies the files that it leaves. */
@@ -203,7 +203,7 @@ final class Supervisor {
 
     private long[] verifyDatabase(String name, Path directory, long[] required) throws SQLException {
         // Without allowed locations, the copy cannot write to the original's archive.
-        try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + directory)) {
+        try (Connection connection = DatabaseUrl.of(directory.toString()).connect()) {
             long[] commits = new Oracle(bank).verify(name, connection, table -> table, required, acknowledged);
             for (String table : Bank.TABLES) {
                 Bank.check(connection, "CHECK TABLE " + table);
