@@ -32,7 +32,18 @@ public record InSet(Expr operand, List<Expr> items) implements Expr {
 
     @Override
     public boolean nullable() {
-        return operand.nullable() || items.stream().anyMatch(Expr::nullable);
+        return operand.nullable() || Lists.anyMatch(items, Expr::nullable);
+    }
+
+    // Written out, because the generated methods are slow to link and to interpret.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof InSet that && operand.equals(that.operand) && items.equals(that.items);
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * operand.hashCode() + items.hashCode();
     }
 
     @Override
@@ -56,10 +67,7 @@ public record InSet(Expr operand, List<Expr> items) implements Expr {
     }
 
     public static Expr toDisjunction(InSet in) {
-        List<Expr> comparisons = in.items().stream()
-                .map(item -> (Expr) Call.of(Intrinsic.EQUAL, SqlType.BOOLEAN, in.operand(), item))
-                .toList();
-        return Logical.or(comparisons);
+        return Logical.or(Lists.map(in.items(), item -> Call.of(Intrinsic.EQUAL, SqlType.BOOLEAN, in.operand(), item)));
     }
 
     /** An evaluator that looks up the operand in a hash set of the items. */

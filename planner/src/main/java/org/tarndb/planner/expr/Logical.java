@@ -3,6 +3,7 @@ package org.tarndb.planner.expr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -55,6 +56,17 @@ public record Logical(Kind kind, List<Expr> operands) implements Expr {
     @Override
     public boolean nullable() {
         return Lists.anyMatch(operands, Expr::nullable);
+    }
+
+    // Written out, because the generated methods are slow to link and to interpret.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof Logical that && kind == that.kind && operands.equals(that.operands);
+    }
+
+    @Override
+    public int hashCode() {
+        return operands.hashCode();
     }
 
     @Override

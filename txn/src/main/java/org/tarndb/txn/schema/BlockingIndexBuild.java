@@ -72,7 +72,7 @@ final class BlockingIndexBuild {
         }
         if (def.unique() || def.shape().isComputed()) {
             SortedStore entries = withOwnRows(def, loaded);
-            if (def.unique()) {
+            if (def.unique() && !entries.isEmpty()) {
                 requireUnique(index, entries, duplicate);
             }
         }

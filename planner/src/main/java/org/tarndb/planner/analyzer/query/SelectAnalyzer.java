@@ -41,6 +41,8 @@ import org.tarndb.storage.error.ErrorCode;
  * FROM clause, and then builds the nodes in SQL's order of evaluation.
  */
 final class SelectAnalyzer {
+    private static final CallKind[] ALL_KINDS = CallKind.values();
+
     private final Environment environment;
     private final Select select;
     private final FromItem from;
@@ -65,7 +67,7 @@ final class SelectAnalyzer {
         this.calls = new QueryCalls(environment, from.row());
         this.pipeline = new SelectPipeline(environment, calls, from.rel());
         select.windows().forEach(calls.windows()::define);
-        QueryScope scope = calls.scope("SELECT", CallKind.values());
+        QueryScope scope = calls.scope("SELECT", ALL_KINDS);
         this.outputs = new SelectList(scope, scope.binder().bindSelectList(select.items(), targets));
     }
 
@@ -93,7 +95,7 @@ final class SelectAnalyzer {
         if (grouping == null
                 && !select.distinct()
                 && select.distinctOn().isEmpty()
-                && calls.ofKind(CallKind.values()).isEmpty()) {
+                && calls.ofKind(ALL_KINDS).isEmpty()) {
             if (isMergeable(clauses)) {
                 return new AnalyzedQuery(
                         pipeline.rel(), outputs.columns(), null, from.row().joinTree());
@@ -135,7 +137,7 @@ final class SelectAnalyzer {
     /** Returns whether EXISTS can ignore everything but FROM and WHERE, by the criteria of PostgreSQL's planner. */
     private boolean isEmptyOnlyWithoutRows(QueryExpression clauses, @Nullable Grouping grouping) {
         RowLimit limit = clauses.limit();
-        return calls.ofKind(CallKind.values()).isEmpty()
+        return calls.ofKind(ALL_KINDS).isEmpty()
                 && select.having() == null
                 && (grouping == null
                         || (grouping.sets().size() == 1 && !grouping.keys().isEmpty()))
@@ -247,8 +249,7 @@ final class SelectAnalyzer {
         if (select.distinct() || !select.distinctOn().isEmpty()) {
             locks.rejectWith("DISTINCT");
         }
-        calls.ofKind(CallKind.values())
-                .forEach(call -> locks.rejectWith(call.kind().description()));
+        calls.ofKind(ALL_KINDS).forEach(call -> locks.rejectWith(call.kind().description()));
         if (grouped) {
             locks.rejectWith("GROUP BY or HAVING");
         }

@@ -37,6 +37,12 @@ public record SubqueryRunner(
         @Nullable AnyMatcher matcher)
         implements Subquery.Body {
 
+    // Written out, because the generated method is slow to link and to interpret.
+    @Override
+    public int hashCode() {
+        return plan.hashCode();
+    }
+
     /** The ways to reduce the rows of a subquery to one value. */
     public enum Kind {
         SCALAR,
