@@ -1308,6 +1308,7 @@
                 <include>org/tarndb/storage/error/ErrorCode.java</include>
                 <include>org/tarndb/storage/error/TarnException.java</include>
                 <include>org/tarndb/storage/index/KeyQuery.java</include>
+                <include>org/tarndb/storage/index/DistanceClass.java</include>
                 <include>org/tarndb/storage/index/OperatorClass.java</include>
                 <include>org/tarndb/storage/type/DataType.java</include>
                 <include>org/tarndb/storage/type/Interval.java</include>

@@ -29,9 +29,13 @@ record Bank(Path directory, int rows) {
     private static final String SCHEMA = """
             CREATE TABLE writer (id int PRIMARY KEY, commits bigint NOT NULL) WITH (engine = 'memory');
             CREATE TABLE branch (id int PRIMARY KEY, volume bigint NOT NULL) WITH (engine = 'memory');
-            CREATE TABLE account (id int PRIMARY KEY, branch int NOT NULL REFERENCES branch, balance bigint NOT NULL);
+            CREATE TABLE account (id int PRIMARY KEY, branch int NOT NULL REFERENCES branch, balance bigint NOT NULL)
+                PARTITION BY HASH (id);
+            CREATE TABLE account0 PARTITION OF account FOR VALUES WITH (MODULUS 2, REMAINDER 0);
+            CREATE TABLE account1 PARTITION OF account FOR VALUES WITH (MODULUS 2, REMAINDER 1);
             CREATE TABLE payment (id bigint PRIMARY KEY, source int NOT NULL REFERENCES account, target int NOT NULL,
                 amount int NOT NULL, reference text NOT NULL, memo text NOT NULL);
+            CREATE EXTENSION vector;
             CREATE FUNCTION add_volume() RETURNS trigger LANGUAGE plpgsql AS $$
             DECLARE
                 home int;

@@ -91,7 +91,7 @@ record Teller(Bank bank, int writer, SplittableRandom random) {
         }
     }
 
-    private static void expect(Connection connection, String query, long expected) throws SQLException {
+    static void expect(Connection connection, String query, long expected) throws SQLException {
         List<String> rows = Bank.execute(connection, query);
         if (!rows.equals(List.of(Long.toString(expected)))) {
             throw new IllegalStateException(query + " returned " + rows + " instead of " + expected);

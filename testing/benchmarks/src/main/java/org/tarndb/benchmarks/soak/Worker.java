@@ -121,7 +121,8 @@ record Worker(Bank bank, String properties) {
         return List.of(
                 // The script is one transaction. It locks the tables in the writers' order to avoid a deadlock.
                 sql(connection, "drop", """
-                        ALTER TABLE account DROP COLUMN IF EXISTS token, DROP COLUMN IF EXISTS region;
+                        ALTER TABLE account DROP COLUMN IF EXISTS token, DROP COLUMN IF EXISTS region,
+                            DROP COLUMN IF EXISTS place;
                         ALTER TABLE payment DROP CONSTRAINT IF EXISTS positive, DROP CONSTRAINT IF EXISTS payee;
                         DROP INDEX IF EXISTS payment_amount, payment_reference, payment_memo"""),
                 sql(connection, "index", "CREATE INDEX payment_amount ON payment (amount, target) ONLINE"),
@@ -140,6 +141,15 @@ record Worker(Bank bank, String properties) {
                         ALTER TABLE account ADD region text NOT NULL DEFAULT 'eu';
                         ALTER TABLE payment ADD CONSTRAINT positive CHECK (amount > 0);
                         COMMIT"""),
+                sql(connection, "backfill", """
+                        BEGIN;
+                        SET LOCAL online_ddl = require;
+                        ALTER TABLE account ADD place vector(3);
+                        UPDATE account SET place = ARRAY[sin(id), cos(id), sin(7 * id)];
+                        ALTER TABLE account ALTER place SET NOT NULL;
+                        COMMIT"""),
+                sql(connection, "vector-index", "CREATE INDEX ON account USING hnsw (place vector_l2_ops) ONLINE"),
+                new Step("vector-search", () -> findNearest(connection)),
                 sql(
                         connection,
                         "foreign-key",
@@ -155,6 +165,14 @@ record Worker(Bank bank, String properties) {
 
     private static Step sql(Connection connection, String name, String sql) {
         return new Step(name, () -> Bank.execute(connection, sql));
+    }
+
+    private static Void findNearest(Connection connection) throws SQLException {
+        Teller.expect(
+                connection,
+                "SELECT id FROM account ORDER BY place <-> (SELECT place FROM account WHERE id = 7) LIMIT 1",
+                7);
+        return null;
     }
 
     private Void restore(Connection connection) throws SQLException, IOException {
