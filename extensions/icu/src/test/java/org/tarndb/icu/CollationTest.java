@@ -166,6 +166,10 @@ public class CollationTest {
     @Test
     void rejectsRangeOverStringsOfDatabaseWithLocale() throws SQLException {
         try (Connection db = DriverManager.getConnection("jdbc:tarn:mem:;icu_locale=en-US")) {
+            String partitioned = "CREATE TABLE p (j jsonb) PARTITION BY RANGE (j)";
+            assertEquals(
+                    "0A000",
+                    assertThrows(SQLException.class, () -> run(db, partitioned)).getSQLState());
             run(db, "CREATE TYPE numbers AS RANGE (subtype = float8)");
             assertEquals(
                     "0A000",

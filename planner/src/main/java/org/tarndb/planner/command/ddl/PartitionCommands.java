@@ -20,6 +20,7 @@ import org.tarndb.parser.ast.statement.ColumnTuning;
 import org.tarndb.parser.ast.statement.CreateIndex;
 import org.tarndb.parser.ast.statement.CreateTable;
 import org.tarndb.parser.ast.statement.Partitioning;
+import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
@@ -121,6 +122,11 @@ final class PartitionCommands {
                     node,
                     ErrorCode.FEATURE_NOT_SUPPORTED,
                     "hash partitioning by type " + entries.type(i).unconstrained() + " is not supported");
+        }
+        for (int i = 0; strategy == Strategy.RANGE && i < shape.columns().size(); i++) {
+            BindContext.of(ddl.catalog(), ddl.session().context().session().searchPath())
+                    .coercer()
+                    .requireCollatable(entries.type(i));
         }
         PartitionParts.propagate(ddl, table, Set.of());
     }
