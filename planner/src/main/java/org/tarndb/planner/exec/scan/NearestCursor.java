@@ -132,7 +132,9 @@ final class NearestCursor implements RowCursor {
         for (Cursor<byte[]> layer : view.scanLayers(index.index())) {
             while (layer.next(test)) {
                 cancellationCheck.run();
-                offer(layer, best);
+                if (test.test(layer.keyBytes(), layer.keyStart())) {
+                    offer(layer, best);
+                }
             }
         }
         floor = limit;
