@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.sql.SQLException;
+import java.util.ArrayDeque;
 import java.util.Base64;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.regex.Pattern;
@@ -48,7 +50,13 @@ final class RequestHandler implements HttpHandler {
             "Cache-Control",
             "no-store");
 
+    static final int MAX_UNAUTHORIZED = 16;
+
     final String token;
+
+    /** The threads of the requests that have not presented the token, oldest first. Guarded by itself. */
+    private final Deque<Thread> unauthorized = new ArrayDeque<>();
+
     private final Sessions sessions;
     private final Map<String, Asset> assets = Asset.loadAll();
     private final JsonFactory jsonFactory = new JsonFactory();
@@ -58,6 +66,31 @@ final class RequestHandler implements HttpHandler {
         byte[] random = new byte[32];
         new SecureRandom().nextBytes(random);
         token = Base64.getUrlEncoder().withoutPadding().encodeToString(random);
+    }
+
+    /**
+     * Runs the server's task for one request, which blocks until the client has sent it. A client without the token
+     * cannot occupy all threads, because the interrupt closes the connection of the oldest such request.
+     */
+    void serve(Runnable request) {
+        synchronized (unauthorized) {
+            unauthorized.add(Thread.currentThread());
+            if (unauthorized.size() > MAX_UNAUTHORIZED) {
+                unauthorized.remove().interrupt();
+            }
+        }
+        try {
+            request.run();
+        } finally {
+            preventInterrupt();
+        }
+    }
+
+    /** Returns false if the thread has already been interrupted. */
+    private boolean preventInterrupt() {
+        synchronized (unauthorized) {
+            return unauthorized.remove(Thread.currentThread());
+        }
     }
 
     @Override
@@ -82,7 +115,7 @@ final class RequestHandler implements HttpHandler {
                         exchange,
                         401,
                         "The token is missing or out of date. Open the address that the console printed.");
-            } else {
+            } else if (preventInterrupt()) {
                 respond(exchange, path.substring("/api/".length()));
             }
         }

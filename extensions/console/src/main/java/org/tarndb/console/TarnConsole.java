@@ -35,8 +35,8 @@ public final class TarnConsole implements AutoCloseable {
         Connection connect() throws SQLException;
     }
 
-    /** More than the statements that can run, so that a request to cancel one always finds a thread. */
-    private static final int THREADS = Sessions.LIMIT + 4;
+    /** More than statements and unauthorized requests can occupy, so that a request to cancel finds a thread. */
+    private static final int THREADS = Sessions.LIMIT + RequestHandler.MAX_UNAUTHORIZED + 4;
 
     private static final long EXPIRY_CHECK_SECONDS = 30;
 
@@ -58,7 +58,7 @@ public final class TarnConsole implements AutoCloseable {
         RequestHandler handler = new RequestHandler(sessions);
         server = HttpServer.create(new InetSocketAddress("127.0.0.1", port), 0);
         server.createContext("/", handler);
-        server.setExecutor(threads);
+        server.setExecutor(request -> threads.execute(() -> handler.serve(request)));
         // The server's thread inherits the daemon status of the thread that starts it.
         CompletableFuture.runAsync(server::start, threads).join();
         threads.scheduleWithFixedDelay(

@@ -1,5 +1,6 @@
 package org.tarndb.console;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -15,6 +16,7 @@ import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.sql.SQLFeatureNotSupportedException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import javax.sql.DataSource;
@@ -196,6 +198,7 @@ class AttackTest extends ConsoleFixture {
                 "COPY t FROM '" + file + "'",
                 "COPY t TO '" + directory.resolve("out.csv") + "'",
                 "BACKUP TO '" + directory.resolve("backup") + "'",
+                "SELECT tarn_cluster_add('mallory', '127.0.0.1:1')",
                 "SHUTDOWN")) {
             assertEquals("25006", state(run(session, write)), write);
         }
@@ -228,6 +231,32 @@ class AttackTest extends ConsoleFixture {
         assertEquals(
                 "could not connect to the database",
                 call("open", "", "").at("/error/message").asText());
+    }
+
+    @Test
+    void incompleteRequestsCannotOccupyAllThreads() throws IOException {
+        String session = open();
+        List<Socket> stalled = new ArrayList<>();
+        try {
+            for (int i = 0; i < 5 * RequestHandler.MAX_UNAUTHORIZED; i++) {
+                stalled.add(new Socket("127.0.0.1", console.address().getPort()));
+                String start = i % 2 == 0 ? "G" : "POST /api/run HTTP/1.1\r\nContent-Length: 9\r\n\r\n";
+                stalled.get(i).getOutputStream().write(start.getBytes(UTF_8));
+            }
+            // A request can be displaced only while the server is still taking up the stalled ones.
+            for (int attempt = 0; ; attempt++) {
+                try {
+                    assertEquals("1", run(session, "TABLE t").at("/rows/0/0").asText());
+                    return;
+                } catch (IOException e) {
+                    assertTrue(attempt < stalled.size(), e::toString);
+                }
+            }
+        } finally {
+            for (Socket socket : stalled) {
+                socket.close();
+            }
+        }
     }
 
     @Test
