@@ -225,6 +225,22 @@ class VectorIndexTest {
     }
 
     @Test
+    void pagesNeitherRepeatNorOmitRows() throws SQLException {
+        createIndexed();
+        run(db, "INSERT INTO t SELECT -1 - id, v FROM t", "SET hnsw.ef_search = 1");
+        for (String order : List.of("ORDER BY %s", "ORDER BY %s, id DESC")) {
+            List<String> pages = new ArrayList<>();
+            for (int page = 0; page < 8; page++) {
+                String query = search(order + " LIMIT 3 OFFSET " + page * 3);
+                assertTrue(usesIndex(db, query));
+                pages.addAll(List.of(run(db, query).split(" ")));
+            }
+            String all = run(db, search(order + " LIMIT " + pages.size()));
+            assertEquals(Set.of(all.split(" ")), Set.copyOf(pages));
+        }
+    }
+
+    @Test
     void searchesThroughJoinsThresholdsAndPolicies() throws SQLException {
         createIndexed();
         run(

@@ -2,6 +2,7 @@ package org.tarndb.planner.exec.scan;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -38,7 +39,9 @@ final class NearestCursor implements RowCursor {
     private record Ranked(double distance, byte[] key) implements Comparable<Ranked> {
         @Override
         public int compareTo(Ranked other) {
-            return Double.compare(distance, other.distance);
+            // Equal vectors must have the same order for every limit, or pages would overlap.
+            int order = Double.compare(distance, other.distance);
+            return order != 0 ? order : Arrays.compareUnsigned(key, other.key);
         }
     }
 

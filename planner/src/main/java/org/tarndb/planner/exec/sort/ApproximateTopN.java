@@ -54,14 +54,13 @@ public record ApproximateTopN(
     public Operator createOperator(ExecutionContext context) {
         long skipped = Limit.evaluateOffset(offset, context);
         long fetched = Limit.evaluateFetch(fetch, context);
-        long needed = Limit.saturatedAdd(skipped, fetched);
-        Operator input = nearlySorted.open(context);
-        Operator first = keys.size() == 1
-                ? new Limit.LimitOperator(input, 0, needed)
-                : new TopN.TiesOperator(input, outputTypes(), keys.subList(0, 1), 0, needed);
-        Operator sorted = new ExternalSort(outputTypes(), keys, needed, context).sort(first);
+        Operator input = keys.size() == 1
+                ? nearlySorted.open(context)
+                : Sort.open(nearlySorted, keys, 1, Limit.saturatedAdd(skipped, fetched), context);
+        // The offset applies before the sort. Otherwise a late row would push a row of one page into the next as well.
+        Operator page = new Limit.LimitOperator(input, skipped, fetched);
         return new Operator() {
-            private Operator chosen = new Limit.LimitOperator(sorted, skipped, fetched);
+            private Operator chosen = new ExternalSort(outputTypes(), keys, context).sort(page);
 
             @Override
             public @Nullable Batch next() {

@@ -70,7 +70,7 @@ public record TopN(
     }
 
     /** The operator for FETCH ... WITH TIES. Its input must be sorted. */
-    static final class TiesOperator implements Operator {
+    private static final class TiesOperator implements Operator {
         private final Operator input;
 
         private final RowComparator order;
