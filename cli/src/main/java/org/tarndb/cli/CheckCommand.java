@@ -38,10 +38,9 @@ final class CheckCommand extends BaseCommand {
 
     @Override
     public Integer call() {
-        Env unlocked = DatabaseUrl.unlock(env, directory);
-        int problems = check(unlocked, directory, "");
+        int problems = check(directory, "");
         for (Path other : Databases.directories(env.files(), directory)) {
-            problems += check(unlocked, other, "database " + other.getFileName() + ": ");
+            problems += check(other, "database " + other.getFileName() + ": ");
         }
         Console console = console();
         if (problems == 0) {
@@ -53,10 +52,10 @@ final class CheckCommand extends BaseCommand {
     }
 
     /** Prints the report for one database, and returns the number of problems. */
-    private int check(Env unlocked, Path database, String prefix) {
+    private int check(Path database, String prefix) {
         CheckReport report;
         try {
-            report = DirectoryCheck.run(unlocked, database);
+            report = DirectoryCheck.run(DatabaseUrl.unlock(env, database), database);
         } catch (OutOfMemoryError e) {
             throw new IllegalStateException(
                     "out of memory; increase the heap size, for example with TARN_JAVA_OPTS=-Xmx4g", e);
