@@ -18,6 +18,8 @@ final class Sketch implements DistanceClass.Search {
     /** The extra standard deviations of the first estimate, which should rarely be the reason for a miss. */
     private static final double FILTER_MARGIN = 0.6;
 
+    private static final double THOROUGH_DEVIATIONS = 4.5;
+
     private final Metric metric;
     private final float[] target;
     private final double norm;
@@ -96,6 +98,11 @@ final class Sketch implements DistanceClass.Search {
             double variance = sineSquared * (Math.PI * Math.PI * share * (1 - share) - sineSquared) / dimensions;
             cosines[different] = Math.min(1, cosine + (deviations + FILTER_MARGIN) * Math.sqrt(variance));
         }
+    }
+
+    @Override
+    public Sketch thorough() {
+        return new Sketch(metric, target, Math.max(deviations, THOROUGH_DEVIATIONS));
     }
 
     @Override

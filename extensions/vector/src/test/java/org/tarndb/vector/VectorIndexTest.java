@@ -278,6 +278,18 @@ class VectorIndexTest {
     }
 
     @Test
+    void findsAllRowsWithinThreshold() throws SQLException {
+        createIndexed();
+        run(db, "SET hnsw.ef_search = 1");
+        for (int query = 0; query < 10; query++) {
+            model.put(7, draw());
+            String within = search("WHERE %1$s < 3.2 ORDER BY %1$s LIMIT 50");
+            assertEquals(exact(within), run(db, within));
+        }
+        assertTrue(usesIndex(db, search("WHERE %1$s < 3.2 ORDER BY %1$s LIMIT 50")));
+    }
+
+    @Test
     void mergesPartitions() throws SQLException {
         db = DriverManager.getConnection("jdbc:tarn:mem:");
         run(db, """

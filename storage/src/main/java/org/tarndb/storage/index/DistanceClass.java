@@ -27,6 +27,9 @@ public interface DistanceClass extends OperatorClass {
         /** Returns false only if {@link #lowerBound} reaches a limit. This runs for every entry, so it must be fast. */
         boolean mayBeWithin(byte[] bytes, int offset, double limit);
 
+        /** Returns a search for the same target whose bounds are so low that they hardly ever fail. */
+        Search thorough();
+
         /** Returns the result of the operator for an indexed value. */
         double distance(Object value);
     }

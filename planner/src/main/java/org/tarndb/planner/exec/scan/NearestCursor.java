@@ -47,7 +47,6 @@ final class NearestCursor implements RowCursor {
 
     private final TableView view;
     private final IndexEntries index;
-    private final DistanceClass.Search search;
     private final DoublePredicate isInRange;
     private final Runnable cancellationCheck;
     private final Reservation memory;
@@ -65,6 +64,8 @@ final class NearestCursor implements RowCursor {
     /** The bound from which the current pass rejects entries. */
     private double limit;
 
+    private DistanceClass.Search search;
+    private boolean isThorough;
     private long passSize;
     private byte[] key = {};
 
@@ -93,8 +94,21 @@ final class NearestCursor implements RowCursor {
     /** @throws ApproximateTopN.Abandoned instead of reaching the rows without a sketch, or exceeding the budget */
     @Override
     public boolean next() {
-        while (readRows.isEmpty() || readRows.element().distance > nextBound()) {
-            if (candidates.isEmpty()) {
+        while (true) {
+            Ranked nearest = readRows.peek();
+            if (!isInRange.test(nearest == null ? nextBound() : Math.min(nearest.distance, nextBound()))) {
+                if (isThorough) {
+                    return false;
+                }
+                // No farther row would replace a missed one, so search again with bounds that hardly ever fail.
+                isThorough = true;
+                search = search.thorough();
+                candidates.clear();
+                floor = Double.NEGATIVE_INFINITY;
+            } else if (nearest != null && nearest.distance <= nextBound()) {
+                key = readRows.remove().key;
+                return true;
+            } else if (candidates.isEmpty()) {
                 requireBudget(floor < Double.POSITIVE_INFINITY && passSize <= GROWTH * maxRead);
                 selectCandidates();
             } else {
@@ -103,9 +117,6 @@ final class NearestCursor implements RowCursor {
                 read(index.rowKey(candidates.remove(candidates.size() - 1).key));
             }
         }
-        Ranked nearest = readRows.remove();
-        key = nearest.key;
-        return isInRange.test(nearest.distance);
     }
 
     private void requireBudget(boolean remains) {
