@@ -65,6 +65,7 @@ public final class TarnDriver implements Driver {
         }
         ConnectionSettings settings = ConnectionSettings.parse(url.substring(URL_PREFIX.length()));
         if (properties != null) {
+            settings = settings.withKeysOf(properties);
             for (String name : properties.stringPropertyNames()) {
                 settings = settings.withIfKnown(name, properties.getProperty(name));
             }

@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URLEncoder;
+import java.util.Properties;
 import java.util.function.Consumer;
 import javax.net.SocketFactory;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +37,12 @@ public final class InProcessSocketFactory extends SocketFactory {
     /**
      * Creates a factory for a database.
      *
-     * @param database a URL of the embedded driver without {@code jdbc:tarn:}, such as {@code mem:app} or
-     *     {@code /data/app;sync=off}. It is validated when a client connects.
+     * @param properties the properties of a pgjdbc connection. {@code socketFactoryArg} is a URL of the embedded driver
+     *     without {@code jdbc:tarn:}, such as {@code mem:app} or {@code /data/app;sync=off}. It is validated when a
+     *     client connects. The encryption keys can be separate properties, which keeps them out of the URL.
      */
-    public InProcessSocketFactory(@Nullable String database) {
+    public InProcessSocketFactory(Properties properties) {
+        String database = properties.getProperty("socketFactoryArg");
         this.gateway = new Gateway() {
             @Override
             public @Nullable Tls tls() {
@@ -53,9 +56,8 @@ public final class InProcessSocketFactory extends SocketFactory {
                     throw new TarnException(ErrorCode.INVALID_URL, "property socketFactoryArg is missing")
                             .withHint("Set it to a directory or to mem:name.");
                 }
-
-                return SESSIONS.openRemote(
-                        ConnectionSettings.parse(database), startup.user(), startup.database(), onTerminate);
+                ConnectionSettings settings = ConnectionSettings.parse(database).withKeysOf(properties);
+                return SESSIONS.openRemote(settings, startup.user(), startup.database(), onTerminate);
             }
         };
     }

@@ -47,6 +47,17 @@ class InProcessTest {
     }
 
     @Test
+    void passesEncryptionKeyToDatabase(@TempDir Path directory) throws Exception {
+        String url = InProcessSocketFactory.url(directory.toString());
+        Properties properties = new Properties();
+        properties.setProperty("encryption_key", "a1".repeat(32));
+        try (Connection client = DriverManager.getConnection(url, properties)) {
+            assertFalse(client.getMetaData().getURL().contains("a1a1a1a1"));
+            assertState("28000", () -> DriverManager.getConnection(url).close());
+        }
+    }
+
+    @Test
     void propertiesOverrideStoredDefaults() throws Exception {
         String show = "SELECT current_setting('transaction_isolation'), current_setting('online_ddl'), current_schema";
         String explicit = "mem:defaults;isolation=serializable;online_ddl=require;schema=public";

@@ -42,11 +42,12 @@ final class DataSources {
     static DataSource withoutPool(DataSource dataSource) {
         BeanWrapper pool = new BeanWrapperImpl(dataSource);
         String url = databaseUrl(dataSource);
-        return isTarn(url)
-                        && pool.isReadableProperty("dataSourceProperties")
-                        && pool.getPropertyValue("dataSourceProperties") instanceof Properties properties
-                ? new SimpleDriverDataSource(new TarnDriver(), url, properties)
-                : dataSource;
+        if (isTarn(url)
+                && pool.isReadableProperty("dataSourceProperties")
+                && pool.getPropertyValue("dataSourceProperties") instanceof Properties properties) {
+            return new SimpleDriverDataSource(new TarnDriver(), url, properties);
+        }
+        return url.equals(url(dataSource)) ? dataSource : new SimpleDriverDataSource(new TarnDriver(), url);
     }
 
     /** Returns the JDBC URL, or an empty string if it is unknown. Connects only if the URL is not a property. */

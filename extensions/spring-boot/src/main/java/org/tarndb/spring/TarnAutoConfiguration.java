@@ -18,7 +18,6 @@ import org.springframework.context.annotation.Lazy;
 import org.springframework.core.env.Environment;
 import org.springframework.util.ClassUtils;
 import org.tarndb.console.TarnConsole;
-import org.tarndb.jdbc.TarnDataSource;
 import org.tarndb.micrometer.TarnMetrics;
 
 /** The auto-configuration that gives Tarn the defaults of Spring Boot's built-in embedded databases. */
@@ -118,7 +117,7 @@ public final class TarnAutoConfiguration {
                 if (DataSources.isTarn(url)) {
                     // Only the embedded driver has access to the metrics.
                     DataSource embedded =
-                            url.equals(DataSources.url(dataSource)) ? dataSource : new TarnDataSource(url);
+                            url.equals(DataSources.url(dataSource)) ? dataSource : DataSources.withoutPool(dataSource);
                     new TarnMetrics(embedded, Tags.of("name", name)).bindTo(registry);
                 }
             });

@@ -1,8 +1,10 @@
 package org.tarndb.planner.api;
 
 import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Properties;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.access.ExternalAccess;
@@ -78,6 +80,22 @@ public final class ConnectionSettings {
                         || ExternalAccess.isStoreProperty(name.toLowerCase(Locale.ROOT))
                 ? with(name, value)
                 : this;
+    }
+
+    /** Returns a copy with the encryption keys among a driver's properties. Ignoring one would store plaintext. */
+    public ConnectionSettings withKeysOf(Properties supplied) {
+        ConnectionSettings settings = this;
+        for (String name :
+                List.of(ConnectionProperty.ENCRYPTION_KEY.key(), ConnectionProperty.PREVIOUS_ENCRYPTION_KEY.key())) {
+            String value = supplied.getProperty(name);
+            if (value != null) {
+                settings = settings.with(name, value);
+            } else if (supplied.containsKey(name)) {
+                throw new TarnException(
+                        ErrorCode.INVALID_PROPERTY, "connection property \"" + name + "\" must be a string");
+            }
+        }
+        return settings;
     }
 
     /**
