@@ -20,6 +20,7 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
 import java.util.Map;
+import java.util.Properties;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -256,6 +257,39 @@ class EncryptionTest {
         run("copy", CHANGE, "SELECT 1");
         try (Connection connection = connect("copy", OTHER_KEY)) {
             assertNull(connection.getWarnings());
+        }
+    }
+
+    @Test
+    void keyThatIsNotStringIsRejected() {
+        Properties properties = new Properties();
+        properties.put("encryption_key", "a1a1a1".toCharArray());
+        assertRejected("08001", "must be a string", () -> DriverManager.getConnection(url("db", ""), properties));
+    }
+
+    @Test
+    @Tag("slow")
+    void otherDatabaseOpensWithKeyOfServer() throws SQLException {
+        run("db", KEY, CREATE + "; CREATE DATABASE second TEMPLATE tarn");
+        String second = FileSystem.local()
+                .list(temporary.resolve("db/databases"))
+                .get(0)
+                .toString();
+        assertRejected("28000", "missing", () -> connect(second, ""));
+        assertOpens(second, KEY);
+    }
+
+    @Test
+    @Tag("slow")
+    void checkReportsBackupWithoutKeyFile() throws SQLException, IOException {
+        try (Connection connection = connect("db", KEY)) {
+            run(connection, "BACKUP TO '@backups'");
+            String check = "CHECK BACKUPS FROM '" + temporary.resolve("backups") + "'";
+            assertEquals(List.of("OK"), Sql.column(connection, check));
+            Files.delete(temporary.resolve("backups/encryption/tarn.key"));
+            assertTrue(Sql.column(connection, check).toString().contains("tarn.key"));
+            run(connection, "BACKUP TO '@backups'");
+            assertEquals(List.of("OK", "OK"), Sql.column(connection, check));
         }
     }
 

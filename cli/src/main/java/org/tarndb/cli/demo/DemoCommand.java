@@ -135,8 +135,9 @@ public final class DemoCommand extends BaseCommand {
 
     private static RunResult runConsole(Workload workload, Target target, Console console)
             throws SQLException, InterruptedException {
-        DatabaseUrl url = new DatabaseUrl(target.url()).withDefault("schema", "tarn_demo");
-        try (TarnConsole web = TarnConsole.start(url::connect, 0, false)) {
+        String url =
+                new DatabaseUrl(target.url()).withDefault("schema", "tarn_demo").url();
+        try (TarnConsole web = TarnConsole.start(Target.tarn(url)::connect, 0, false)) {
             CountDownLatch stop = Commands.stopSignal();
             console.println("%n%s", Migration.script());
             console.println("Open %s", web.address());

@@ -159,7 +159,7 @@ public final class Checkpoint {
                 .putVarint(number);
     }
 
-    /** Returns a file with two copies of a section, because salvage is impossible without one. They share no page. */
+    /** Returns a file with two copies of a section, which salvage needs. They share no encrypted page. */
     static byte[] twoCopies(FileSystem files, byte[] section) {
         int copyBytes =
                 section.length + (files.encryption() == null ? 0 : -section.length & (Encryption.PAGE_BYTES - 1));

@@ -244,7 +244,7 @@ public final class DatabaseFiles implements AutoCloseable {
     }
 
     private static boolean lacksKey(FileSystem files, Path directory) {
-        return files.encryption() == null && KeyFile.exists(files, directory);
+        return files.encryption() == null && KeyFile.isEncrypted(files, directory);
     }
 
     /** Keeps encrypted files from being mistaken for damaged ones. */

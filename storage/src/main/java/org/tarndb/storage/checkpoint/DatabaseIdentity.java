@@ -26,7 +26,6 @@ final class DatabaseIdentity {
 
     /** Creates the file atomically and durably. */
     static void create(FileSystem files, Path directory, UUID id) {
-
         ByteBuffer body = ByteBuffer.allocate(BODY_BYTES);
         body.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
         DatabaseFiles.writeAtomically(files, directory, FILE_NAME, FileSection.encode(SECTION_TYPE, body.array()));

@@ -16,7 +16,7 @@ import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
 
-/** The file with the wrapped data keys of an encrypted database. It holds two copies, because losing it loses all data. */
+/** The wrapped data keys of an encrypted database. The file holds two copies, because losing them loses all data. */
 public final class KeyFile {
     static final String FILE_NAME = "tarn.key";
     static final String TEMPORARY_NAME = FILE_NAME + ".tmp";
@@ -74,13 +74,14 @@ public final class KeyFile {
 
     /** Behaves like {@link #unlock}, but first creates the key file if the directory has no database yet. */
     public static Env unlockOrCreate(Env env, Path directory, EncryptionKey key) {
-        if (!exists(env.files(), directory)) {
-            unlock(env, directory, key);
-            try (FileLease lease = DatabaseFiles.lockUsable(env.files(), directory)) {
-                // Another process may have created the database in the meantime.
-                if (unlock(env, directory, key).files().encryption() == null) {
-                    writeIfMain(withNewKey(env, key).files(), directory);
-                }
+        Env unlocked = unlock(env, directory, key);
+        if (unlocked.files().encryption() != null) {
+            return unlocked;
+        }
+        try (FileLease lease = DatabaseFiles.lockUsable(env.files(), directory)) {
+            // Another process may have created the database in the meantime.
+            if (unlock(env, directory, key).files().encryption() == null) {
+                writeIfMain(withNewKey(env, key).files(), directory);
             }
         }
         return unlock(env, directory, key);
@@ -102,14 +103,19 @@ public final class KeyFile {
         return key == null ? env.plain() : withNewKey(env, key);
     }
 
-    /** Returns the directory of the main database if the specified one belongs to an encrypted server. */
+    /** Returns the main database's directory for another database of an encrypted server, or else the argument. */
     private static Path keyDirectory(FileSystem files, Path directory) {
         Path root = directory.toAbsolutePath().normalize().getParent();
         Path main = root == null || !root.endsWith(DatabaseFiles.DATABASES_NAME) ? null : root.getParent();
         return main != null && exists(files, main) && !exists(files, directory) ? main : directory;
     }
 
-    static boolean exists(FileSystem files, Path directory) {
+    /** Returns whether a database has a key file, or belongs to a server that has one. */
+    static boolean isEncrypted(FileSystem files, Path directory) {
+        return exists(files, keyDirectory(files, directory));
+    }
+
+    private static boolean exists(FileSystem files, Path directory) {
         return files.exists(directory.resolve(FILE_NAME));
     }
 

@@ -238,7 +238,7 @@ public final class Encryption {
                 .withHint("No data was modified. Keep a copy of the database directory and restore from a backup.");
     }
 
-    /** Creates the error for a key that has nothing to open. Ignoring the key would accept forged, plain files. */
+    /** Creates the error for a key that is used with plain files. Ignoring the key would accept forged ones. */
     public static TarnException notEncrypted(String subject) {
         return new TarnException(ErrorCode.INVALID_ENCRYPTION_KEY, subject + " is not encrypted")
                 .withHint("Omit the encryption key. To encrypt existing data, restore a backup with the option"

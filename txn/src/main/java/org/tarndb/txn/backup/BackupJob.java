@@ -186,7 +186,6 @@ final class BackupJob implements AutoCloseable {
                     download(backup, run, sorts, run.path(), true);
                 }
                 checkpoints.write(checkpoint.version(), checkpoint.properties());
-
                 Recovery recovery = new Recovery(maintenance, sorts, false);
                 replay(backup.info(), target, recovery, maintenance, sorts);
                 recovery.checkpointCopy(recovery.version());
@@ -296,7 +295,7 @@ final class BackupJob implements AutoCloseable {
         List<CheckResult> results = new ArrayList<>();
         Set<String> intactRuns = new HashSet<>();
         for (BackupInfo backup : backups) {
-            String status = statusOf(() -> checkRuns(repository.read(backup), intactRuns));
+            String status = statusOf(() -> checkBackup(repository.read(backup), intactRuns));
             results.add(new CheckResult(
                     status, "backup " + backup.id(), 0, backup.point().toString()));
         }
@@ -310,7 +309,10 @@ final class BackupJob implements AutoCloseable {
         return results;
     }
 
-    private void checkRuns(BackupRepository.Descriptor backup, Set<String> intactRuns) {
+    private void checkBackup(BackupRepository.Descriptor backup, Set<String> intactRuns) {
+        if (repository.isEncrypted()) {
+            repository.readKeys(); // The owner does not need the key file, but a restore elsewhere does.
+        }
         RunDirectory scratch = scratchStores(temporary).directory();
         for (Run run : Checkpoint.read(backup.manifest(), scratch).runs()) {
             String name = backup.runNames().get(run.number());

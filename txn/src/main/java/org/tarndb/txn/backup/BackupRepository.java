@@ -101,16 +101,23 @@ final class BackupRepository implements AutoCloseable {
             return; // The repository may still have the keys from before a change of the secret.
         }
         if (completed(ENCRYPTION).isEmpty()) {
-            if (own != null && !plain && !backups().isEmpty()) {
+            // An empty location keeps the keys, because an untrusted store may list a forged, plain backup later.
+            if (plain) {
+                encryption = null;
+            } else if (own != null && !backups().isEmpty()) {
                 throw Encryption.notEncrypted(subject);
             }
-            encryption = null;
         } else if (plain) {
             throw new TarnException(ErrorCode.INVALID_PARAMETER_VALUE, subject + " is already encrypted");
         } else {
-            byte[] wrapped = KeyFile.decode(Path.of(KEY_FILE), readAll(KEY_FILE));
-            encryption = Encryption.unwrap(wrapped, own == null ? null : own.key(), subject, env.entropy(), keys -> {});
+            encryption =
+                    Encryption.unwrap(readKeys(), own == null ? null : own.key(), subject, env.entropy(), keys -> {});
         }
+    }
+
+    /** Returns the wrapped keys of an encrypted repository. Throws FILE_CORRUPTED. */
+    byte[] readKeys() {
+        return KeyFile.decode(Path.of(KEY_FILE), readAll(KEY_FILE));
     }
 
     boolean isEncrypted() {
@@ -123,7 +130,8 @@ final class BackupRepository implements AutoCloseable {
     }
 
     /**
-     * Makes a database the owner of an empty location, and records its directory and keys. Throws like {@link #requireAvailable}.
+     * Makes a database the owner of an empty location, and records its directory and keys. Throws like {@link
+     * #requireAvailable}.
      *
      * @param node the database's files, or null if it is in memory
      */

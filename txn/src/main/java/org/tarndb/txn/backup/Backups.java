@@ -45,7 +45,7 @@ import org.tarndb.txn.status.TransactionOutcomes;
  * cancellation error. Thread-safe.
  */
 public final class Backups {
-    /** The difference in encryption between a repository and its restored copy.  */
+    /** The difference in encryption between a repository and its restored copy. */
     public enum EncryptionChange {
         KEEP,
         ADD,
@@ -202,15 +202,13 @@ public final class Backups {
         }
         try (BackupJob job = start(location, access, cancellation)) {
             job.repository.unlock(ownerId(), change == EncryptionChange.ADD);
-
-            return job.restore(
-                    target,
-                    path,
-                    KeyFile.forCopy(env, path, own == null || change == EncryptionChange.REMOVE ? null : own.key()));
+            Env copyEnv =
+                    KeyFile.forCopy(env, path, own == null || change == EncryptionChange.REMOVE ? null : own.key());
+            return job.restore(target, path, copyEnv);
         }
     }
 
-    /** Creates a database in an empty directory from a pinned version. The two share their keys, and if possible their runs. */
+    /** Creates a database in an empty directory from a pinned version. The two share keys and, if possible, runs. */
     public void copy(DatabaseVersion version, Path directory, Cancellation cancellation) {
         FileSystem files = env.files();
         DatabaseVersion forked = BackupJob.withFixedLayers(version);

@@ -109,7 +109,6 @@ public final class Salvage {
 
     private long copyTo(DatabaseFiles target, FileSystem targetFiles) {
         FileSystem files = env.files();
-
         SortFiles sorts = SortFiles.in(targetFiles, target.temporaryDirectory());
         StoreManager stores =
                 StoreManager.inDirectory(targetFiles, StorageOptions.defaults(), target.checkpointDirectory(), null);

@@ -146,7 +146,6 @@ public final class StateTransfer implements AutoCloseable {
 
         ConfirmedState readState() {
             ByteReader header = nextChunk();
-
             if (encryption != null) {
                 encryption.importKey(header.getBytes());
             }
