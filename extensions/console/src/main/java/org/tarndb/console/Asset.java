@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/** A file of the pages. The files are loaded in advance, so no request can name another resource. */
+/** A static file of the console. The files are loaded in advance, so no request can name another resource. */
 record Asset(String type, byte[] content) {
     private static final List<String> OWN_FILES = List.of(
             "index.html",
@@ -23,7 +23,7 @@ record Asset(String type, byte[] content) {
             "migrations.js",
             "activity.js");
 
-    /** The files from WebJars, each after the name of its artifact. */
+    /** The files from WebJars. Each path starts with the name of its artifact. */
     private static final List<String> LIBRARY_FILES = List.of(
             "codemirror/lib/codemirror.js",
             "codemirror/lib/codemirror.css",

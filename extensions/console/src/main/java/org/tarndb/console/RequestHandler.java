@@ -31,7 +31,7 @@ import org.tarndb.storage.error.TarnException;
 final class RequestHandler implements HttpHandler {
     static final int MAX_BODY_BYTES = 1 << 20;
 
-    /** The names that DNS rebinding cannot give to another site. A tunnel may change the port. */
+    /** The host names that DNS rebinding cannot assign to another site. A tunnel may change the port. */
     private static final Pattern LOOPBACK_HOST = Pattern.compile("(127\\.0\\.0\\.1|localhost|\\[::1])(:\\d{1,5})?");
 
     private static final Map<String, String> SECURITY_HEADERS = Map.of(

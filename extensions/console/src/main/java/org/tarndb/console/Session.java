@@ -23,7 +23,7 @@ final class Session {
     static final int PAGE_ROWS = 1_000;
     static final long IDLE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-    /** The size after which a page takes no further row. */
+    /** The size at which a page ends, even if it has fewer rows. */
     private static final int PAGE_CHARS = 1 << 20;
 
     private final Connection connection;

@@ -1,16 +1,16 @@
 package org.tarndb.vector;
 
-/** The distances that an index can have. Bit strings are treated as vectors of zeros and ones. */
+/** The distance functions of the operator classes. Bit strings are treated as vectors of zeros and ones. */
 enum Metric {
     L2("l2", "<->"),
     INNER_PRODUCT("ip", "<#>"),
     COSINE("cosine", "<=>"),
-    /** An angle says too little about this distance, so searches are exact. */
+    /** This distance cannot be estimated from an angle, so searches are exact. */
     L1("l1", ""),
     HAMMING("hamming", "<~>"),
     JACCARD("jaccard", "<%>");
 
-    /** The middle of the names of the operator classes. */
+    /** The part of an operator class's name, such as "l2" in {@code vector_l2_ops}. */
     final String shortName;
 
     final String operator;
@@ -34,7 +34,7 @@ enum Metric {
         };
     }
 
-    /** Returns the distance of two vectors, given their lengths and the cosine of their angle. It falls as that grows. */
+    /** Returns the distance between vectors of lengths {@code a} and {@code b}. It decreases as the cosine grows. */
     double distance(double a, double b, double cosine) {
         double product = a * b * cosine;
         double squared = (a - b) * (a - b) + 2 * a * b * (1 - cosine);

@@ -7,11 +7,11 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * A fixed pseudorandom rotation, which spreads any vector evenly over all dimensions and preserves angles. Each round
- * shuffles the elements, flips signs, and applies the Walsh-Hadamard transform to blocks. Indexes depend on every bit of
- * the result, so the procedure can never change. Immutable.
+ * shuffles the elements, flips signs, and applies the Walsh-Hadamard transform to blocks. Stored indexes depend on
+ * every bit of the result, so the procedure must not change. Immutable.
  */
 final class Rotation {
-    /** Shorter vectors are padded, which makes their estimates as accurate. */
+    /** Shorter vectors are padded to this size, because more signs give more accurate estimates. */
     static final int MIN_DIMENSIONS = 384;
 
     private static final int BLOCK = 128;

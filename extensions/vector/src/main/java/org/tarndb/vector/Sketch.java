@@ -7,8 +7,8 @@ import org.tarndb.storage.index.DistanceClass;
 
 /**
  * The sketch of a vector, and the estimates that a search derives from it. A sketch holds the signs of the {@linkplain
- * Rotation rotated} elements, followed by the length. The rotation makes the error of an estimate independent of the data,
- * so nothing needs training (J. Gao and C. Long, "RaBitQ", SIGMOD 2024). docs/internals/vector-index.md has the formulas.
+ * Rotation rotated} elements, followed by the length. The rotation makes the error of an estimate independent of the
+ * data, so no training is needed (J. Gao and C. Long, "RaBitQ", SIGMOD 2024). See docs/internals/vector-index.md.
  */
 final class Sketch implements DistanceClass.Search {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);

@@ -14,7 +14,7 @@ import org.tarndb.storage.index.OperatorClass;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * An operator class of pgvector. Both methods store a {@link Sketch}, and differ only in the setting that tunes a search.
+ * An operator class of pgvector. Both index methods store a {@link Sketch}; only their tuning settings differ.
  *
  * @param typeName {@code vector}, {@code halfvec} or {@code bit}
  */

@@ -39,7 +39,7 @@ import org.tarndb.storage.type.SqlType;
 
 /**
  * The planner for {@code ORDER BY distance LIMIT count}. It requests an {@linkplain RequiredProperties#approximate
- * approximate} order, which only a {@link NearestScan} makes use of.
+ * approximate} order, which only a {@link NearestScan} uses.
  */
 final class NearestPlanner {
     /** The cost of decoding a vector and computing a distance. The unit is a row that holds a vector. */
@@ -91,8 +91,8 @@ final class NearestPlanner {
     }
 
     /**
-     * Moves an output of a projection one step toward the table that it depends on, so that the order by it becomes an
-     * order by a column. Returns null if that is not possible.
+     * Moves an output of a projection one step toward the table that it depends on, so that the sort key becomes a
+     * column of the input. Returns null if that is not possible.
      */
     static @Nullable RelNode pushDown(Project project, int output) {
         List<Expr> outputs = new ArrayList<>(Rexes.toExpr(project.getProjects()));

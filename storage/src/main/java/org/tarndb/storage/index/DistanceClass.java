@@ -17,14 +17,14 @@ public interface DistanceClass extends OperatorClass {
     /** The state of one search. Not thread-safe. */
     interface Search {
         /**
-         * Returns a number that the distance of a value very probably reaches. If it does not, the search may miss that
-         * value.
+         * Returns a lower bound of a value's distance that holds with high probability. If the bound is wrong, the
+         * search may miss the value.
          *
          * @param offset the position of the sketch in {@code bytes}
          */
         double lowerBound(byte[] bytes, int offset);
 
-        /** Returns false only if {@link #lowerBound} reaches a limit. This runs for every entry, so it must be fast. */
+        /** Returns false only if {@link #lowerBound} is at least the limit. Must be fast: it runs for every entry. */
         boolean mayBeWithin(byte[] bytes, int offset, double limit);
 
         /** Returns a search for the same target whose bounds are so low that they hardly ever fail. */

@@ -10,17 +10,17 @@ import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * ORDER BY and LIMIT over an input that is nearly sorted by a distance. The node sorts only the first rows of that input.
- * The result may lack some of the nearest rows, but it is sorted and has as many rows as the exact one.
+ * ORDER BY and LIMIT over an input that is nearly sorted by a distance. The node sorts only the first rows of that
+ * input. The result may lack some of the nearest rows, but it is sorted and has as many rows as the exact one.
  *
  * @param nearlySorted a plan that contains a {@code NearestScan}, and that can be abandoned without any effect
- * @param exact the plan of the whole node, which runs instead if that scan gives up
+ * @param exact the plan of the whole node, which runs instead if that scan is abandoned
  */
 public record ApproximateTopN(
         Plan nearlySorted, List<SortKey> keys, @Nullable CompiledExpr offset, CompiledExpr fetch, Plan exact)
         implements Plan.Blocking {
 
-    /** The signal of a scan that its index cannot supply more rows, or that the exact plan would be faster. */
+    /** Thrown by a scan if its index cannot supply more rows, or if the exact plan would be faster. */
     public static final class Abandoned extends RuntimeException {
         private static final long serialVersionUID = 1;
 
