@@ -199,7 +199,7 @@ class CrashTest {
         long changes = files.changes();
         reference.close();
         assertTrue(changes > 60, "file modifications: " + changes);
-        for (long cut = 0; cut < changes; cut += Sweep.stride(7)) {
+        for (long cut = 0; cut < changes; cut += encrypted() ? Sweep.nightlyStride(5) : Sweep.stride(7)) {
             for (long crashSeed = 0; crashSeed < CRASH_SEEDS; crashSeed++) {
                 run(empty.kill(), cut, cut + crashSeed, states);
             }
