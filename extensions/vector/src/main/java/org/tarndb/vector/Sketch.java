@@ -100,6 +100,12 @@ final class Sketch implements DistanceClass.Search {
         }
     }
 
+    /** The constants were fitted to text embeddings. */
+    @Override
+    public double readsPerResult() {
+        return 1.3 * Math.exp(1.1 * deviations);
+    }
+
     @Override
     public Sketch thorough() {
         return new Sketch(metric, target, Math.max(deviations, THOROUGH_DEVIATIONS));

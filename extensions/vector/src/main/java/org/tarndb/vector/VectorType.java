@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.ast.expression.Cast;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.type.ArrayShape;
@@ -146,7 +147,10 @@ record VectorType(String name, int elementBytes) implements DataType {
         // Only a numeric value is rejected if it is too small for a real.
         SqlType target = elementType.equals(SqlType.NUMERIC) ? SqlType.REAL : SqlType.DOUBLE;
         return convert(
-                items.size(), i -> (Double) Objects.requireNonNull(Casts.cast(items.get(i), elementType, target)));
+                items.size(),
+                i -> items.get(i) instanceof Double number
+                        ? number
+                        : (Double) Objects.requireNonNull(Casts.cast(items.get(i), elementType, target)));
     }
 
     @Override

@@ -132,7 +132,7 @@ final class ComputedKey {
      */
     static KeyCodec codec(TableDef table, IndexDef index, List<SqlType> expressionTypes) {
         if (index.shape().isInverted()) {
-            return InvertedKeys.CODEC;
+            return index.shape().method().isBuiltIn() ? InvertedKeys.CODEC : InvertedKeys.SKETCH_CODEC;
         }
         List<KeyPart> parts = new ArrayList<>(index.columns().size());
         List<Integer> ordinals = new ArrayList<>(index.columns().size());

@@ -27,6 +27,9 @@ public interface DistanceClass extends OperatorClass {
         /** Returns false only if {@link #lowerBound} is at least the limit. Must be fast: it runs for every entry. */
         boolean mayBeWithin(byte[] bytes, int offset, double limit);
 
+        /** Returns the number of rows that a search rarely exceeds in reading, for each row that it returns. */
+        double readsPerResult();
+
         /** Returns a search for the same target whose bounds are so low that they hardly ever fail. */
         Search thorough();
 

@@ -8,11 +8,15 @@ import org.tarndb.storage.env.FileSystem.OpenMode;
 import org.tarndb.storage.format.BigEndian;
 import org.tarndb.storage.format.Crc32c;
 import org.tarndb.storage.format.FileSection;
+import org.tarndb.storage.index.InvertedKeys;
 
 /** A sequential writer for one run file. Not thread-safe. */
 final class RunFileWriter {
     /** The size at which a data block or an index block ends. Small blocks keep uncached point reads cheap. */
     static final int BLOCK_BYTES = 4 << 10;
+
+    /** Each block of a scan starts with several cache misses, which would dominate a search of sketches. */
+    private static final int SKETCH_BLOCK_BYTES = 32 << 10;
 
     /** Bounds the filter of a partition to about the size of a block. */
     private static final int MAX_FILTER_KEYS = 4096;
@@ -26,6 +30,7 @@ final class RunFileWriter {
     private final RunDirectory directory;
     private final RunFile file;
     private final @Nullable KeyCodec indexKey;
+    private final int dataBlockBytes;
     private final BlockBuilder data = new BlockBuilder();
     private final BlockBuilder index = new BlockBuilder();
     private final BlockBuilder root = new BlockBuilder();
@@ -52,6 +57,7 @@ final class RunFileWriter {
         this.directory = directory;
         this.compressor = compressor;
         this.indexKey = indexKey;
+        this.dataBlockBytes = indexKey == InvertedKeys.SKETCH_CODEC ? SKETCH_BLOCK_BYTES : BLOCK_BYTES;
         this.file = directory.newFile();
         byte[] header = FileSection.encode(Run.HEADER, Run.NO_VALUE);
         append(header, header.length);
@@ -63,7 +69,7 @@ final class RunFileWriter {
     int add(EntryBatch batch, int from, long targetBytes) {
         if (entries == 0) {
             firstKey = Arrays.copyOfRange(batch.keys, batch.keyOffsets[from], batch.keyOffsets[from + 1]);
-        } else if (data.contentBytes() >= BLOCK_BYTES || batch.values[from].length >= BLOCK_BYTES) {
+        } else if (data.contentBytes() >= dataBlockBytes || batch.values[from].length >= BLOCK_BYTES) {
             endBlock();
             if (index.contentBytes() >= BLOCK_BYTES || hashCount >= MAX_FILTER_KEYS) {
                 endPartition();
@@ -76,7 +82,7 @@ final class RunFileWriter {
         if (sharedLengths.length < maxEntries) {
             sharedLengths = new int[Math.min(2 * maxEntries, BLOCK_BYTES + 1)];
         }
-        int next = fillBlock(batch, from, (int) Math.min(BLOCK_BYTES, Math.max(0, targetBytes - sizeBytes())));
+        int next = fillBlock(batch, from, (int) Math.min(dataBlockBytes, Math.max(0, targetBytes - sizeBytes())));
         if (indexKey == null) {
             hashKeys(batch, from, next);
         } else {

@@ -84,11 +84,11 @@ final class NearestCursor implements RowCursor {
         this.view = view;
         this.index = index;
         this.search = search;
-        this.passSize = passSize;
         this.isInRange = isInRange;
         this.cancellationCheck = cancellationCheck;
         this.memory = memory;
         this.maxRead = Math.max(MIN_READ_ROWS, view.estimate() / MAX_READ_DIVISOR);
+        this.passSize = Math.min(passSize, maxRead);
     }
 
     /** @throws ApproximateTopN.Abandoned instead of reaching the rows without a sketch, or exceeding the budget */

@@ -39,9 +39,7 @@ public record NearestScan(
         implements Plan {
 
     /** More candidates make a pass over the index slower, and a second pass less likely. */
-    private static final int SPARE_CANDIDATES = 40;
-
-    private static final int CANDIDATES_PER_ROW = 5;
+    private static final int SPARE_CANDIDATES = 16;
 
     /**
      * A condition on a distance that, once false, stays false for all greater distances.
@@ -107,7 +105,7 @@ public record NearestScan(
                 view,
                 entries,
                 search,
-                SPARE_CANDIDATES + CANDIDATES_PER_ROW * (long) expectedRows,
+                SPARE_CANDIDATES + (long) (search.readsPerResult() * expectedRows),
                 distance -> Lists.noneMatch(usable, cutoff -> cutoff.excludes(distance, context)),
                 context.cancellation()::throwIfCancelled,
                 memory);
