@@ -4,6 +4,8 @@ import java.nio.file.Path;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Console;
 import org.tarndb.cli.support.DatabaseUrl;
+import org.tarndb.storage.checkpoint.KeyFile;
+import org.tarndb.storage.env.EncryptionKey;
 import org.tarndb.storage.env.Env;
 import org.tarndb.txn.Databases;
 import org.tarndb.txn.check.CheckReport;
@@ -55,7 +57,7 @@ final class CheckCommand extends BaseCommand {
     private int check(Path database, String prefix) {
         CheckReport report;
         try {
-            report = DirectoryCheck.run(DatabaseUrl.unlock(env, database), database);
+            report = DirectoryCheck.run(unlock(env, database), database);
         } catch (OutOfMemoryError e) {
             throw new IllegalStateException(
                     "out of memory; increase the heap size, for example with TARN_JAVA_OPTS=-Xmx4g", e);
@@ -65,5 +67,14 @@ final class CheckCommand extends BaseCommand {
         report.notes().forEach(line -> console.println("note     %s", prefix + line));
         report.problems().forEach(line -> console.println("PROBLEM  %s", prefix + line));
         return report.problems().size();
+    }
+
+    /** Returns the environment that reads the files of a closed database. Throws INVALID_ENCRYPTION_KEY. */
+    static Env unlock(Env env, Path directory) {
+        String key = DatabaseUrl.variable(DatabaseUrl.KEY);
+        return KeyFile.unlock(
+                env,
+                directory,
+                key == null ? null : new EncryptionKey(key, DatabaseUrl.variable(DatabaseUrl.PREVIOUS_KEY)));
     }
 }

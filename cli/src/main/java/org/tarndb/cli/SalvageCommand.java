@@ -4,7 +4,6 @@ import java.nio.file.Path;
 import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.Console;
-import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.storage.env.Env;
 import org.tarndb.txn.backup.Salvage;
 import picocli.CommandLine.Command;
@@ -30,7 +29,7 @@ final class SalvageCommand extends BaseCommand {
         Salvage.Report report;
         try {
             Path directory = Commands.expandHome(source);
-            report = Salvage.run(DatabaseUrl.unlock(Env.system(), directory), directory, Commands.expandHome(target));
+            report = Salvage.run(CheckCommand.unlock(Env.system(), directory), directory, Commands.expandHome(target));
         } catch (OutOfMemoryError e) {
             throw new IllegalStateException(
                     "out of memory; increase the heap size, for example with TARN_JAVA_OPTS=-Xmx4g", e);

@@ -1,6 +1,5 @@
 package org.tarndb.cli.support;
 
-import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.SQLException;
 import java.util.List;
@@ -8,9 +7,6 @@ import java.util.Locale;
 import java.util.Properties;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.jdbc.TarnDriver;
-import org.tarndb.storage.checkpoint.KeyFile;
-import org.tarndb.storage.env.EncryptionKey;
-import org.tarndb.storage.env.Env;
 
 /** The JDBC URL of a database that is named on the command line. */
 public record DatabaseUrl(String url) {
@@ -18,8 +14,8 @@ public record DatabaseUrl(String url) {
     public static final String IN_MEMORY = "mem:";
 
     private static final String PREFIX = "jdbc:tarn:";
-    private static final String KEY = "encryption_key";
-    private static final String PREVIOUS_KEY = "previous_encryption_key";
+    public static final String KEY = "encryption_key";
+    public static final String PREVIOUS_KEY = "previous_encryption_key";
 
     /** Converts a URL or a directory. */
     public static DatabaseUrl of(String argument) {
@@ -56,14 +52,8 @@ public record DatabaseUrl(String url) {
     }
 
     /** Keys come from the environment, because other users can see a command line. */
-    private static @Nullable String variable(String property) {
+    public static @Nullable String variable(String property) {
         return System.getenv("TARN_" + property.toUpperCase(Locale.ROOT));
-    }
-
-    /** Returns the environment that reads the files of a closed database. Throws INVALID_ENCRYPTION_KEY. */
-    public static Env unlock(Env env, Path directory) {
-        String key = variable(KEY);
-        return KeyFile.unlock(env, directory, key == null ? null : new EncryptionKey(key, variable(PREVIOUS_KEY)));
     }
 
     /** Opens a connection. DriverManager would delay it by loading every driver on the class path. */
