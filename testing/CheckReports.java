@@ -125,11 +125,17 @@ final class CheckReports {
     private void require(TestClass type, String method, Set<String> required) {
         String name = simpleName(type.name);
         List<TestClass> subclasses = classes.stream()
-                .filter(other -> other != type && other.supertypes.contains(name))
+                .filter(other -> other != type && other.supertypes.contains(name) && !isShadowed(type, other))
                 .toList();
         if (!type.isAbstract || subclasses.isEmpty()) {
             required.add(type.name + "#" + method);
         }
         subclasses.forEach(subclass -> require(subclass, method, required));
+    }
+
+    /** Returns whether the simple name of a type denotes another class in the package of its user. */
+    private boolean isShadowed(TestClass type, TestClass user) {
+        String local = user.name.substring(0, user.name.lastIndexOf('.') + 1) + simpleName(type.name);
+        return !local.equals(type.name) && classes.stream().anyMatch(other -> other.name.equals(local));
     }
 }
