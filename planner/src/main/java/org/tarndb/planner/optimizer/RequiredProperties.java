@@ -9,7 +9,7 @@ import org.tarndb.planner.exec.sort.SortKey;
  *
  * @param order the required sort order, or an empty list for any order
  * @param rows the number of rows that the parent expects to read. A small number favors plans that start quickly.
- * @param approximate whether a nearly sorted input will do. Only the nodes that treat each row by itself pass this on.
+ * @param approximate whether a nearly sorted input is acceptable. Only nodes that process single rows pass this on.
  */
 record RequiredProperties(List<SortKey> order, double rows, boolean approximate) {
     static final RequiredProperties NONE = new RequiredProperties(List.of(), Double.POSITIVE_INFINITY);
