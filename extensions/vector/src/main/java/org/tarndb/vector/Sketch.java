@@ -34,6 +34,11 @@ final class Sketch implements DistanceClass.Search {
     /** The upper bound of the cosine for each number of different signs. */
     private final double[] cosines;
 
+    private double limit = Double.NEGATIVE_INFINITY;
+
+    /** The number of different signs above which no vector, whatever its length, is within the limit. */
+    private int maxDifferent = -1;
+
     /** Returns the sketch of a vector. No byte is zero, which costs one wrong sign in 2,048. */
     static byte[] of(float[] vector, double norm) {
         return encode(Rotation.apply(vector, norm), norm);
@@ -103,7 +108,7 @@ final class Sketch implements DistanceClass.Search {
     /** The constants were fitted to text embeddings. */
     @Override
     public double readsPerResult() {
-        return 1.3 * Math.exp(1.1 * deviations);
+        return 1.1 * Math.exp(1.1 * deviations);
     }
 
     @Override
@@ -123,13 +128,26 @@ final class Sketch implements DistanceClass.Search {
     }
 
     @Override
-    public boolean mayBeWithin(byte[] bytes, int offset, double limit) {
-        return distance(bytes, offset, countedCosine(bytes, offset)) < limit;
+    public void restrict(double newLimit) {
+        maxDifferent = newLimit > limit ? cosines.length - 1 : maxDifferent;
+        limit = newLimit;
+        while (metric == Metric.COSINE && maxDifferent >= 0 && 1 - cosines[maxDifferent] >= limit) {
+            maxDifferent--;
+        }
+    }
+
+    @Override
+    public boolean mayBeWithin(byte[] bytes, int offset) {
+        int different = countDifferentSigns(bytes, offset);
+        return different <= maxDifferent
+                && distance(bytes, offset, cosines[different]) < limit
+                && distance(bytes, offset, weightedCosine(bytes, offset)) < limit;
     }
 
     @Override
     public double lowerBound(byte[] bytes, int offset) {
-        return distance(bytes, offset, Math.min(countedCosine(bytes, offset), weightedCosine(bytes, offset)));
+        return distance(
+                bytes, offset, Math.min(cosines[countDifferentSigns(bytes, offset)], weightedCosine(bytes, offset)));
     }
 
     private long differentSigns(byte[] bytes, int offset, int word) {
@@ -141,14 +159,13 @@ final class Sketch implements DistanceClass.Search {
                 + Long.bitCount(differentSigns(bytes, offset, word + 1));
     }
 
-    /** Returns an upper bound of the cosine, from the number of different signs. */
-    private double countedCosine(byte[] bytes, int offset) {
+    private int countDifferentSigns(byte[] bytes, int offset) {
         // Starting a loop costs as much as the words that every sketch has.
         int different = countPair(bytes, offset, 0) + countPair(bytes, offset, 2) + countPair(bytes, offset, 4);
         for (int word = Rotation.MIN_DIMENSIONS / Long.SIZE; word < signs.length; word += 2) {
             different += countPair(bytes, offset, word);
         }
-        return cosines[different];
+        return different;
     }
 
     /** Returns a better upper bound of the cosine, for which each different sign counts with the target's magnitude. */

@@ -24,8 +24,11 @@ public interface DistanceClass extends OperatorClass {
          */
         double lowerBound(byte[] bytes, int offset);
 
+        /** Sets the limit for {@link #mayBeWithin}. */
+        void restrict(double limit);
+
         /** Returns false only if {@link #lowerBound} is at least the limit. Must be fast: it runs for every entry. */
-        boolean mayBeWithin(byte[] bytes, int offset, double limit);
+        boolean mayBeWithin(byte[] bytes, int offset);
 
         /** Returns the number of rows that a search rarely exceeds in reading, for each row that it returns. */
         double readsPerResult();

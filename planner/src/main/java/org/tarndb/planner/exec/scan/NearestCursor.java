@@ -3,6 +3,7 @@ package org.tarndb.planner.exec.scan;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -32,6 +33,7 @@ final class NearestCursor implements RowCursor {
 
     private static final int MIN_READ_ROWS = 1000;
     private static final int GROWTH = 8;
+    private static final int SAMPLE_SIZE = 256;
     private static final int OVERHEAD_BYTES = 120;
 
     /** An entry with its lower bound, or a row key with its distance. */
@@ -60,9 +62,6 @@ final class NearestCursor implements RowCursor {
 
     /** The least bound that an entry outside the candidates can have. */
     private double floor = Double.NEGATIVE_INFINITY;
-
-    /** The bound from which the current pass rejects entries. */
-    private double limit;
 
     private DistanceClass.Search search;
     private boolean isThorough;
@@ -140,36 +139,42 @@ final class NearestCursor implements RowCursor {
 
     /** Scans the whole index for the entries with the next higher bounds. */
     private void selectCandidates() {
-        PriorityQueue<Ranked> best = new PriorityQueue<>((a, b) -> b.compareTo(a));
-        Cursor.KeyTest test = (bytes, start) -> search.mayBeWithin(bytes, start + InvertedKeys.KEY_OFFSET, limit);
-        limit = Double.POSITIVE_INFINITY;
+        DistanceClass.Search current = search;
+        Cursor.KeyTest test = (bytes, start) -> current.mayBeWithin(bytes, start + InvertedKeys.KEY_OFFSET);
+        double limit = Double.POSITIVE_INFINITY;
+        search.restrict(limit);
+        int reserved = 0;
         for (Cursor<byte[]> layer : view.scanLayers(index.index())) {
             while (layer.next(test)) {
                 cancellationCheck.run();
-                if (test.test(layer.keyBytes(), layer.keyStart())) {
-                    offer(layer, best);
+                double bound = search.lowerBound(layer.keyBytes(), layer.keyStart() + InvertedKeys.KEY_OFFSET);
+                if (bound < limit && bound >= floor) {
+                    candidates.add(new Ranked(bound, layer.key()));
+                    if (candidates.size() > reserved) {
+                        reserved++;
+                        memory.add(layer.key().length + OVERHEAD_BYTES);
+                        requireBudget(true);
+                    }
+                    if (candidates.size() > passSize + passSize / 2) {
+                        limit = dropFarthest();
+                        search.restrict(limit);
+                    }
                 }
             }
         }
         floor = limit;
         passSize *= GROWTH;
-        while (!best.isEmpty()) {
-            candidates.add(best.remove());
-        }
+        candidates.sort(Comparator.reverseOrder());
     }
 
-    private void offer(Cursor<byte[]> entry, PriorityQueue<Ranked> best) {
-        double bound = search.lowerBound(entry.keyBytes(), entry.keyStart() + InvertedKeys.KEY_OFFSET);
-        if (bound < limit && bound >= floor) {
-            if (best.size() < passSize) {
-                memory.add(entry.key().length + OVERHEAD_BYTES);
-                requireBudget(true);
-            } else {
-                best.remove();
-            }
-            best.add(new Ranked(bound, entry.key()));
-            limit = best.size() < passSize ? limit : best.element().distance;
-        }
+    /** Removes about a third of the candidates, which is cheaper than maintaining a heap. Returns their least bound. */
+    private double dropFarthest() {
+        double[] sample = new double[Math.min(candidates.size(), SAMPLE_SIZE)];
+        Arrays.setAll(sample, i -> candidates.get((int) ((long) i * candidates.size() / sample.length)).distance);
+        Arrays.sort(sample);
+        double limit = sample[sample.length * 2 / 3];
+        candidates.removeIf(candidate -> candidate.distance >= limit);
+        return limit;
     }
 
     @Override

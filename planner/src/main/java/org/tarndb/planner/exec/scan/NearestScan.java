@@ -39,7 +39,7 @@ public record NearestScan(
         implements Plan {
 
     /** More candidates make a pass over the index slower, and a second pass less likely. */
-    private static final int SPARE_CANDIDATES = 16;
+    private static final int SPARE_CANDIDATES = 12;
 
     /**
      * A condition on a distance that, once false, stays false for all greater distances.

@@ -198,6 +198,9 @@ public final class VectorBenchmarkCommand extends BaseCommand {
         try (PreparedStatement set = connection.prepareStatement("SELECT set_config('hnsw.ef_search', ?, false)");
                 PreparedStatement search = connection.prepareStatement("SELECT id FROM item " + workload.filter
                         + " ORDER BY embedding <=> ?::vector LIMIT " + NEIGHBORS)) {
+            for (long start = System.nanoTime(); Trial.millisSince(start) < 4000; ) {
+                countFound(search, workload); // Warms up the caches and the JIT compiler.
+            }
             for (int effort : workload.filter.isEmpty() ? efforts : List.of(40)) {
                 set.setString(1, String.valueOf(effort));
                 set.execute();
