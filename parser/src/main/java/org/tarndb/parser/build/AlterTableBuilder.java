@@ -40,7 +40,7 @@ final class AlterTableBuilder extends TarnParserBaseVisitor<AlterTableAction> {
                 builders.names.qualified(context.qualifiedName()),
                 context.ONLY() != null,
                 context.ifExists() != null,
-                context.alterTableAction().stream().map(this::visit).toList(),
+                AstBuilder.each(context.alterTableAction(), this::visit),
                 builders.statements.online(context.onlineClause()),
                 source.position(context));
     }

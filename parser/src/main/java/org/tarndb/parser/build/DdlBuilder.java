@@ -437,7 +437,7 @@ final class DdlBuilder extends TarnParserBaseVisitor<Statement> {
                 name(context.table),
                 context.ONLY() != null,
                 builders.names.optional(context.method),
-                context.indexKey().stream().map(this::indexKey).toList(),
+                AstBuilder.each(context.indexKey(), this::indexKey),
                 builders.names.list(context.identifierList()),
                 ConstraintBuilder.nullsDistinct(context.nullsDistinct()),
                 builders.expressions.optional(context.where),

@@ -116,7 +116,7 @@ final class DmlBuilder {
     }
 
     List<Assignment> assignments(AssignmentListContext context) {
-        return context.assignment().stream().map(this::assignment).toList();
+        return AstBuilder.each(context.assignment(), this::assignment);
     }
 
     private List<ColumnTarget> targets(@Nullable TargetListContext context) {

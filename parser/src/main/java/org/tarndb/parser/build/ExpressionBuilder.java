@@ -10,6 +10,7 @@ import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser.AssignableContext;
 import org.tarndb.parser.grammar.TarnParser.ExpressionContext;
 import org.tarndb.parser.grammar.TarnParser.ExpressionListContext;
+import org.tarndb.parser.grammar.TarnParser.PrimaryContext;
 import org.tarndb.parser.grammar.TarnParser.ValueContext;
 
 /** The entry points for building expressions. */
@@ -24,7 +25,10 @@ final class ExpressionBuilder {
     }
 
     Expression expression(ExpressionContext context) {
-        return new OperatorChain(builders, context.operation()).build(context.operand());
+        ParserRuleContext operand = (ParserRuleContext) context.getChild(0);
+        return context.getChildCount() == 1 && operand.getChild(0) instanceof PrimaryContext only
+                ? builders.primaries.visitPrimary(only)
+                : new OperatorChain(builders, context.operation()).build(operand);
     }
 
     Expression value(ValueContext context) {

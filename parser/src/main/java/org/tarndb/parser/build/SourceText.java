@@ -39,7 +39,6 @@ public final class SourceText {
         }
     }
 
-    /** Returns the position of a token's first character. */
     /** Returns a keyword, an unquoted identifier or an operator. The token must be from this text. */
     String word(Token token) {
         int start = token.getStartIndex();
@@ -59,9 +58,10 @@ public final class SourceText {
         return word;
     }
 
+    /** Returns the position of a token's first character. */
     public Position position(Token token) {
         int codePoints = Math.max(0, token.getStartIndex());
-        int found = Arrays.binarySearch(supplementary, codePoints);
+        int found = supplementary.length == 0 ? 0 : Arrays.binarySearch(supplementary, codePoints);
         int offset = codePoints + (found < 0 ? -found - 1 : found);
         if (offset != latest.offset()) {
             latest = new Position(token.getLine(), token.getCharPositionInLine() + 1, offset);

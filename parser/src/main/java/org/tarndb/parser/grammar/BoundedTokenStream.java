@@ -14,17 +14,20 @@ import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
 public final class BoundedTokenStream implements TokenStream {
     private static final int READS_PER_TOKEN = 32;
 
-    private final List<Token> tokens;
+    private final Token[] tokens;
+    private final int[] types;
     private final Runnable poll;
     private long remainingReads;
     private int index;
 
     /** Creates a stream of visible tokens, the last of which is EOF. It calls {@code poll} before each read. */
     public BoundedTokenStream(List<Token> tokens, Runnable poll) {
-        for (int i = 0; i < tokens.size(); i++) {
-            ((WritableToken) tokens.get(i)).setTokenIndex(i);
+        this.tokens = tokens.toArray(new Token[0]);
+        this.types = new int[this.tokens.length];
+        for (int i = 0; i < types.length; i++) {
+            ((WritableToken) this.tokens[i]).setTokenIndex(i);
+            types[i] = this.tokens[i].getType();
         }
-        this.tokens = tokens;
         this.poll = poll;
         this.remainingReads = (long) READS_PER_TOKEN * tokens.size();
     }
@@ -40,7 +43,7 @@ public final class BoundedTokenStream implements TokenStream {
 
     @Override
     public Token get(int position) {
-        return tokens.get(Math.min(position, tokens.size() - 1));
+        return tokens[position < tokens.length ? position : tokens.length - 1];
     }
 
     @Override
@@ -50,8 +53,8 @@ public final class BoundedTokenStream implements TokenStream {
 
     @Override
     public int LA(int offset) {
-        Token token = LT(offset);
-        return token == null ? Token.INVALID_TYPE : token.getType();
+        int position = offset > 0 ? index + offset - 1 : index + offset;
+        return position < 0 ? Token.INVALID_TYPE : position < types.length ? types[position] : Token.EOF;
     }
 
     @Override
@@ -74,7 +77,7 @@ public final class BoundedTokenStream implements TokenStream {
 
     @Override
     public int size() {
-        return tokens.size();
+        return tokens.length;
     }
 
     @Override

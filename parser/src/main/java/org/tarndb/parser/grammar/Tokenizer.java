@@ -23,21 +23,12 @@ public final class Tokenizer {
     public static TarnLexer lexer(String text) {
         // For Latin-1 text, this saves two copies.
 
+        byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
         TarnLexer lexer = new TarnLexer(
-                isLatin1(text)
-                        ? CodePointCharStream.fromBuffer(
-                                CodePointBuffer.withBytes(ByteBuffer.wrap(text.getBytes(StandardCharsets.ISO_8859_1))))
+                text.equals(new String(bytes, StandardCharsets.ISO_8859_1))
+                        ? CodePointCharStream.fromBuffer(CodePointBuffer.withBytes(ByteBuffer.wrap(bytes)))
                         : CharStreams.fromString(text));
         lexer.removeErrorListeners();
         return lexer;
-    }
-
-    private static boolean isLatin1(String text) {
-        for (int i = 0; i < text.length(); i++) {
-            if (text.charAt(i) > 0xFF) {
-                return false;
-            }
-        }
-        return true;
     }
 }

@@ -7,6 +7,7 @@ import org.apache.calcite.sql.SqlAggFunction;
 import org.apache.calcite.sql.SqlFunctionCategory;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.Optionality;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Lists;
@@ -17,7 +18,7 @@ public final class OpaqueAggregate extends SqlAggFunction {
 
     private OpaqueAggregate(AggregateCall template) {
         super(
-                template + " " + template.type(),
+                template.function().name(),
                 null,
                 SqlKind.OTHER_FUNCTION,
                 binding -> TypeMapping.toCalcite(template.type()),
@@ -32,7 +33,9 @@ public final class OpaqueAggregate extends SqlAggFunction {
 
     public static org.apache.calcite.rel.core.AggregateCall toCalcite(AggregateCall call) {
         List<Integer> operands = new ArrayList<>(call.arguments());
-        call.order().forEach(key -> operands.add(key.column()));
+        for (SortKey key : call.order()) {
+            operands.add(key.column());
+        }
         if (call.filter() != AggregateCall.NO_FILTER) {
             operands.add(call.filter());
         }
@@ -55,6 +58,16 @@ public final class OpaqueAggregate extends SqlAggFunction {
         return Lists.map(
                 aggregate.getAggCallList(),
                 call -> ((OpaqueAggregate) call.getAggregation()).withOperands(call.getArgList()));
+    }
+
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return this == other;
+    }
+
+    @Override
+    public int hashCode() {
+        return System.identityHashCode(this);
     }
 
     private AggregateCall withOperands(List<Integer> operands) {

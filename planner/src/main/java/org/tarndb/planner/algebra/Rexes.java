@@ -1,17 +1,17 @@
 package org.tarndb.planner.algebra;
 
-import com.google.common.collect.BiMap;
-import com.google.common.collect.ImmutableBiMap;
+import com.google.common.collect.ImmutableList;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.plan.Strong;
 import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rex.RexBuilder;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexLiteral;
@@ -20,7 +20,6 @@ import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.sql.SqlOperator;
 import org.apache.calcite.sql.SqlSpecialOperator;
-import org.apache.calcite.sql.fun.SqlStdOperatorTable;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.Call;
@@ -35,37 +34,45 @@ import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.storage.type.SqlType;
 
 /**
- * Lossless conversion between Tarn's expressions and Calcite's. Logical operators and comparisons become Calcite's own
- * operators, which its rules understand. Every other node becomes a call of an opaque operator.
+ * Lossless conversion between Tarn's expressions and Calcite's. Logical operators and comparisons have the
+ * kinds that Calcite's rules understand. Every other node becomes a call of an opaque operator.
+ * Calcite's own operators are not used, because their table loads 500 classes.
  */
 public final class Rexes {
-    /** The expression factory for all statements. It has no mutable state. */
-    public static final RexBuilder BUILDER = new RexBuilder(TypeMapping.FACTORY) {
-        /** Calcite creates this literal for each statement, which involves a slow check of the character set. */
-        private final RexLiteral placeholder = super.makeLiteral("?");
+    /** The empty conjunction. */
+    public static final RexNode TRUE = toRex(Literal.TRUE);
 
-        @Override
-        public RexLiteral makeLiteral(String text) {
-            return text.equals("?") ? placeholder : super.makeLiteral(text);
-        }
-    };
+    private static final Map<Object, SqlOperator> STANDARD = new HashMap<>();
+    private static final Map<SqlKind, Object> MEANINGS = new HashMap<>();
 
-    private static final BiMap<Intrinsic, SqlOperator> STANDARD = ImmutableBiMap.<Intrinsic, SqlOperator>builder()
-            .put(Intrinsic.EQUAL, SqlStdOperatorTable.EQUALS)
-            .put(Intrinsic.NOT_EQUAL, SqlStdOperatorTable.NOT_EQUALS)
-            .put(Intrinsic.LESS, SqlStdOperatorTable.LESS_THAN)
-            .put(Intrinsic.LESS_OR_EQUAL, SqlStdOperatorTable.LESS_THAN_OR_EQUAL)
-            .put(Intrinsic.GREATER, SqlStdOperatorTable.GREATER_THAN)
-            .put(Intrinsic.GREATER_OR_EQUAL, SqlStdOperatorTable.GREATER_THAN_OR_EQUAL)
-            .put(Intrinsic.IS_DISTINCT_FROM, SqlStdOperatorTable.IS_DISTINCT_FROM)
-            .put(Intrinsic.IS_NOT_DISTINCT_FROM, SqlStdOperatorTable.IS_NOT_DISTINCT_FROM)
-            .put(Intrinsic.NOT, SqlStdOperatorTable.NOT)
-            .put(Intrinsic.IS_NULL, SqlStdOperatorTable.IS_NULL)
-            .put(Intrinsic.IS_NOT_NULL, SqlStdOperatorTable.IS_NOT_NULL)
-            .put(Intrinsic.IS_NOT_FALSE, SqlStdOperatorTable.IS_NOT_FALSE)
-            .build();
+    static {
+        define(Logical.Kind.AND, SqlKind.AND);
+        define(Logical.Kind.OR, SqlKind.OR);
+        define(Intrinsic.EQUAL, SqlKind.EQUALS);
+        define(Intrinsic.NOT_EQUAL, SqlKind.NOT_EQUALS);
+        define(Intrinsic.LESS, SqlKind.LESS_THAN);
+        define(Intrinsic.LESS_OR_EQUAL, SqlKind.LESS_THAN_OR_EQUAL);
+        define(Intrinsic.GREATER, SqlKind.GREATER_THAN);
+        define(Intrinsic.GREATER_OR_EQUAL, SqlKind.GREATER_THAN_OR_EQUAL);
+        define(Intrinsic.IS_DISTINCT_FROM, SqlKind.IS_DISTINCT_FROM);
+        define(Intrinsic.IS_NOT_DISTINCT_FROM, SqlKind.IS_NOT_DISTINCT_FROM);
+        define(Intrinsic.NOT, SqlKind.NOT);
+        define(Intrinsic.IS_NULL, SqlKind.IS_NULL);
+        define(Intrinsic.IS_NOT_NULL, SqlKind.IS_NOT_NULL);
+        define(Intrinsic.IS_NOT_FALSE, SqlKind.IS_NOT_FALSE);
+    }
 
     private Rexes() {}
+
+    private static void define(Object meaning, SqlKind kind) {
+        MEANINGS.put(kind, meaning);
+        STANDARD.put(meaning, new SqlSpecialOperator(kind.sql, kind) {
+            @Override
+            public @Nullable SqlOperator reverse() {
+                return STANDARD.get(MEANINGS.get(kind.reverse()));
+            }
+        });
+    }
 
     public static List<RexNode> toRex(List<Expr> exprs) {
         List<RexNode> nodes = new ArrayList<>(exprs.size());
@@ -80,11 +87,18 @@ public final class Rexes {
         if (expr instanceof ColumnRef column) {
             return reference(column.index(), type);
         }
-        List<RexNode> operands = toRex(Exprs.children(expr));
-        // Calcite creates its own ANDs and ORs, and only calls of the same class are equal.
-        return expr instanceof Logical
-                ? BUILDER.makeCall(type, operator(expr), operands)
-                : new ExprCall(type, operator(expr), operands);
+        List<Expr> children = Exprs.children(expr);
+        if (children.isEmpty()) {
+            return new ExprCall(type, new OpaqueOperator(expr), ImmutableList.of(), expr);
+        }
+        List<RexNode> operands = toRex(children);
+        boolean lossless = true; // Calcite's columns are always nullable.
+        for (int i = 0; i < operands.size() && lossless; i++) {
+            lossless = operands.get(i) instanceof ExprCall call
+                    ? call.expr != null
+                    : children.get(i).nullable();
+        }
+        return new ExprCall(type, operator(expr), operands, lossless ? expr : null);
     }
 
     public static RexNode reference(int field, RelDataType type) {
@@ -92,12 +106,9 @@ public final class Rexes {
     }
 
     private static SqlOperator operator(Expr expr) {
-        if (expr instanceof Logical logical) {
-            return logical.kind() == Logical.Kind.AND ? SqlStdOperatorTable.AND : SqlStdOperatorTable.OR;
-        }
-        SqlOperator standard = expr instanceof Call call && call.function() instanceof Intrinsic intrinsic
-                ? STANDARD.get(intrinsic)
-                : null;
+        SqlOperator standard = expr instanceof Call call
+                ? STANDARD.get(call.function())
+                : expr instanceof Logical logical ? STANDARD.get(logical.kind()) : null;
         return standard != null
                 ? standard
                 : new OpaqueOperator(Exprs.mapChildren(expr, child -> new ColumnRef(0, child.type(), true)));
@@ -136,10 +147,7 @@ public final class Rexes {
             case AND -> Logical.and(operands);
             case OR -> Logical.or(operands);
             default ->
-                Call.of(
-                        Objects.requireNonNull(STANDARD.inverse().get(call.getOperator()), call::toString),
-                        SqlType.BOOLEAN,
-                        operands);
+                Call.of((Intrinsic) Objects.requireNonNull(MEANINGS.get(call.getKind())), SqlType.BOOLEAN, operands);
         };
     }
 
@@ -186,26 +194,35 @@ public final class Rexes {
         return node instanceof RexCall call ? call.getOperands() : List.of();
     }
 
-    /** Splits a condition at its ANDs and negated ORs. The caller must not modify the result. */
+    /** Splits a condition at its ANDs. The caller must not modify the result. */
     public static List<RexNode> conjuncts(RexNode condition) {
-        return condition instanceof ExprCall && !condition.isA(SqlKind.NOT) && !condition.isAlwaysTrue()
+        return condition.getKind() != SqlKind.AND && !condition.isAlwaysTrue()
                 ? List.of(condition)
                 : RelOptUtil.conjunctions(condition);
     }
 
     /** Returns the conjunction of some conditions, without duplicates. */
     public static RexNode and(List<RexNode> conjuncts) {
-        return conjuncts.size() == 1 && conjuncts.get(0) instanceof ExprCall
-                ? conjuncts.get(0)
-                : RexUtil.composeConjunction(BUILDER, conjuncts);
+        List<RexNode> flat = conjuncts.size() == 1 && conjuncts.get(0).getKind() != SqlKind.AND
+                ? conjuncts
+                : RexUtil.flattenAnd(conjuncts);
+        return flat.size() > 1
+                ? new ExprCall(TRUE.getType(), Objects.requireNonNull(STANDARD.get(Logical.Kind.AND)), flat, null)
+                : flat.isEmpty() ? TRUE : flat.get(0);
     }
 
     /** A call that is converted only once, however many passes examine it. */
     private static final class ExprCall extends RexCall {
         private @Nullable Expr expr;
 
-        ExprCall(RelDataType type, SqlOperator operator, List<RexNode> operands) {
+        ExprCall(RelDataType type, SqlOperator operator, List<RexNode> operands, @Nullable Expr expr) {
             super(type, operator, operands);
+            this.expr = expr;
+        }
+
+        @Override
+        public boolean isAlwaysTrue() {
+            return this == TRUE;
         }
 
         Expr expr() {
@@ -217,7 +234,7 @@ public final class Rexes {
 
         @Override
         public RexCall clone(RelDataType newType, List<RexNode> newOperands) {
-            return new ExprCall(newType, op, newOperands);
+            return new ExprCall(newType, op, newOperands, null);
         }
     }
 
@@ -227,14 +244,7 @@ public final class Rexes {
         private final boolean deterministic;
 
         OpaqueOperator(Expr template) {
-            super(
-                    template instanceof Call call ? call.function().sqlName() : template.toString(),
-                    SqlKind.OTHER_FUNCTION,
-                    0,
-                    true,
-                    binding -> TypeMapping.toCalcite(template.type()),
-                    null,
-                    null);
+            super("opaque", SqlKind.OTHER_FUNCTION);
             this.template = template;
             this.deterministic = !Exprs.isVolatile(template);
         }
@@ -260,7 +270,7 @@ public final class Rexes {
 
         @Override
         public int hashCode() {
-            return getName().hashCode();
+            return template instanceof Call call ? call.function().hashCode() : template.hashCode();
         }
     }
 }

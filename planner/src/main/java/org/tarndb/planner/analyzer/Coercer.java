@@ -179,11 +179,17 @@ public final class Coercer {
                             : value)
                     .toList();
         }
-        List<Expr> named = Lists.filter(values, value -> value.type().kind().isNamedOid());
-        if (Lists.anyMatch(named, value -> !value.type().equals(named.get(0).type()))) {
-            return values.stream().map(value -> coerce(value, SqlType.OID)).toList();
+        SqlType named = null;
+        boolean hasOid = false;
+        for (int i = 0; i < values.size(); i++) {
+            SqlType type = values.get(i).type();
+            if (type.kind().isNamedOid() && named != null && !type.equals(named)) {
+                return Lists.map(values, value -> coerce(value, SqlType.OID));
+            }
+            named = type.kind().isNamedOid() ? type : named;
+            hasOid |= type.equals(SqlType.OID);
         }
-        if (!Exprs.types(values).contains(SqlType.OID)) {
+        if (!hasOid) {
             return values;
         }
         return values.stream()

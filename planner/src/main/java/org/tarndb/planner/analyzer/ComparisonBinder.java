@@ -160,9 +160,10 @@ final class ComparisonBinder {
     }
 
     private Call apply(String operator, OutputColumn left, OutputColumn right) {
-        List<Expr> operands = Arrays.asList(left.expr(), right.expr());
-        operands.replaceAll(context.parameters()::refresh);
-        if (Lists.allMatch(operands, value -> value.type().kind() == TypeKind.ROW)) {
+        ParameterTypes parameters = context.parameters();
+        List<Expr> operands = Arrays.asList(parameters.refresh(left.expr()), parameters.refresh(right.expr()));
+        if (operands.get(0).type().kind() == TypeKind.ROW
+                && operands.get(1).type().kind() == TypeKind.ROW) {
             // Printed definitions contain NULL::record, which has no fields.
             Collections.replaceAll(
                     operands, Literal.ofNull(ResolvedCall.UNDEFINED_RECORD), Literal.ofNull(SqlType.UNKNOWN));

@@ -1,11 +1,11 @@
 package org.tarndb.planner.analyzer;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.api.ResultColumn;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.SessionServices;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
@@ -100,9 +100,13 @@ public record RequiredPrivileges(
 
     /** Returns the tables and views of a catalog that the plan names. AS OF can name others. */
     public List<SchemaObject> relationsIn(Catalog catalog) {
-        return Lists.filter(
-                Lists.map(requirements, Requirement::object),
-                object -> object.kind().hasRows() && catalog.object(object.id()) == object);
+        List<SchemaObject> relations = new ArrayList<>(requirements.size());
+        for (Requirement required : requirements) {
+            if (required.object.kind().hasRows() && catalog.object(required.object.id()) == required.object) {
+                relations.add(required.object);
+            }
+        }
+        return relations;
     }
 
     /** Returns whether a newer catalog has another definition of a view that the plan uses. */

@@ -103,7 +103,7 @@ public final class ResolvedTree {
     }
 
     public DomainDef.@Nullable Use domainOf(Expression node) {
-        ResolvedNode found = nodes.get(node);
+        ResolvedNode found = nodes.isEmpty() ? null : nodes.get(node);
         return found == null ? null : found.domain;
     }
 
@@ -114,7 +114,7 @@ public final class ResolvedTree {
     }
 
     void setDomain(Expression node, DomainDef.@Nullable Use domain) {
-        if (domain != null || nodes.containsKey(node)) {
+        if (domain != null || (!nodes.isEmpty() && nodes.containsKey(node))) {
             of(node).domain = domain;
         }
     }
@@ -170,9 +170,11 @@ public final class ResolvedTree {
      * uses no column, unless a field of the same name is selected from a row value whose origin is unknown.
      */
     public Set<ObjectAddress> uses() {
-        wholeRowColumns.stream()
-                .filter(column -> recordFields.contains(column.label()))
-                .forEach(this::addColumn);
+        for (OutputColumn column : wholeRowColumns) {
+            if (recordFields.contains(column.label())) {
+                addColumn(column);
+            }
+        }
         return uses;
     }
 
@@ -208,7 +210,7 @@ public final class ResolvedTree {
 
     /** Records a column that a node names. A column that is only {@linkplain ResolvedNode#isListed listed} can be dropped. */
     public void addColumn(OutputColumn column, Node node) {
-        if (nodes.getOrDefault(node, discarded).isListed) {
+        if (!nodes.isEmpty() && nodes.getOrDefault(node, discarded).isListed) {
             of(node).address = addressOf(column);
         } else {
             addColumn(column);

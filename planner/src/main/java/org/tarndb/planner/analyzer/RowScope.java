@@ -283,7 +283,7 @@ public final class RowScope implements Scope {
         if (!side.absent.isEmpty()) {
             side.absent.forEach(this::addAbsent);
         }
-        if (offset == 0 && relations.isEmpty() && !nullExtended) { // Copying the columns would take quadratic time.
+        if (offset == 0 && relations.isEmpty() && !nullExtended) {
             relations.addAll(side.relations);
             width = side.width;
             joinTree.append(side.joinTree, new JoinTree.Side(0, width), false, UnaryOperator.identity());
@@ -294,8 +294,7 @@ public final class RowScope implements Scope {
         UnaryOperator<Expr> shift = expr -> Exprs.replaceColumns(
                 expr,
                 column -> new ColumnRef(column.index() + offset, column.type(), column.nullable() || nullExtended));
-        UnaryOperator<List<OutputColumn>> shiftAll =
-                columns -> Lists.map(columns, column -> column.withExpr(shift.apply(column.expr())));
+        UnaryOperator<OutputColumn> shiftColumn = column -> column.withExpr(shift.apply(column.expr()));
         for (Relation item : side.relations) {
             add(
                     new Relation(
@@ -303,7 +302,7 @@ public final class RowScope implements Scope {
                             item.schema,
                             item.table,
                             item.source,
-                            shiftAll.apply(item.columns),
+                            Lists.map(item.columns, shiftColumn),
                             Lists.map(item.hidden, shift),
                             item.rowType,
                             item.domain),
@@ -314,7 +313,7 @@ public final class RowScope implements Scope {
         side.joins.forEach((column, join) -> joins.put(column.map(shift), join));
         boolean isOneItem = side.relations.size() == 1 && side.visible.equals(side.relations.get(0).columns);
         List<OutputColumn> columns =
-                isOneItem ? relations.get(relations.size() - 1).columns : shiftAll.apply(side.visible);
+                isOneItem ? relations.get(relations.size() - 1).columns : Lists.map(side.visible, shiftColumn);
         visible.addAll(columns);
         return columns;
     }

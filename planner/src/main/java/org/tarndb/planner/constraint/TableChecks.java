@@ -79,9 +79,11 @@ public final class TableChecks {
             checks.add(new Check(check, check.notNull() ? null : compile(check.condition(), table, context)));
         }
         // As in PostgreSQL, NOT NULL constraints are tested in column order, and then the others in name order.
-        checks.sort(
-                Comparator.comparing((Check check) -> check.def.notNull() ? check.def.column(table) : Integer.MAX_VALUE)
-                        .thenComparing(check -> check.def.name(), SqlType.TEXT::compare));
+        if (checks.size() > 1) {
+            checks.sort(Comparator.comparing(
+                            (Check check) -> check.def.notNull() ? check.def.column(table) : Integer.MAX_VALUE)
+                    .thenComparing(check -> check.def.name(), SqlType.TEXT::compare));
+        }
         for (IndexDef index : table.indexes()) {
             if (index.unique()) {
                 zonedKeys.addAll(zonedKeys(table, index.name(), index.shape()));
@@ -124,6 +126,9 @@ public final class TableChecks {
     }
 
     private static List<ZonedKey> zonedKeys(TableDef table, String index, IndexShape shape) {
+        if (!shape.isComputed()) {
+            return List.of();
+        }
         List<ZonedKey> keys = new ArrayList<>();
         Function<String, CompiledRowExpression> compiler =
                 sql -> (CompiledRowExpression) new RowExpressionService().compile(table, sql);

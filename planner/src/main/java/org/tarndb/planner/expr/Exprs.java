@@ -114,7 +114,7 @@ public final class Exprs {
             return true;
         }
         List<Expr> children = children(expr);
-        for (int i = 0; i < children.size(); i++) {
+        for (int i = 0, size = children.size(); i < size; i++) {
             if (contains(children.get(i), test)) {
                 return true;
             }

@@ -49,6 +49,9 @@ final class LookupPlanner {
     /** The correlation variable through which each inner input reads the outer row. */
     private final Map<RelNode, Integer> variables = new HashMap<>();
 
+    /** The lowest of those variables. The analyzer has created all lower ones. */
+    private int firstVariable = Integer.MAX_VALUE;
+
     /** The filtered relations. Equal searches share one node, so that it is planned once. */
     private final Map<Map.Entry<RelNode, List<Expr>>, RelNode> searches = new HashMap<>();
 
@@ -61,8 +64,13 @@ final class LookupPlanner {
     }
 
     int variable(RelNode inner) {
-        return variables.computeIfAbsent(
-                inner, rel -> rel.getCluster().createCorrel().getId());
+        Integer variable = variables.get(inner);
+        if (variable == null) {
+            variable = inner.getCluster().createCorrel().getId();
+            variables.put(inner, variable);
+            firstVariable = Math.min(firstVariable, variable);
+        }
+        return variable;
     }
 
     /** Returns whether a relation is part of the inner input of a lookup, and is restricted by its outer row. */
@@ -71,7 +79,7 @@ final class LookupPlanner {
     }
 
     private boolean isVariable(Expr expr) {
-        return expr instanceof CorrelationRef reference && variables.containsValue(reference.correlationId());
+        return expr instanceof CorrelationRef reference && reference.correlationId() >= firstVariable;
     }
 
     /** Returns the rows of one join input that match the row of the other input in its {@link #variable}. */
@@ -87,7 +95,7 @@ final class LookupPlanner {
         });
         return kind == JoinKind.NULL_AWARE_ANTI
                 ? equalOrNull(inner, Exprs.children(condition).get(0))
-                : search(inner, Exprs.conjuncts(condition));
+                : Rels.isSingleTable(inner) ? filterTable(inner, condition) : search(inner, Exprs.conjuncts(condition));
     }
 
     /** Returns a relation that has rows if an equality is TRUE or NULL for some inner row. */

@@ -159,7 +159,9 @@ final class ScanPlanner {
         /** Returns the scan columns, with UNUSED in place of those that neither the filter nor the parent reads. */
         List<Integer> columnsUsed(List<Expr> filter) {
             BitSet needed = new BitSet();
-            filter.forEach(condition -> Exprs.collectColumns(condition, needed));
+            for (Expr condition : filter) {
+                Exprs.collectColumns(condition, needed);
+            }
             return Lists.map(
                     fields, field -> used.get(field) || needed.get(field) ? source.column(field) : TableColumns.UNUSED);
         }
@@ -212,15 +214,16 @@ final class ScanPlanner {
     private Candidate search(Request request) {
         // Costs tie when the table is empty. The first path is then taken, which is the most selective.
         List<KeyAccess> searches = statistics.searches(request.table(), request.conjuncts);
+        KeyAccess first = searches.get(0);
+        if (first.isUniqueLookup() && (first.index() == null || allowedPaths != AccessPaths.NO_INDEXES)) {
+            return path(request, first, ScanOrder.FORWARD, 1).build(request);
+        }
         double resultRows = statistics.rows(request.table())
                 * (request.conjuncts.isEmpty() ? 1 : request.selectivity.applyAsDouble(request.conjuncts));
         List<Path> paths = new ArrayList<>(searches.size());
         BitSet fixed = fixedTerms(request);
         for (KeyAccess access : searches) {
             addPaths(request, access, fixed, resultRows, paths);
-            if (access.isUniqueLookup() && !paths.isEmpty()) {
-                return paths.get(0).build(request);
-            }
         }
         InvertedAccess inverted = statistics.invertedSearch(request.table(), request.conjuncts);
         if (inverted != null && allowedPaths == AccessPaths.ALL) {
@@ -443,7 +446,9 @@ final class ScanPlanner {
     /** Returns the columns for a scan of rows, without the large values that are unused or only tested for NULL. */
     private List<Integer> columnsToRead(Request request, List<Expr> filter) {
         BitSet needed = new BitSet();
-        filter.forEach(condition -> collectValues(condition, needed));
+        for (Expr condition : filter) {
+            collectValues(condition, needed);
+        }
         List<Integer> columns = new ArrayList<>(request.fields.size());
         for (int field : request.fields) {
             int column = request.source.column(field);
@@ -465,7 +470,9 @@ final class ScanPlanner {
         if (expr instanceof ColumnRef column) {
             columns.set(column.index());
         } else if (!testsNull) {
-            Exprs.children(expr).forEach(child -> collectValues(child, columns));
+            for (Expr child : Exprs.children(expr)) {
+                collectValues(child, columns);
+            }
         }
     }
 

@@ -108,7 +108,9 @@ final class SortPlanner {
                 ? Lists.map(project.expressions(), CompiledExpr::source)
                 : Exprs.columns(scan.outputTypes(), 0);
         BitSet needed = new BitSet();
-        keys.forEach(key -> Exprs.collectColumns(outputs.get(key.column()), needed));
+        for (SortKey key : keys) {
+            Exprs.collectColumns(outputs.get(key.column()), needed);
+        }
         if (scan.filter() != null) {
             scan.filter().inputColumns().forEach(needed::set);
         }

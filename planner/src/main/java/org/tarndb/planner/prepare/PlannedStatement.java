@@ -79,7 +79,7 @@ public record PlannedStatement(
                 Collections.unmodifiableMap(new HashMap<>(parameterTargets)),
                 new ArrayList<>(0),
                 new ArrayList<>(0),
-                new ArrayList<>(privileges.relationsIn(view.catalog())),
+                privileges.relationsIn(view.catalog()),
                 new ArrayList<>(0),
                 new ArrayList<>(0),
                 privileges,

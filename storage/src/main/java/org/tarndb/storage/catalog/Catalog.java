@@ -55,6 +55,9 @@ public final class Catalog implements NameSource {
     private volatile @Nullable List<SchemaObject> objects;
     /** The result of {@link #tables()}, once computed. */
     private volatile @Nullable List<TableDef> tables;
+
+    /** The latest result of {@link SearchPath#lookupOrder}, which each name in a statement needs. */
+    volatile Map.@Nullable Entry<SearchPath, List<String>> latestLookupOrder;
     /** The last result of {@link #after}. */
     private volatile @Nullable Successor successor;
 

@@ -2,6 +2,7 @@ package org.tarndb.storage.catalog;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -66,6 +67,10 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
 
     /** Returns the schemas to search. The temporary schema comes first unless the path lists it. */
     public List<String> lookupOrder(Catalog catalog) {
+        Map.Entry<SearchPath, List<String>> latest = catalog.latestLookupOrder;
+        if (latest != null && latest.getKey().equals(this)) {
+            return latest.getValue();
+        }
         List<String> order = new ArrayList<>(schemas.size() + 1);
         if (temporarySchema != null && !schemas.contains(TEMPORARY_ALIAS)) {
             order.add(temporarySchema);
@@ -76,7 +81,9 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
                 order.add(schema);
             }
         }
-        return order;
+        List<String> result = List.copyOf(order);
+        catalog.latestLookupOrder = Map.entry(this, result);
+        return result;
     }
 
     /** Returns whether a schema exists and the user may use it. As in PostgreSQL, the search skips any other. */
@@ -113,14 +120,15 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
     // Written out, because the generated methods are slow to link and to interpret.
     @Override
     public boolean equals(@Nullable Object other) {
-        return other instanceof SearchPath that
-                && schemas.equals(that.schemas)
-                && Objects.equals(temporarySchema, that.temporarySchema)
-                && user.equals(that.user);
+        return this == other
+                || (other instanceof SearchPath that
+                        && schemas.equals(that.schemas)
+                        && Objects.equals(temporarySchema, that.temporarySchema)
+                        && user.equals(that.user));
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(schemas, temporarySchema, user);
+        return 31 * schemas.hashCode() + user.hashCode();
     }
 }

@@ -135,7 +135,9 @@ public final class StoredSql {
         Set<String> claimed = new HashSet<>();
         Predicate<String> claim = name -> !mentions(name) && claimed.add(name);
         List<SqlReference> current = new ArrayList<>();
-        template.references.forEach(reference -> current.add(reference.resolve(names, claim)));
+        for (SqlReference reference : template.references) {
+            current.add(reference.resolve(names, claim));
+        }
         return current.equals(template.references) ? this : new StoredSql(template.text, uses(), current);
     }
 

@@ -91,9 +91,13 @@ public final class RowSchemas {
     private void requireDistinct() {
         Set<Integer> schemas = new HashSet<>();
         requireUniqueId(schemas, schemaId, SCHEMA_IDS);
-        oldSchemas.forEach(schema -> requireUniqueId(schemas, schema.schemaId(), SCHEMA_IDS));
+        for (OldSchema schema : oldSchemas) {
+            requireUniqueId(schemas, schema.schemaId(), SCHEMA_IDS);
+        }
         Set<Integer> ids = new HashSet<>();
-        columns.forEach(column -> requireUniqueId(ids, column.id(), lastColumnId + 1));
+        for (Column column : columns) {
+            requireUniqueId(ids, column.id(), lastColumnId + 1);
+        }
     }
 
     private static void requireUniqueId(Set<Integer> seen, int id, int end) {
@@ -240,7 +244,9 @@ public final class RowSchemas {
 
     private int freeSchemaId() {
         Set<Integer> used = new HashSet<>();
-        oldSchemas.forEach(schema -> used.add(schema.schemaId()));
+        for (OldSchema schema : oldSchemas) {
+            used.add(schema.schemaId());
+        }
         int id = schemaId;
         do {
             id = (id + 1) % SCHEMA_IDS;

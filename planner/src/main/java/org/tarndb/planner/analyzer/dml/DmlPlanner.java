@@ -347,10 +347,8 @@ public final class DmlPlanner {
         Plan source = planner.planSource(Select.of(List.of(), from, where, reference.position()), (row, binder) -> {
             ModifyScope scope = new ModifyScope(
                     row,
-                    row.relations().stream()
-                            .filter(item -> Objects.equals(reference, item.source()))
-                            .findFirst()
-                            .orElseThrow());
+                    Lists.filter(row.relations(), item -> Objects.equals(reference, item.source()))
+                            .get(0));
             bindReturning(scope, operation); // PostgreSQL infers the types of parameters in this order.
             actions = bindActions.apply(scope, binder);
             RowPolicies policies = relation.policies();
@@ -451,7 +449,9 @@ public final class DmlPlanner {
     }
 
     private TableModify finish(Operation operation, @Nullable Plan source) {
-        actions.forEach(this::requirePrivilege);
+        for (Action action : actions) {
+            requirePrivilege(action);
+        }
         if (selects()) {
             require(Privilege.SELECT);
         } else if (operation != Operation.INSERT) {

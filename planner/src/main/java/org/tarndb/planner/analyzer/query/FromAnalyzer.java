@@ -511,8 +511,14 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                 .analyze(node.right());
         environment.compilation().countRelation();
 
-        RowScope row = new RowScope();
-        List<OutputColumn> leftColumns = row.append(left.row(), type.generatesNullsOnLeft());
+        int leftWidth = left.row().width();
+        // Copying the scope of each join in a chain would take quadratic time.
+        boolean extendsLeft = node.left() instanceof Join
+                && node.on() != null
+                && !type.generatesNullsOnLeft()
+                && !environment.context().tree().isComplete();
+        RowScope row = extendsLeft ? left.row() : new RowScope();
+        List<OutputColumn> leftColumns = extendsLeft ? List.of() : row.append(left.row(), type.generatesNullsOnLeft());
         List<OutputColumn> rightColumns = row.append(right.row(), type.generatesNullsOnRight());
         BindContext.checkLimit(row.width(), BindContext.MAX_COLUMNS, "columns in a join");
         Expr condition = node.on() != null
@@ -524,7 +530,6 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
                     ErrorCode.INVALID_COLUMN_REFERENCE,
                     "the join type must be INNER or LEFT for a LATERAL reference");
         }
-        int leftWidth = left.row().width();
         List<JoinTree.Side> nullable = new ArrayList<>();
         if (type.generatesNullsOnLeft()) {
             nullable.add(new JoinTree.Side(0, leftWidth));

@@ -1,6 +1,7 @@
 package org.tarndb.planner.analyzer.query;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -35,7 +36,7 @@ final class QueryCalls {
     }
 
     QueryScope scope(String clause, CallKind... allowed) {
-        return new QueryScope(environment, row, clause, this, Set.of(allowed), List.of(), false);
+        return new QueryScope(environment, row, clause, this, Arrays.asList(allowed), List.of(), false);
     }
 
     WindowBinder windows() {

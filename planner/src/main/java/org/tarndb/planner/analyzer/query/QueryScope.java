@@ -2,7 +2,6 @@ package org.tarndb.planner.analyzer.query;
 
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.FunctionCall;
@@ -33,28 +32,22 @@ record QueryScope(
         RowScope row,
         String clause,
         @Nullable QueryCalls calls,
-        Set<CallKind> allowed,
+        List<CallKind> allowed,
         List<OutputColumn> aliases,
         boolean standalone)
         implements Scope {
     QueryScope(Environment environment, RowScope row, String clause) {
-        this(environment, row, clause, null, Set.of(), List.of(), false);
+        this(environment, row, clause, null, List.of(), List.of(), false);
     }
 
     static QueryScope standalone(Environment environment, RowScope row, String clause) {
-        return new QueryScope(environment, row, clause, null, Set.of(), List.of(), true);
+        return new QueryScope(environment, row, clause, null, List.of(), List.of(), true);
     }
 
     /** Returns the scope for a part of the clause that allows fewer kinds of call. */
     QueryScope restrict(String part, CallKind... kinds) {
         return new QueryScope(
-                environment,
-                row,
-                part,
-                calls,
-                Set.copyOf(Lists.filter(List.of(kinds), allowed::contains)),
-                aliases,
-                standalone);
+                environment, row, part, calls, Lists.filter(List.of(kinds), allowed::contains), aliases, standalone);
     }
 
     QueryScope withAliases(List<OutputColumn> columns) {

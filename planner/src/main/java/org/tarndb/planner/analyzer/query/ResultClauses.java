@@ -17,6 +17,7 @@ import org.tarndb.parser.ast.query.LockClause;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.QueryExpression.RowLimit;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.LockClauses;
@@ -61,13 +62,17 @@ final class ResultClauses {
         this.clauses = clauses;
         this.outputs = outputs;
         this.locking = locking;
-        clauses.orderBy().forEach(item -> addOrder(OrderKey.of(outputs.sortKey(item.expression(), "ORDER BY"), item)));
+        for (SortItem item : clauses.orderBy()) {
+            addOrder(OrderKey.of(outputs.sortKey(item.expression(), "ORDER BY"), item));
+        }
         this.distinctOn = select.distinctOn().isEmpty()
                 ? List.of()
                 : new ArrayList<>(new LinkedHashSet<Expr>(
                         Lists.map(select.distinctOn(), node -> outputs.sortKey(node, "DISTINCT ON"))));
-        distinctOn.forEach(key -> addOrder(new OrderKey(key, false, false)));
-        if (!distinctOn.containsAll(OrderKey.exprs(order.subList(0, distinctOn.size())))) {
+        for (Expr key : distinctOn) {
+            addOrder(new OrderKey(key, false, false));
+        }
+        if (!distinctOn.isEmpty() && !distinctOn.containsAll(OrderKey.exprs(order.subList(0, distinctOn.size())))) {
             throw errorAt(
                     select,
                     ErrorCode.INVALID_COLUMN_REFERENCE,

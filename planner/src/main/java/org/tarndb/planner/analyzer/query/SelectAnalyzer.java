@@ -2,7 +2,6 @@ package org.tarndb.planner.analyzer.query;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -17,6 +16,7 @@ import org.tarndb.parser.ast.query.DerivedTable;
 import org.tarndb.parser.ast.query.QueryExpression;
 import org.tarndb.parser.ast.query.QueryExpression.RowLimit;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.parser.ast.query.SortItem;
 import org.tarndb.planner.analyzer.CallKind;
 import org.tarndb.planner.analyzer.CursorKeys;
 import org.tarndb.planner.analyzer.LockClauses;
@@ -66,7 +66,9 @@ final class SelectAnalyzer {
         this.locks = locks;
         this.calls = new QueryCalls(environment, from.row());
         this.pipeline = new SelectPipeline(environment, calls, from.rel());
-        select.windows().forEach(calls.windows()::define);
+        for (Select.NamedWindow window : select.windows()) {
+            calls.windows().define(window);
+        }
         QueryScope scope = calls.scope("SELECT", ALL_KINDS);
         this.outputs = new SelectList(scope, scope.binder().bindSelectList(select.items(), targets));
     }
@@ -87,7 +89,9 @@ final class SelectAnalyzer {
                                 .withAliases(outputs.columns()));
         calls.beginKeys();
         // PostgreSQL infers the types of parameters from ORDER BY first, but the final sort keys depend on GROUP BY.
-        clauses.orderBy().forEach(item -> outputs.sortKey(item.expression(), "ORDER BY"));
+        for (SortItem item : clauses.orderBy()) {
+            outputs.sortKey(item.expression(), "ORDER BY");
+        }
         Grouping keys = select.groupBy() == null ? null : Grouping.bind(select.groupBy(), this::groupingKey);
         ResultClauses result = new ResultClauses(environment, from.row(), select, clauses, outputs, locks);
         Grouping grouping = keys == null ? implicitGrouping() : keys;
@@ -103,26 +107,34 @@ final class SelectAnalyzer {
             outputs.columns().addAll(CursorKeys.of(select, locks, from.row(), environment.context()));
         }
 
-        List<Expr> needed = new ArrayList<>(result.expressions());
-        needed.addAll(List.of(having, qualify));
-        calls.ofKind(CallKind.WINDOW).forEach(call -> needed.addAll(call.inputs()));
-        Set<BoundCall> callsInKeys = calls.usedBy(grouping == null ? List.of() : grouping.keys());
-        Lists.filter(calls.ofKind(CallKind.SET_RETURNING), call -> !callsInKeys.contains(call))
-                .forEach(call -> needed.addAll(call.inputs()));
         if (grouping != null) {
-            aggregate(grouping, needed);
+            aggregate(grouping, neededAfter(grouping.keys(), result, having, qualify));
             pipeline.filter(having);
         } else if (!calls.ofKind(CallKind.WINDOW).isEmpty()) {
-            pipeline.retainColumns(needed);
+            pipeline.retainColumns(neededAfter(List.of(), result, having, qualify));
         }
         pipeline.computeWindows();
         pipeline.filter(qualify);
-        result.expandSets(pipeline);
+        if (!calls.ofKind(CallKind.SET_RETURNING).isEmpty()) {
+            result.expandSets(pipeline);
+        }
         AnalyzedQuery query = result.apply(pipeline);
         calls.windows().inferOffsets();
         return isEmptyOnlyWithoutRows(clauses, grouping)
                 ? new AnalyzedQuery(query.input(), query.columns(), source, null)
                 : query;
+    }
+
+    /** Returns the expressions that are evaluated after the grouping keys. */
+    private List<Expr> neededAfter(List<Expr> keys, ResultClauses result, Expr having, Expr qualify) {
+        List<Expr> needed = Lists.concat(result.expressions(), List.of(having, qualify));
+        Set<BoundCall> callsInKeys = calls.usedBy(keys);
+        for (BoundCall call : Lists.concat(calls.ofKind(CallKind.WINDOW), calls.ofKind(CallKind.SET_RETURNING))) {
+            if (call.kind() == CallKind.WINDOW || !callsInKeys.contains(call)) {
+                needed.addAll(call.inputs());
+            }
+        }
+        return needed;
     }
 
     /** Returns whether PostgreSQL's planner merges a query without DISTINCT, grouping or calls into its parent. */
@@ -249,7 +261,9 @@ final class SelectAnalyzer {
         if (select.distinct() || !select.distinctOn().isEmpty()) {
             locks.rejectWith("DISTINCT");
         }
-        calls.ofKind(ALL_KINDS).forEach(call -> locks.rejectWith(call.kind().description()));
+        for (BoundCall call : calls.ofKind(ALL_KINDS)) {
+            locks.rejectWith(call.kind().description());
+        }
         if (grouped) {
             locks.rejectWith("GROUP BY or HAVING");
         }

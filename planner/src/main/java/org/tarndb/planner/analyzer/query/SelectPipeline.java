@@ -90,10 +90,7 @@ final class SelectPipeline {
     void aggregate(Grouping grouping) {
         expandSets(grouping.keys());
         Projection input = new Projection();
-        List<Integer> keys = input.addAll(grouping.keys().stream()
-                .map(this::resolve)
-                .map(this::evaluateOnce)
-                .toList());
+        List<Integer> keys = Lists.map(grouping.keys(), key -> input.add(evaluateOnce(resolve(key))));
         List<BoundCall> bound = calls.ofKind(CallKind.AGGREGATE, CallKind.GROUPING);
         List<AggregateCall> aggregates = Lists.map(
                 bound, call -> call.mapInputs(this::resolve, this::evaluateOnce).toAggregate(input::add));
@@ -144,6 +141,9 @@ final class SelectPipeline {
 
     /** Adds one window node for each distinct combination of PARTITION BY and ORDER BY. */
     void computeWindows() {
+        if (calls.ofKind(CallKind.WINDOW).isEmpty()) {
+            return;
+        }
         Map<BoundWindow, List<BoundCall>> groups = new LinkedHashMap<>();
         for (BoundCall call : calls.ofKind(CallKind.WINDOW)) {
             BoundWindow window = Objects.requireNonNull(call.window());

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
@@ -204,6 +203,9 @@ final class Subqueries {
     }
 
     RelNode project(RelNode input, List<Expr> exprs) {
+        if (definitions.isEmpty()) {
+            return Rels.project(input, exprs);
+        }
         AggregateJoiner joiner = new AggregateJoiner(input);
         List<Expr> remaining = Lists.map(exprs, joiner::replace);
         return Rels.project(joiner.rel, remaining);
@@ -302,11 +304,11 @@ final class Subqueries {
                     Rels.width(left));
         }
         int id = definition.runner.correlationId();
-        List<Expr> outerOperands = IntStream.range(outerValues, values.size())
-                .mapToObj(i -> isConstant(values.get(i))
-                        ? values.get(i)
-                        : new CorrelationRef(id, i, values.get(i).type(), true))
-                .toList();
+        List<Expr> outerOperands = new ArrayList<>();
+        for (int i = outerValues; i < values.size(); i++) {
+            Expr value = values.get(i);
+            outerOperands.add(isConstant(value) ? value : new CorrelationRef(id, i, value.type(), true));
+        }
         return Rels.correlate(left, Rels.filter(definition.rel, substitute(test, outerOperands, 0)), id, values, type);
     }
 
@@ -318,7 +320,7 @@ final class Subqueries {
             boolean negated = conjunct instanceof Call call && call.function() == Intrinsic.NOT;
             if ((negated ? Exprs.children(conjunct).get(0) : conjunct) instanceof Subquery subquery) {
                 boolean joins = isJoinable(subquery)
-                        && nullable.stream().allMatch(side -> readsOnly(subquery, side))
+                        && Lists.allMatch(nullable, side -> readsOnly(subquery, side))
                         && (isSimpleExists(definition(subquery))
                                 || (!negated && operands(subquery).stream().anyMatch(Exprs::usesColumns)));
                 confines |= joins;
@@ -613,8 +615,7 @@ final class Subqueries {
         }
 
         private Expr define(Kind kind, RelNode rel, SqlType type, List<Expr> operands, Expr test) {
-            List<Expr> values =
-                    Stream.concat(outer.values().stream(), operands.stream()).toList();
+            List<Expr> values = Lists.concat(outer.values(), operands);
             Occurrence occurrence = new Occurrence(outer.scope().row(), sql, kind, type, values, test);
             Expr earlier = expressions.get(occurrence);
             if (earlier != null && !hasSideEffects) {

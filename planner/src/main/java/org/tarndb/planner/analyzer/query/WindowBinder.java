@@ -80,9 +80,9 @@ final class WindowBinder {
 
     /** Gives types to the parameters in frames, which PostgreSQL considers after all other clauses. */
     void inferOffsets() {
-        untypedOffsets
-                .values()
-                .forEach(node -> scope.restrict("a window frame").binder().bind(node, SqlType.BIGINT));
+        for (Expression node : untypedOffsets.values()) {
+            scope.restrict("a window frame").binder().bind(node, SqlType.BIGINT);
+        }
     }
 
     private Expr key(Expression node) {

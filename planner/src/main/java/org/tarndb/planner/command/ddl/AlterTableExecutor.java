@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.SqlParser;
@@ -226,10 +225,10 @@ final class AlterTableExecutor {
             }
         }
         read.removeAll(converted);
-        return actions.stream()
-                .filter(action -> action instanceof AlterTableAction.DropColumn drop
-                        && read.contains(drop.column().text()))
-                .collect(Collectors.toCollection(LinkedHashSet::new));
+        return new LinkedHashSet<>(Lists.filter(
+                actions,
+                action -> action instanceof AlterTableAction.DropColumn drop
+                        && read.contains(drop.column().text())));
     }
 
     /** Drops what a column's drop will remove, so that it does not constrain the type changes that come first. */

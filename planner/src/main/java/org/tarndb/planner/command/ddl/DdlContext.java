@@ -2,10 +2,11 @@ package org.tarndb.planner.command.ddl;
 
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
@@ -246,10 +247,13 @@ public record DdlContext(SessionControl session, StatementScope scope, boolean c
 
     /** Locks what the SQL of an object uses, as it was in the catalog in which the SQL was bound. Returns the SQL. */
     StoredSql lockUses(StoredSql sql, ObjectName user, Catalog bound) {
-        sql.uses().stream()
-                .flatMap(used -> Stream.ofNullable(bound.object(used.id())))
-                .distinct()
-                .forEach(used -> lockUsed(used, user));
+        Set<Long> locked = new HashSet<>();
+        for (ObjectAddress address : sql.uses()) {
+            SchemaObject used = bound.object(address.id());
+            if (used != null && locked.add(used.id())) {
+                lockUsed(used, user);
+            }
+        }
         lockNames(sql.uses());
         return sql;
     }

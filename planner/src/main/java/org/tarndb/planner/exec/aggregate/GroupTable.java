@@ -99,7 +99,9 @@ final class GroupTable implements AutoCloseable {
             return false;
         }
         if (nextGroup == 0) {
-            states.forEach(CallState::finish);
+            for (CallState state : states) {
+                state.finish();
+            }
         }
         int column = 0;
         for (; column < plan.groupColumns().size(); column++) {
@@ -152,7 +154,9 @@ final class GroupTable implements AutoCloseable {
     }
 
     private void clear() {
-        states.forEach(CallState::release);
+        for (CallState state : states) {
+            state.release();
+        }
         states.clear();
         keys.clear();
         memory.release();

@@ -80,13 +80,17 @@ public final class KeyRanges {
         for (int part = 0; part < bounds.points().size(); part++) {
             List<byte[]> extended = extend(prefixes, part, bounds.points().get(part));
             if (extended == null) {
-                prefixes.forEach(prefix -> result.add(KeyRange.prefix(prefix)));
+                for (byte[] prefix : prefixes) {
+                    result.add(KeyRange.prefix(prefix));
+                }
                 return merge(result);
             }
             prefixes = extended;
         }
         if (bounds.intervals().isEmpty()) {
-            prefixes.forEach(prefix -> result.add(KeyRange.prefix(prefix)));
+            for (byte[] prefix : prefixes) {
+                result.add(KeyRange.prefix(prefix));
+            }
         }
         for (KeyBounds.Interval interval : bounds.intervals()) {
             addInterval(prefixes, part(bounds.points().size()), interval, result);

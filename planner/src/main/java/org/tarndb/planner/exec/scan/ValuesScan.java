@@ -10,6 +10,7 @@ import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.storage.type.Casts;
 import org.tarndb.storage.type.SqlType;
@@ -20,12 +21,12 @@ import org.tarndb.storage.type.SqlType;
  */
 public record ValuesScan(List<List<CompiledExpr>> rows, List<SqlType> outputTypes) implements Plan {
     public ValuesScan {
-        rows = rows.stream().map(List::copyOf).toList();
+        rows = Lists.map(rows, List::copyOf);
         outputTypes = List.copyOf(outputTypes);
     }
 
     public static ValuesScan of(List<? extends List<? extends Expr>> rows, List<SqlType> outputTypes) {
-        return new ValuesScan(rows.stream().map(ExprCompiler::compileAll).toList(), outputTypes);
+        return new ValuesScan(Lists.map(rows, ExprCompiler::compileAll), outputTypes);
     }
 
     @Override

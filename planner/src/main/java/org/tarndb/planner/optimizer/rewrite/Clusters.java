@@ -15,11 +15,12 @@ import org.apache.calcite.rel.metadata.DefaultRelMetadataProvider;
 import org.apache.calcite.rel.metadata.ProxyingMetadataHandlerProvider;
 import org.apache.calcite.rel.metadata.RelMetadataQuery;
 import org.apache.calcite.rex.RexBuilder;
+import org.apache.calcite.rex.RexLiteral;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.algebra.TypeMapping;
 
 /**
- * A factory for Calcite clusters without a metadata provider.
+ * A factory for Calcite clusters without a metadata provider, and without an expression factory until a rule needs one.
  *
  * <p>The constructor of {@link RelOptCluster} cannot be overridden, and installs the default provider. That loads about
  * 700 classes, including Calcite's whole runtime library and a signed jar, none of which Tarn uses. This class instead
@@ -28,7 +29,7 @@ import org.tarndb.planner.algebra.Rexes;
  */
 final class Clusters {
     private static final List<String> FIELDS =
-            List.of("planner", "rexBuilder", "typeFactory", "emptyTraitSet", "nextCorrel", "mapCorrelToRel");
+            List.of("rexBuilder", "planner", "typeFactory", "emptyTraitSet", "nextCorrel", "mapCorrelToRel");
     /** The number of instance fields in the tested version of Calcite. The others may be null. */
     private static final int FIELD_COUNT = 12;
     /** Later versions print a warning when reflection sets a final field (JEP 500). */
@@ -67,22 +68,48 @@ final class Clusters {
     }
 
     static RelOptCluster create() {
-        RelOptCluster cluster = create(PLANNER, Rexes.BUILDER);
+        RelOptCluster cluster = allocate();
         cluster.setMetadataQuerySupplier(
                 () -> new RelMetadataQuery(new ProxyingMetadataHandlerProvider(DefaultRelMetadataProvider.INSTANCE)));
         return cluster;
     }
 
-    private static RelOptCluster create(RelOptPlanner planner, RexBuilder builder) {
-        if (ALLOCATOR == null) {
-            return RelOptCluster.create(planner, builder);
+    /** Returns the expression factory, and gives it to a cluster. Must precede any Calcite code that creates expressions. */
+    static RexBuilder builder(RelOptCluster cluster) {
+        try {
+            if (ALLOCATOR != null) {
+                SETTERS[0].set(cluster, BuilderHolder.BUILDER);
+            }
+            return BuilderHolder.BUILDER;
+        } catch (IllegalAccessException e) {
+            throw new LinkageError("could not complete a cluster", e);
         }
+    }
+
+    /** Calcite's table of operators initializes in cycles, so only the lock of this class may start that. */
+    private static final class BuilderHolder {
+        static final RexBuilder BUILDER = new RexBuilder(TypeMapping.FACTORY) {
+            /** Calcite's constructor creates this literal for each cluster, with a slow check of the character set. */
+            private final RexLiteral placeholder = super.makeLiteral("?");
+
+            @Override
+            public RexLiteral makeLiteral(String text) {
+                return text.equals("?") ? placeholder : super.makeLiteral(text);
+            }
+        };
+    }
+
+    private static RelOptCluster allocate() {
+        if (ALLOCATOR == null) {
+            return RelOptCluster.create(PLANNER, BuilderHolder.BUILDER);
+        }
+        @Nullable
         Object[] values = {
-            planner, builder, builder.getTypeFactory(), planner.emptyTraitSet(), new AtomicInteger(), new HashMap<>()
+            null, PLANNER, TypeMapping.FACTORY, PLANNER.emptyTraitSet(), new AtomicInteger(), new HashMap<>()
         };
         try {
             RelOptCluster cluster = (RelOptCluster) ALLOCATOR.newInstance();
-            for (int i = 0; i < SETTERS.length; i++) {
+            for (int i = 1; i < SETTERS.length; i++) {
                 SETTERS[i].set(cluster, values[i]);
             }
             return cluster;

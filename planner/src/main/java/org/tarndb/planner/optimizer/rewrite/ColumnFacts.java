@@ -61,7 +61,16 @@ public final class ColumnFacts {
         }
     }
 
+    /** Returns the equalities between the inputs of a join. The caller must not modify the result. */
     public static List<Equality> equalities(Join join) {
+        Rels.JoinRel own = (Rels.JoinRel) join;
+        if (own.equalities == null) {
+            own.equalities = findEqualities(join);
+        }
+        return own.equalities;
+    }
+
+    private static List<Equality> findEqualities(Join join) {
         int leftWidth = Rels.width(join.getLeft());
         List<Equality> equalities = new ArrayList<>(1);
         for (RexNode conjunct : Rexes.conjuncts(join.getCondition())) {

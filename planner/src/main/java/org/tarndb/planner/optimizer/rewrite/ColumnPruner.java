@@ -213,6 +213,9 @@ public final class ColumnPruner {
         Pruned input = prune(
                 sort.getInput(),
                 used.union(ImmutableBitSet.of(sort.getCollation().getKeys())));
+        if (input.kept.length() == input.kept.cardinality()) { // No key has moved.
+            return new Pruned(sort.copy(sort.getTraitSet(), List.of(input.rel)), input.kept);
+        }
         List<RelFieldCollation> keys = Lists.map(
                 sort.getCollation().getFieldCollations(),
                 key -> key.withFieldIndex(input.kept.indexOf(key.getFieldIndex())));

@@ -37,7 +37,8 @@ public final class ConstantConditions {
     /** Simplifies the filters and join conditions of a tree. */
     public RelNode apply(RelNode original) {
         RelNode rel = Rels.mapInputs(original, this::apply);
-        if (!(rel instanceof Filter || rel instanceof Join) || Rels.isVolatile(rel)) {
+        if (!(rel instanceof Filter || (rel instanceof Join join && !LogicalRules.onlyEquatesInputs(join)))
+                || Rels.isVolatile(rel)) {
             return rel;
         }
         Expr before = Rexes.toExpr(rel instanceof Join join ? join.getCondition() : ((Filter) rel).getCondition());

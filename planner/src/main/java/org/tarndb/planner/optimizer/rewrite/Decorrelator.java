@@ -152,7 +152,7 @@ public final class Decorrelator {
         JoinRelType type = rel instanceof Join join ? join.getJoinType() : ((Correlate) rel).getJoinType();
         PullResult left = pull(rel.getLeft());
         PullResult right = pull(rel.getRight());
-        RexNode condition = rel instanceof Join join ? join.getCondition() : Rexes.BUILDER.makeLiteral(true);
+        RexNode condition = rel instanceof Join join ? join.getCondition() : Rexes.TRUE;
         boolean inner = type == JoinRelType.INNER && rel instanceof Join;
         if (left == null
                 || right == null
@@ -199,7 +199,7 @@ public final class Decorrelator {
             return null;
         }
         ImmutableBitSet needed = input.conditionColumns();
-        needed.toList().stream().map(Rels.columns(input.rel)::get).forEach(exprs::add);
+        exprs.addAll(Lists.map(needed.toList(), Rels.columns(input.rel)::get));
         return new PullResult(
                 Rels.project(input.rel, exprs),
                 Lists.map(

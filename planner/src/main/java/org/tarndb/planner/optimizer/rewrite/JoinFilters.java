@@ -12,6 +12,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.expr.Lists;
 
 /**
  * The rule that moves the conditions in or above a join to its inputs. Calcite's FilterJoinRule is not used, because it
@@ -34,7 +35,9 @@ final class JoinFilters {
         List<RexNode> remaining = new ArrayList<>();
         for (RexNode written : above) {
             RexNode conjunct = written.isA(SqlKind.OR)
-                    ? RelOptUtil.collapseExpandedIsNotDistinctFromExpr((RexCall) written, Rexes.BUILDER)
+                            && Lists.anyMatch(((RexCall) written).getOperands(), operand -> operand.isA(SqlKind.AND))
+                    ? RelOptUtil.collapseExpandedIsNotDistinctFromExpr(
+                            (RexCall) written, Clusters.builder(join.getCluster()))
                     : written;
             if (inputs.take(conjunct, type.canPushLeftFromAbove(), type.canPushRightFromAbove())) {
                 continue;

@@ -14,7 +14,6 @@ import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.OperatorRel;
@@ -62,7 +61,7 @@ public final class LogicalRules {
     }
 
     /** Returns whether each conjunct of a join equates a column of each input, so that no rule applies. */
-    private static boolean onlyEquatesInputs(Join join) {
+    static boolean onlyEquatesInputs(Join join) {
         return ColumnFacts.equalities(join).size()
                 == Rexes.conjuncts(join.getCondition()).size();
     }
@@ -98,11 +97,16 @@ public final class LogicalRules {
             return null;
         }
         RelNode pushed = JoinFilters.push(List.of(), join);
-        return pushed == null && hasExpressions(join) ? CalciteRules.applyFirst(join) : pushed;
+        return pushed == null && hasExpressions(join) ? applyCalcite(join) : pushed;
+    }
+
+    private static @Nullable RelNode applyCalcite(RelNode rel) {
+        Clusters.builder(rel.getCluster());
+        return CalciteRules.applyFirst(rel);
     }
 
     private static @Nullable RelNode merge(LogicalProject project) {
-        if (RexUtil.isIdentity(project.getProjects(), project.getInput().getRowType())) {
+        if (Rels.isIdentity(project.getProjects(), project.getInput())) {
             return project.getInput();
         }
         if (!(project.getInput() instanceof LogicalProject below) || Rels.isVolatile(below)) {
@@ -142,7 +146,7 @@ public final class LogicalRules {
         }
         return input instanceof Join join
                 ? JoinFilters.push(Rexes.conjuncts(filter.getCondition()), join)
-                : CalciteRules.applyFirst(filter);
+                : applyCalcite(filter);
     }
 
     /** Returns whether a filter overrides a nondeterministic collation by which its input may be grouped. */

@@ -14,8 +14,10 @@ import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.SingleRel;
+import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.JoinInfo;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
@@ -28,6 +30,7 @@ import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexCall;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.rex.RexShuttle;
 import org.apache.calcite.rex.RexUtil;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -84,7 +87,15 @@ public final class Rels {
 
     /** Adds a projection of Calcite expressions unless it would return the input unchanged. */
     static RelNode projectNodes(RelNode input, List<? extends RexNode> nodes) {
-        return RexUtil.isIdentity(nodes, input.getRowType()) ? input : newProject(input, nodes);
+        return isIdentity(nodes, input) ? input : newProject(input, nodes);
+    }
+
+    static boolean isIdentity(List<? extends RexNode> nodes, RelNode input) {
+        boolean same = nodes.size() == width(input);
+        for (int i = 0; same && i < nodes.size(); i++) {
+            same = nodes.get(i) instanceof RexInputRef field && field.getIndex() == i;
+        }
+        return same;
     }
 
     static RelNode newProject(RelNode input, List<? extends RexNode> nodes) {
@@ -152,6 +163,9 @@ public final class Rels {
                 reordered.add(column);
             }
             outputs.add(reordered.indexOf(column));
+        }
+        if (Correlate.class.desiredAssertionStatus()) { // Its assertion creates expressions for the keys of a sort.
+            Clusters.builder(left.getCluster());
         }
         RelNode join = LogicalCorrelate.create(
                 project(left, reordered),
@@ -381,10 +395,35 @@ public final class Rels {
                 : rel instanceof LogicalProject project && hasOneRow(project.getInput());
     }
 
-    /** A join whose row type is cheap to derive. Calcite's own derivation searches for a unique name for each field. */
-    private static final class JoinRel extends Join {
+    /**
+     * A join that is cheap to create. Calcite's constructor would analyze the condition, and so does not get it. Its row
+     * type would have a unique name for each field.
+     */
+    static final class JoinRel extends Join {
+        private final RexNode test;
+
+        /** The result of {@link ColumnFacts#equalities}, or null until it is needed. */
+        @Nullable
+        List<ColumnFacts.Equality> equalities;
+
         JoinRel(RelNode left, RelNode right, RexNode condition, JoinRelType type) {
-            super(left.getCluster(), left.getCluster().traitSet(), List.of(), left, right, condition, Set.of(), type);
+            super(left.getCluster(), left.getCluster().traitSet(), List.of(), left, right, Rexes.TRUE, Set.of(), type);
+            this.test = condition;
+        }
+
+        @Override
+        public RexNode getCondition() {
+            return test;
+        }
+
+        @Override
+        public JoinInfo analyzeCondition() {
+            return JoinInfo.of(left, right, test);
+        }
+
+        @Override
+        public RelNode accept(RexShuttle shuttle) {
+            return new JoinRel(left, right, shuttle.apply(test), joinType);
         }
 
         @Override
@@ -402,7 +441,7 @@ public final class Rels {
 
         @Override
         public boolean deepEquals(@Nullable Object other) {
-            return deepEquals0(other);
+            return other instanceof JoinRel that && test.equals(that.test) && deepEquals0(other);
         }
 
         @Override

@@ -113,7 +113,7 @@ final class Selectivity {
                 yield 1 - none;
             }
             case NOT -> 1 - of(rel, ((RexCall) condition).getOperands().get(0));
-            case LITERAL -> condition.isAlwaysTrue() ? 1 : 0;
+
             default -> simple(rel, condition);
         };
     }

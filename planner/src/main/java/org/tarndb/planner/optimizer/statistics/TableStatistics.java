@@ -173,11 +173,18 @@ public final class TableStatistics {
     }
 
     private List<KeyAccess> findSearches(TableDef table, List<Expr> conjuncts) {
+        TableTerms known = terms(table);
         ScanConditions conditions = ScanConditions.of(
-                Lists.map(conjuncts, conjunct -> matchExpressions(conjunct, terms(table))), terms(table));
+                known.expressions().isEmpty()
+                        ? conjuncts
+                        : Lists.map(conjuncts, conjunct -> matchExpressions(conjunct, known)),
+                known);
         KeyAccess primary = conditions.access(table, null);
+        if (primary.isUniqueLookup()) {
+            return List.of(primary);
+        }
         List<KeyAccess> all = new ArrayList<>(List.of(primary));
-        for (IndexDef index : primary.isUniqueLookup() ? List.<IndexDef>of() : table.indexes()) {
+        for (IndexDef index : table.indexes()) {
             List<Expr> predicate = index.isActive() && !index.shape().isInverted()
                     ? terms(table).predicate(index)
                     : null;
