@@ -27,7 +27,7 @@ public final class KeyFile {
     private KeyFile() {}
 
     /**
-     * Returns the environment for an existing database, without writing anything.
+     * Returns the environment for an existing database, without writing anything. With a key, it always encrypts.
      *
      * @throws TarnException INVALID_ENCRYPTION_KEY if the key is wrong or missing, or the database is not encrypted
      */
@@ -36,10 +36,13 @@ public final class KeyFile {
         Path directory = keyDirectory(files, database);
         Path path = directory.resolve(FILE_NAME);
         if (!files.exists(path)) {
-            if (key != null && files.exists(directory.resolve(DatabaseIdentity.FILE_NAME))) {
-                throw Encryption.notEncrypted(subject(directory)).withDetail("File \"" + path + "\" does not exist.");
+            if (key == null) {
+                return env;
             }
-            return env;
+            if (!files.isDirectory(directory)) {
+                DatabaseFiles.requireExists(files, directory);
+            }
+            throw Encryption.notEncrypted(subject(directory)).withDetail("File \"" + path + "\" does not exist.");
         }
 
         Encryption encryption = Encryption.unwrap(
@@ -74,17 +77,19 @@ public final class KeyFile {
 
     /** Behaves like {@link #unlock}, but first creates the key file if the directory has no database yet. */
     public static Env unlockOrCreate(Env env, Path directory, EncryptionKey key) {
-        Env unlocked = unlock(env, directory, key);
-        if (unlocked.files().encryption() != null) {
-            return unlocked;
-        }
-        try (FileLease lease = DatabaseFiles.lockUsable(env.files(), directory)) {
-            // Another process may have created the database in the meantime.
-            if (unlock(env, directory, key).files().encryption() == null) {
-                writeIfMain(withNewKey(env, key).files(), directory);
+        if (isNew(env.files(), directory)) {
+            try (FileLease lease = DatabaseFiles.lockUsable(env.files(), directory)) {
+                // Another process may have created the database in the meantime.
+                if (isNew(env.files(), directory)) {
+                    writeIfMain(withNewKey(env, key).files(), directory);
+                }
             }
         }
         return unlock(env, directory, key);
+    }
+
+    private static boolean isNew(FileSystem files, Path directory) {
+        return !isEncrypted(files, directory) && !files.exists(directory.resolve(DatabaseIdentity.FILE_NAME));
     }
 
     /** Returns an environment with a new data key, which is not stored. */

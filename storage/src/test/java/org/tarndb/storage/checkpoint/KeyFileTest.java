@@ -75,6 +75,17 @@ class KeyFileTest {
         }
     }
 
+    /** Salvage accepts a directory without an identity, and would otherwise copy forged files without encryption. */
+    @Test
+    void keyIsNeverIgnored() {
+        SimulatedFileSystem files = new SimulatedFileSystem();
+        assertFails(ErrorCode.CANNOT_CONNECT, () -> KeyFile.unlock(files.env(1), DIRECTORY, OLD));
+        open(files, OLD);
+        files.delete(FILE);
+        files.delete(DIRECTORY.resolve(DatabaseIdentity.FILE_NAME));
+        assertFails(ErrorCode.INVALID_ENCRYPTION_KEY, () -> KeyFile.unlock(files.env(2), DIRECTORY, OLD));
+    }
+
     @Test
     void eitherCopySuffices() {
         SimulatedFileSystem files = new SimulatedFileSystem();
