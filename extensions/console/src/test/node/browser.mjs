@@ -111,6 +111,14 @@ const scenarios = {
     assert.equal(await sql('SELECT min(number) FROM invoice'), '2');
     await idle();
 
+    const formulas = ['=1+1', '+1', '-1+1', '@A1', '\t=1', '\r=1', ' =1', '\uff1d1', '-1\n=1'];
+    const harmless = ['-1', '-1.50', '-1e-07', '-Infinity', 'a=1'];
+    await run(`SELECT v AS "=name" FROM json_array_elements_text('${JSON.stringify([...formulas, ...harmless])}') v`);
+    const [neutralized] = await Promise.all([page.waitForEvent('download'), press('Export CSV')]);
+    assert.equal(await readFile(await neutralized.path(), 'utf8'),
+      [...['=name', ...formulas].map(text => `"'${text}"`), ...harmless, ''].join('\n'));
+    await idle();
+
     for (const button of ['Run', 'Explain']) {
       await run("SELECT '😀;'; SELECT '😀', missing FROM t; DELETE FROM t", button);
       assert.deepEqual(await texts('.error-position'), ['missing']);
@@ -325,6 +333,18 @@ const scenarios = {
     await stranger.locator('#problem', { hasText: 'token is missing' }).waitFor();
     assert.equal(await stranger.locator('#tables a').count(), 0);
     assert.equal(await sql('SELECT count(*) FROM t'), '1');
+  },
+
+  /** ConsoleTest in cli/cluster-demo runs this on a leader that has lost its follower, with a commit in the limbo. */
+  async cluster() {
+    await page.goto(address);
+    await open('Activity');
+    await see('#tiles .card', /Commits in the limbo\s*1$/);
+    await see('[aria-label=Limbo] tr', /quorum$/);
+    await see('[aria-label="Cluster nodes"] tr', /^a127.*leader/);
+    await see('[aria-label="Cluster nodes"] tr', /^b127.*unreachable/);
+    await see('[aria-label=Storage] td', 'public.t');
+    await screenshots();
   },
 
   async readOnly() {

@@ -102,9 +102,18 @@ function pagedRows(result, isOpen) {
   return [grid, element('div.bar', previous, next, range, element('span.end', save))];
 }
 
-/** Saves the rows in the CSV format of COPY, in which only a null is an empty field without quotes. */
+// A spreadsheet evaluates a field that starts like a formula. See OWASP's "CSV Injection".
+const FORMULA = /^([\t\r\n]|\s*[-+=@\uff0b\uff0d\uff1d\uff20])/;
+const NEGATIVE_NUMBER = /^-(\d+(\.\d+)?(e[-+]?\d+)?|Infinity)$/i;
+
+/** Encodes a value as COPY does, so only a null is an empty field without quotes. Turns a formula into text. */
+function field(value) {
+  if (value === null) return '';
+  const text = FORMULA.test(value) && !NEGATIVE_NUMBER.test(value) ? `'${value}` : value;
+  return text !== value || /^$|[",;\t\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
+}
+
 function download({ columns, rows }) {
-  const field = value => value !== null && /^$|[",\r\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : value;
   const lines = [columns.map(([name]) => name), ...rows].map(row => `${row.map(field).join(',')}\n`);
   const href = URL.createObjectURL(new Blob(lines, { type: 'text/csv' }));
   element('a', { href, download: 'result.csv' }).click();
