@@ -4,6 +4,7 @@ import java.io.PrintWriter;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.SQLWarning;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -76,6 +77,11 @@ abstract class BackupCommand extends BaseCommand {
                 while (rows.next()) {
                     action.accept(rows);
                     found = true;
+                }
+                for (SQLWarning warning = statement.getWarnings();
+                        warning != null;
+                        warning = warning.getNextWarning()) {
+                    commandLine().getErr().println("Warning: " + warning.getMessage());
                 }
                 warnAboutOtherDatabases(connection, commandLine().getErr());
                 return found;

@@ -13,6 +13,10 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.DriverManager;
+import java.sql.SQLException;
+import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -117,6 +121,41 @@ class DumpAndBackupTest {
                 .forEach(row ->
                         queries.append(row.replaceAll("(.*),(.*),.*", "TABLE \"$1\".\"$2\"; DESCRIBE \"$1\".\"$2\";")));
         return csv(queries.toString(), database).lines().sorted().toList();
+    }
+
+    /** Follows the guide. */
+    @Test
+    @Tag("slow")
+    void encryptsEveryDatabaseOfServer() throws IOException, InterruptedException, SQLException {
+        csv("CREATE TABLE t AS SELECT 7 AS n", path("db"));
+        csv("CREATE DATABASE shop TEMPLATE tarn", path("db"));
+        String other = "/databases/"
+                + csv("SELECT oid FROM pg_database WHERE datname = 'shop'", path("db"))
+                        .lines()
+                        .toList()
+                        .get(1);
+        assertEquals(0, tarn("backup", path("db"), path("main")));
+        assertExits(
+                0,
+                "Warning: database \"shop\" is not included",
+                "1",
+                "restore",
+                "--encryption",
+                "add",
+                path("main"),
+                path("new"));
+        assertEquals(0, tarn("backup", path("db" + other), path("other")));
+        assertExits(0, "Restored", "1", "restore", "--encryption", "add", path("other"), path("new" + other));
+
+        String key = ";encryption_key=" + "1".repeat(64);
+        for (String server : List.of(path("db"), path("new") + key)) {
+            csv("CREATE DATABASE third TEMPLATE shop", server);
+        }
+        assertExits(0, "No problems found", "1", "check", path("new"));
+        try (Connection shop = DriverManager.getConnection("jdbc:tarn:" + path("new" + other) + key);
+                Statement statement = shop.createStatement()) {
+            assertEquals(1, statement.executeUpdate("DELETE FROM t WHERE n = 7"));
+        }
     }
 
     @Test

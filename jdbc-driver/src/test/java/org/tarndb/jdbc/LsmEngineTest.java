@@ -716,6 +716,7 @@ class LsmEngineTest {
                             RecoveryTarget.LATEST,
                             target.toString(),
                             EncryptionChange.KEEP,
+                            warning -> {},
                             all,
                             Cancellation.never());
         });

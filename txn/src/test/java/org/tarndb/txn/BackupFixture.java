@@ -188,7 +188,14 @@ final class BackupFixture implements AutoCloseable {
         Path directory = newDirectory();
         long csn = db.database
                 .backups()
-                .restore(LOCATION, target, directory.toString(), EncryptionChange.KEEP, ALL, Cancellation.never())
+                .restore(
+                        LOCATION,
+                        target,
+                        directory.toString(),
+                        EncryptionChange.KEEP,
+                        warning -> {},
+                        ALL,
+                        Cancellation.never())
                 .csn();
         assertEquals(expected(csn), read(files, directory), "rows at CSN " + csn);
         return csn;

@@ -393,6 +393,7 @@ class BackupTest {
                                     RecoveryTarget.LATEST,
                                     "/target",
                                     EncryptionChange.KEEP,
+                                    warning -> {},
                                     ALL,
                                     Cancellation.never()));
         }
@@ -604,6 +605,7 @@ class BackupTest {
                                     RecoveryTarget.LATEST,
                                     target.toString(),
                                     EncryptionChange.KEEP,
+                                    warning -> {},
                                     ALL,
                                     Cancellation.never());
                     succeeded = true;
@@ -658,6 +660,7 @@ class BackupTest {
                                 RecoveryTarget.LATEST,
                                 target.toString(),
                                 EncryptionChange.KEEP,
+                                warning -> {},
                                 ALL,
                                 Cancellation.never());
                 assertEquals(expected, BackupFixture.read(TestDatabase.withTemporaryDirectory(node.files), target));

@@ -294,6 +294,7 @@ class BuildMixedWorkloadTest {
                     RecoveryTarget.LATEST,
                     target.toString(),
                     EncryptionChange.KEEP,
+                    warning -> {},
                     BackupFixture.ALL,
                     Cancellation.never());
             assertEquals(confirmed.csn(), restored.csn());

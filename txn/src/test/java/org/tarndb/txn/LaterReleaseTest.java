@@ -138,6 +138,7 @@ class LaterReleaseTest {
                                 RecoveryTarget.LATEST,
                                 target.toString(),
                                 EncryptionChange.KEEP,
+                                warning -> {},
                                 BackupFixture.ALL,
                                 Cancellation.never()));
         assertEquals(before, contents(source.files, REPOSITORY));

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
@@ -168,7 +169,7 @@ final class BackupJob implements AutoCloseable {
      *
      * @param copyEnv the environment with the keys of the new database, if any
      */
-    CommitPoint restore(RecoveryTarget target, Path directory, Env copyEnv) {
+    CommitPoint restore(RecoveryTarget target, Path directory, Env copyEnv, Consumer<String> warnings) {
         FileSystem copyFiles = copyEnv.files();
         BackupRepository.Descriptor backup = repository.read(selectBackup(target));
         CommitPoint[] reached = new CommitPoint[1];
@@ -189,6 +190,20 @@ final class BackupJob implements AutoCloseable {
                 Recovery recovery = new Recovery(maintenance, sorts, false);
                 replay(backup.info(), target, recovery, maintenance, sorts);
                 recovery.checkpointCopy(recovery.version());
+                for (DatabaseDef other : recovery.version()
+                        .catalog()
+                        .access()
+                        .shared()
+                        .databases()
+                        .values()) {
+                    if (!other.isMain() && !other.isCreatedOnDemand()) {
+                        warnings.accept("database \"" + other.name()
+                                + "\" is not included; restore its own backup to \""
+                                + directory
+                                        .resolve(DatabaseFiles.DATABASES_NAME)
+                                        .resolve(Long.toString(other.oid())) + "\"");
+                    }
+                }
                 reached[0] = CommitPoint.of(recovery.version());
                 return reached[0].csn();
             }

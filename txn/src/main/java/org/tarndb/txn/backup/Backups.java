@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
@@ -184,6 +185,7 @@ public final class Backups {
      * Creates a new database from the repository of any database. An incomplete restore cannot be opened.
      *
      * @param directory a directory that is empty or does not exist
+     * @param warnings receives a message for each database of the server that needs a restore of its own
      * @return the last commit in the new database, which is durable
      * @throws TarnException BACKUP_NOT_FOUND, BACKUP_TARGET_NOT_EMPTY, RECOVERY_TARGET_UNREACHABLE,
      *     INVALID_ENCRYPTION_KEY or FILE_CORRUPTED
@@ -193,6 +195,7 @@ public final class Backups {
             RecoveryTarget target,
             String directory,
             EncryptionChange change,
+            Consumer<String> warnings,
             ExternalAccess access,
             Cancellation cancellation) {
         Path path = access.directoryToWrite(directory, env.files());
@@ -204,7 +207,7 @@ public final class Backups {
             job.repository.unlock(ownerId(), change == EncryptionChange.ADD);
             Env copyEnv =
                     KeyFile.forCopy(env, path, own == null || change == EncryptionChange.REMOVE ? null : own.key());
-            return job.restore(target, path, copyEnv);
+            return job.restore(target, path, copyEnv, warnings);
         }
     }
 

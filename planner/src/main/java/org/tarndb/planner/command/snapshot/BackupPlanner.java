@@ -158,6 +158,7 @@ public final class BackupPlanner {
                             target,
                             directory,
                             change,
+                            session.context().session().services()::warn,
                             session.context().externalAccess(),
                             session.cancellation());
             List<@Nullable Object[]> rows = new ArrayList<>();
