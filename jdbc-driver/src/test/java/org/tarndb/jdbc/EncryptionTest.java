@@ -18,6 +18,7 @@ import java.sql.DriverPropertyInfo;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.FileSystem;
 
 /** Tests encrypted databases through JDBC on the real file system. */
@@ -258,6 +260,28 @@ class EncryptionTest {
         try (Connection connection = connect("copy", OTHER_KEY)) {
             assertNull(connection.getWarnings());
         }
+    }
+
+    @Test
+    @Tag("slow")
+    void forksThatWriteSameDataRepeatNoNonce() throws SQLException, IOException {
+        try (Connection template = connect("mem:nonces", KEY + ";keep_open=false")) {
+            run(template, CREATE + ", generate_series(1, 20000); BACKUP TO '@template'");
+            run("mem:", KEY + ";template=nonces", "BACKUP TO '@first'");
+            run("mem:", KEY + ";template=nonces", "BACKUP TO '@second'");
+        }
+        List<String> nonces = new ArrayList<>();
+        for (String name : List.of("template", "first", "second")) {
+            Map<Path, String> runs = contents(temporary.resolve(name).resolve("runs"));
+            assertFalse(runs.isEmpty());
+            for (String run : runs.values()) {
+                // A page starts with the file's ID of 16 bytes and a nonce of 12.
+                for (int page = 0; page < run.length(); page += Encryption.PAGE_BYTES + Encryption.OVERHEAD_BYTES) {
+                    nonces.add(run.substring(page + 16, page + 28));
+                }
+            }
+        }
+        assertEquals(nonces.size(), Set.copyOf(nonces).size());
     }
 
     @Test
