@@ -153,6 +153,37 @@ class ReplicationTest {
         assertEquals(Map.of(), second.db.rows());
     }
 
+    /** Each entry is authentic, but the attacker has changed which ones a node's log contains. */
+    @ParameterizedTest
+    @CsvSource({"true, 0", "true, 1", "false, 1"})
+    void stopsAtEntryOfAnotherHistory(boolean restarts, int skippedEntries) {
+        try (SimulatedCluster encrypted = new SimulatedCluster(DatabaseOptions.defaults(), JobOptions.DEFAULT, true)) {
+            SimulatedCluster.Node victim = encrypted.nodes.get(2);
+            int start = encrypted.log.size();
+            encrypted.leader().insert(1, 1);
+            encrypted.append();
+            byte[] discarded = encrypted.log.get(start).content();
+            encrypted.truncate();
+            encrypted.elect(1);
+            for (long key = 2; key <= 3; key++) {
+                encrypted.leader().insert(key, key);
+                encrypted.append();
+            }
+
+            Replica deceived = victim.replica();
+            victim.run(() -> deceived.apply(1, start + 1, discarded));
+            if (restarts) {
+                victim.run(deceived::checkpoint);
+            }
+            SimulatedCluster.Node node = restarts ? encrypted.crash(2, 1) : victim;
+            byte[] next = encrypted.log.get(start + 1 + skippedEntries).content();
+            TarnException error =
+                    assertThrows(TarnException.class, () -> node.replica().apply(2, start + 2, next));
+            assertEquals(ErrorCode.NODE_STOPPED, error.code());
+            assertEquals(Map.of(1L, 1L), node.db.rows());
+        }
+    }
+
     @Test
     void ignoresEntryAppendedInLaterTerm() {
         Commit commit = first.insert(1, 1);

@@ -209,7 +209,7 @@ class DiskFaultTest {
         }
         start("c");
         LogDirectory log = logDirectory("c");
-        LogSegments segments = log.readLog(new LogPosition(clusterId("c"), clusterId("c"), 0, 0, 1));
+        LogSegments segments = log.readLog(new LogPosition(clusterId("c"), clusterId("c"), 0, 0, 1, 0));
         TermIndex last =
                 TermIndex.valueOf(segments.lastTerm(), log.readWatermark().index());
         ManagedChannel channel = connect("c");
@@ -488,7 +488,8 @@ class DiskFaultTest {
         List<Long> written = new CopyOnWriteArrayList<>();
         TestDisk.BEFORE_WRITE.put(
                 directory.resolve("a"),
-                () -> written.add(log.readLog(new LogPosition(id, id, 0, 0, 1)).lastIndex()));
+                () -> written.add(
+                        log.readLog(new LogPosition(id, id, 0, 0, 1, 0)).lastIndex()));
         cluster.run("a", "CREATE TABLE t AS SELECT 1 AS v");
         // Ratis must have written the entry before the watermark claims it.
         assertTrue(written.contains(log.readWatermark().index()), written::toString);

@@ -62,7 +62,7 @@ class LogDirectoryTest {
     }
 
     private static LogPosition checkpoint(long term, long index) {
-        return new LogPosition(CLUSTER, CLUSTER, 0, term, index);
+        return new LogPosition(CLUSTER, CLUSTER, 0, term, index, 0);
     }
 
     private String recover(LogPosition checkpoint) {

@@ -13,11 +13,12 @@ import org.tarndb.storage.journal.JournalRecord;
  *
  * @param term the term in which the records were prepared
  * @param previousCsn the CSN of the version on which the first record was prepared
+ * @param previousEpoch the epoch in which that version was prepared
  * @param offsetBytes the size of the record's earlier fragments
  * @param complete whether the last record ends in this entry
  */
-record LogEntry(long term, long previousCsn, long offsetBytes, boolean complete, List<Item> items) {
-    private static final int VERSION = 1;
+record LogEntry(long term, long previousCsn, long previousEpoch, long offsetBytes, boolean complete, List<Item> items) {
+    private static final int VERSION = 2;
     private static final String SOURCE = "replicated log entry";
 
     /** A record or fragment with its CSN. */
@@ -34,7 +35,10 @@ record LogEntry(long term, long previousCsn, long offsetBytes, boolean complete,
     /** Returns the entry as every node stores it. Ratis writes its files itself, so encryption happens here. */
     byte[] encode(@Nullable Encryption encryption) {
         ByteWriter writer = new ByteWriter().putByte(VERSION).putVarint(term).putVarint(previousCsn);
-        writer.putVarint(offsetBytes).putBoolean(complete).putVarint(items.size());
+        writer.putVarint(previousEpoch)
+                .putVarint(offsetBytes)
+                .putBoolean(complete)
+                .putVarint(items.size());
         for (Item item : items) {
             writer.putVarint(item.csn).putVarint(item.record.parts().size());
             item.record.parts().forEach(writer::putBytes);
@@ -46,7 +50,12 @@ record LogEntry(long term, long previousCsn, long offsetBytes, boolean complete,
         ByteReader reader = new ByteReader(encryption == null ? bytes : encryption.open(SOURCE, bytes), SOURCE);
         reader.requireVersion(VERSION);
         LogEntry entry = new LogEntry(
-                reader.getVarint(), reader.getVarint(), reader.getVarint(), reader.getBoolean(), readItems(reader));
+                reader.getVarint(),
+                reader.getVarint(),
+                reader.getVarint(),
+                reader.getVarint(),
+                reader.getBoolean(),
+                readItems(reader));
         reader.requireEnd();
         return entry;
     }

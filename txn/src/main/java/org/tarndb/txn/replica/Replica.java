@@ -203,13 +203,14 @@ public final class Replica {
             DatabaseVersion before = pipeline.confirmed();
             LogPosition position = previous.at(term, index);
             LogEntry entry = content == null ? null : LogEntry.decode(content, encryption);
-            if (entry != null && content != null && followsOn(entry, term)) {
+            if (entry != null && content != null && followsOn(entry, position)) {
+                position = entry.complete() ? position.withCommit() : position;
                 apply(entry, position);
                 journal.onApplied(entry, content.length);
             }
             // A checkpoint must not skip the fragments of an incomplete record.
-            pipeline.underLatch(() ->
-                    pipeline.setPosition(fragments.sizeBytes() == 0 ? position : Objects.requireNonNull(position())));
+            LogPosition recorded = fragments.sizeBytes() == 0 ? position : Objects.requireNonNull(position());
+            pipeline.underLatch(() -> pipeline.setPosition(recorded));
             applied = position;
             context.afterCommitsSince(before, content == null ? 0 : content.length);
         } catch (RuntimeException | Error e) {
@@ -220,14 +221,23 @@ public final class Replica {
         }
     }
 
-    /** Returns whether an entry was prepared on the current state. Every node reaches the same answer. */
-    private boolean followsOn(LogEntry entry, long term) {
-        // Skipping new commits of the current leader would leave this node stale while it appears to be current.
-        if (entry.term() == term && entry.previousCsn() > csn()) {
-            throw TarnException.internal(
-                    "log entry follows CSN " + entry.previousCsn() + ", but this node is at CSN " + csn());
+    /**
+     * Returns whether an entry was prepared on the current state. Every node reaches the same answer.
+     *
+     * <p>An epoch has one leader, so an epoch and a CSN identify a whole history. A new entry that names another one
+     * shows that this node's log has been changed, or that the node has diverged.
+     */
+    private boolean followsOn(LogEntry entry, LogPosition position) {
+        boolean repeated = position.commitEpoch() == position.epoch() && entry.previousCsn() < csn();
+        if (entry.term() != position.term() || repeated) {
+            return false;
         }
-        return entry.term() == term && entry.previousCsn() == csn() && entry.offsetBytes() == fragments.sizeBytes();
+        if (entry.previousCsn() != csn() || entry.previousEpoch() != position.commitEpoch()) {
+            throw FileErrors.corrupted("log entry follows CSN " + entry.previousCsn() + " of epoch "
+                    + entry.previousEpoch() + ", but this node is at CSN " + csn() + " of epoch "
+                    + position.commitEpoch());
+        }
+        return entry.offsetBytes() == fragments.sizeBytes();
     }
 
     private void apply(LogEntry entry, LogPosition position) {
@@ -324,7 +334,7 @@ public final class Replica {
                 LogPosition position = Objects.requireNonNull(position());
                 if (term > spentTerm && term == position.term()) {
                     spentTerm = term;
-                    journal.setQueue(new SendQueue(term, csn(), encryption));
+                    journal.setQueue(new SendQueue(position, csn(), encryption));
                     pipeline.setLimit(new MemoryTableLimit(context.memory.limitBytes()));
                     pipeline.promote(position.epoch());
                     TransientObjects.dropAll(pipeline);
@@ -401,8 +411,8 @@ public final class Replica {
                 : files.incrementOpenCount(
                         context.env.files(),
                         pipeline.confirmedState().outcomes().lastEpoch());
-        LogPosition first =
-                new LogPosition(clusterId, old == null ? files.databaseId() : old.databaseId(), baseEpoch, 0, index);
+        LogPosition first = new LogPosition(
+                clusterId, old == null ? files.databaseId() : old.databaseId(), baseEpoch, 0, index, baseEpoch);
         fragments.close();
         pipeline.underLatch(() -> {
             spentTerm = 0;

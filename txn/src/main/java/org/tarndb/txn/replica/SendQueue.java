@@ -11,16 +11,21 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.journal.JournalRecord;
+import org.tarndb.txn.commit.LogPosition;
 
 /** The records of one term on their way into the log. Committers add records, and one thread takes entries. */
 final class SendQueue {
     private final long term;
+    private final long epoch;
     private final @Nullable Encryption encryption;
     private final Queue<LogEntry.Item> records = new ConcurrentLinkedQueue<>();
     private final AtomicLong sizeBytes = new AtomicLong();
 
     /** The last CSN that has been packed completely. */
     private long packedCsn;
+
+    /** The epoch of that commit. */
+    private long packedEpoch;
 
     /** The remaining parts of the first record, while it is being split. */
     private Iterator<byte[]> parts = Collections.emptyIterator();
@@ -34,9 +39,11 @@ final class SendQueue {
     @GuardedBy("this")
     private boolean closed;
 
-    SendQueue(long term, long confirmedCsn, @Nullable Encryption encryption) {
+    SendQueue(LogPosition start, long confirmedCsn, @Nullable Encryption encryption) {
         this.encryption = encryption;
-        this.term = term;
+        this.term = start.term();
+        this.epoch = start.epoch();
+        this.packedEpoch = start.commitEpoch();
         this.packedCsn = confirmedCsn;
         this.appendedCsn = confirmedCsn;
     }
@@ -64,6 +71,7 @@ final class SendQueue {
         entry.items().forEach(item -> sizeBytes.addAndGet(-item.record().sizeBytes()));
         if (entry.complete()) {
             packedCsn = entry.lastCsn();
+            packedEpoch = epoch;
         }
         return new Proposal(this, packedCsn, entry.encode(encryption));
     }
@@ -76,7 +84,7 @@ final class SendQueue {
             items.add(records.remove());
             room -= next.record().sizeBytes();
         }
-        return new LogEntry(term, packedCsn, 0, true, items);
+        return new LogEntry(term, packedCsn, packedEpoch, 0, true, items);
     }
 
     private LogEntry fragment(LogEntry.Item item) {
@@ -97,7 +105,12 @@ final class SendQueue {
             parts = Collections.emptyIterator();
         }
         return new LogEntry(
-                term, packedCsn, start, complete, List.of(new LogEntry.Item(item.csn(), JournalRecord.ofParts(taken))));
+                term,
+                packedCsn,
+                packedEpoch,
+                start,
+                complete,
+                List.of(new LogEntry.Item(item.csn(), JournalRecord.ofParts(taken))));
     }
 
     synchronized boolean markAppended(long csn) {
