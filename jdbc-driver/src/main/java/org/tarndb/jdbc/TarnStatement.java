@@ -20,7 +20,6 @@ import org.tarndb.jdbc.error.SqlErrors;
 import org.tarndb.jdbc.metadata.MetadataColumns;
 import org.tarndb.jdbc.metadata.MetadataRows;
 import org.tarndb.planner.api.JobListener;
-import org.tarndb.planner.api.JobProgress;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.api.PreparedSql;
 import org.tarndb.planner.api.Result;
@@ -37,7 +36,6 @@ import org.tarndb.storage.error.TarnException;
 class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     private static final long NO_UPDATE_COUNT = -1;
     private static final Parameters NO_PARAMETERS = new Parameters(0);
-    private static final JobListener IGNORE_PROGRESS = progress -> {};
     private static final Outcome ONE_ROW = new Outcome(null, 1);
 
     private final List<String> batch = new ArrayList<>();
@@ -72,8 +70,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     private boolean poolable = this instanceof PreparedStatement;
 
     private final Warnings warnings = new Warnings();
-    private final JobListener progressListener = this::onJobProgress;
-    private volatile @Nullable JobListener jobListener;
+    private volatile JobListener jobListener = JobListener.NONE;
 
     TarnStatement(TarnConnection connection, boolean scrollable, int holdability) {
         this.holdability = holdability;
@@ -129,7 +126,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
             moreResults = Collections.emptyIterator();
             Cancellation current = cancellation;
             warnings.clear();
-            connection.session().setJobListener(progressListener);
+            connection.session().setJobListener(jobListener);
             connection.session().setNoticeListener(warnings); // It stays set while the rows are fetched.
             connection.session().setMaxRows(maxRows);
             PreparedSql statement =
@@ -150,7 +147,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
             throw tookEffect ? lostResult(SqlErrors.of(e)) : SqlErrors.of(e);
         } finally {
             // An idle session must not keep this statement and its rows reachable.
-            connection.session().setJobListener(IGNORE_PROGRESS);
+            connection.session().setJobListener(JobListener.NONE);
             connection.session().setMaxRows(0);
             connection.finishAndUnlockSession();
         }
@@ -671,7 +668,7 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     @Override
     public final void setJobListener(@Nullable JobListener listener) throws SQLException {
         requireOpen();
-        jobListener = listener;
+        jobListener = listener == null ? JobListener.NONE : listener;
     }
 
     @Override
@@ -682,12 +679,5 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
     @Override
     public void setCopyOutput(@Nullable Writer output) throws SQLException {
         connection.setCopyOutput(output);
-    }
-
-    private void onJobProgress(JobProgress progress) {
-        JobListener listener = jobListener;
-        if (listener != null) {
-            listener.onProgress(progress);
-        }
     }
 }

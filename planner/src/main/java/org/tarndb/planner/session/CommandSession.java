@@ -14,6 +14,7 @@ import org.tarndb.parser.Passwords;
 import org.tarndb.parser.ast.statement.OnCommit;
 import org.tarndb.parser.ast.statement.OnlineDml;
 import org.tarndb.parser.ast.statement.Statement;
+import org.tarndb.planner.api.JobListener;
 import org.tarndb.planner.api.JobProgress;
 import org.tarndb.planner.api.Parameters;
 import org.tarndb.planner.command.ddl.DdlCommand;
@@ -73,6 +74,15 @@ final class CommandSession implements SessionControl {
     @Override
     public Cancellation cancellation() {
         return context.cancellation();
+    }
+
+    @Override
+    public void await(Job job) {
+        if (session.jobListener() == JobListener.NONE) {
+            job.await(cancellation());
+        } else {
+            job.await(cancellation(), this::reportProgress);
+        }
     }
 
     @Override

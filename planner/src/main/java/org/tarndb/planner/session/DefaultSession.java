@@ -94,7 +94,7 @@ public final class DefaultSession implements Session {
     /** The parent of every statement's cancellation. Canceled when the session ends. */
     private final Cancellation sessionCancellation = new Cancellation();
 
-    private JobListener jobListener = progress -> {};
+    private JobListener jobListener = JobListener.NONE;
     private Consumer<Notice> notices = notice -> {};
     /** Whether the application, rather than a statement, made the session read-only. */
     private boolean readOnlyConnection;

@@ -290,7 +290,7 @@ public final class Job {
      *     in which case the job continues
      */
     public void await(Cancellation waitCancellation) {
-        await(waitCancellation, status -> {});
+        await(waitCancellation, null, false);
     }
 
     /**
@@ -308,8 +308,8 @@ public final class Job {
         await(waitCancellation, listener, true);
     }
 
-    private void await(Cancellation waitCancellation, Consumer<JobStatus> listener, boolean untilReady) {
-        Waiter waiter = new Waiter();
+    private void await(Cancellation waitCancellation, @Nullable Consumer<JobStatus> listener, boolean untilReady) {
+        Waiter waiter = new Waiter(listener != null);
         waiters.add(waiter);
         try (Cancellation.Registration registration = waitCancellation.onCancel(waiter::wake)) {
             List<?> last = null;
@@ -317,7 +317,7 @@ public final class Job {
                 Signal wakeup = waiter.arm();
                 boolean finished = ended.isSet() || (untilReady && progress.phase() == JobPhase.READY);
                 List<?> now = milestone();
-                if (!now.equals(last)) {
+                if (listener != null && !now.equals(last)) {
                     last = now;
                     listener.accept(status());
                 }
@@ -383,7 +383,11 @@ public final class Job {
         List<?> now = milestone();
         if (!now.equals(milestone)) {
             milestone = now;
-            wakeWaiters();
+            for (Waiter waiter : waiters) {
+                if (waiter.followsProgress) { // A thread that wakes up often takes the job's processor.
+                    waiter.wake();
+                }
+            }
         }
     }
 
@@ -393,7 +397,12 @@ public final class Job {
 
     /** A reusable wake-up signal for one waiting thread. */
     private static final class Waiter {
+        private final boolean followsProgress;
         private volatile Signal wakeup = new Signal();
+
+        Waiter(boolean followsProgress) {
+            this.followsProgress = followsProgress;
+        }
 
         /** Returns the signal that the next wake-up will set. Call this before reading the status. */
         Signal arm() {

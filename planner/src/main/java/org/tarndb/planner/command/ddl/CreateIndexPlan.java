@@ -126,7 +126,7 @@ public final class CreateIndexPlan extends DdlCommand {
                 : session.database().jobs().find(name);
         if (build != null && build.kind() != JobKind.ALTER_TABLE && !node.nowait()) {
             OnlineJobs.requireNoTransaction(session, "CREATE INDEX IF NOT EXISTS on an index that is being built");
-            build.await(session.cancellation(), session::reportProgress);
+            session.await(build);
         }
         DdlContext.skipExisting(session, ErrorCode.DUPLICATE_TABLE, "relation \"" + name.name() + "\"");
         return true;

@@ -147,7 +147,7 @@ public final class DdlPlanner {
                 case CANCEL -> OnlineJobs.cancelOrThrow(build, "ALTER JOB ... CANCEL", session);
                 case WAIT -> {
                     OnlineJobs.requireNoBlock(session, "ALTER JOB ... WAIT");
-                    build.await(session.cancellation(), session::reportProgress);
+                    session.await(build);
                 }
                 case SET -> build.alter(change, session.cancellation());
             }

@@ -104,7 +104,7 @@ final class OnlineJobs {
      */
     private static void await(Job job, String statement, SessionControl session) {
         try {
-            job.await(session.cancellation(), session::reportProgress);
+            session.await(job);
         } catch (TarnException e) {
             if (isStatementCanceled(e) || (job.kind() == JobKind.REFRESH && e.code() == ErrorCode.ADMIN_SHUTDOWN)) {
                 job.cancel(statement + " was aborted: " + e.primaryMessage());
@@ -170,7 +170,7 @@ final class OnlineJobs {
         session.requireWritable(statement);
         job.cancel(statement);
         try {
-            job.await(session.cancellation(), session::reportProgress);
+            session.await(job);
         } catch (TarnException e) {
             if (!job.isEnded() || (job.kind() == JobKind.REFRESH && e.code() == ErrorCode.OUTCOME_UNKNOWN)) {
                 throw job.statementError(e);

@@ -42,6 +42,9 @@ public interface SessionControl {
      */
     void reportProgress(JobStatus status);
 
+    /** Waits for a job like {@link Job#await}, and reports its progress if the session has a listener. */
+    void await(Job job);
+
     /** Returns the view that a query in this session would read now. */
     ReadView view();
 
