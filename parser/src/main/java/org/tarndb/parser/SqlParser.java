@@ -55,7 +55,7 @@ public final class SqlParser {
     public ParsedSql parse(SqlTokens sql, Runnable poll) {
         return parse(sql, TarnParser.RULE_singleStatement, poll, (source, parser) -> {
             TarnParser.SingleStatementContext tree = parser.singleStatement();
-            return AstBuilder.statement(source, tree.statement());
+            return AstBuilder.statement(source, tree.statement(), parser.markers());
         });
     }
 
@@ -67,7 +67,7 @@ public final class SqlParser {
     public Expression parseExpression(String sql) {
         return parse(new SqlTokens(sql), TarnParser.RULE_singleExpression, () -> {}, (source, parser) -> {
             TarnParser.SingleExpressionContext tree = parser.singleExpression();
-            return AstBuilder.expression(source, tree.expression());
+            return AstBuilder.expression(source, tree.expression(), parser.markers());
         });
     }
 

@@ -2,7 +2,9 @@ package org.tarndb.parser.build;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import org.antlr.v4.runtime.Token;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.statement.ParsedSql;
 import org.tarndb.parser.grammar.TarnParser;
@@ -28,12 +30,12 @@ public final class AstBuilder {
     final StatementBuilder statements;
     final DdlBuilder ddl;
 
-    private AstBuilder(SourceText source) {
+    private AstBuilder(SourceText source, Map<Token, Integer> markers) {
         this.source = source;
         this.names = new NameBuilder(source);
         this.types = new TypeBuilder(source, names);
         this.literals = new LiteralBuilder(source, types);
-        this.parameters = new ParameterBuilder(source);
+        this.parameters = new ParameterBuilder(source, markers);
         this.expressions = new ExpressionBuilder(this);
         this.primaries = new PrimaryBuilder(this);
         this.calls = new CallBuilder(this);
@@ -65,14 +67,16 @@ public final class AstBuilder {
      * @throws org.tarndb.parser.error.ParseException for errors that the grammar does not detect, such as a misplaced
      *     DEFAULT
      */
-    public static ParsedSql statement(SourceText source, TarnParser.StatementContext context) {
-        AstBuilder builders = new AstBuilder(source);
+    public static ParsedSql statement(
+            SourceText source, TarnParser.StatementContext context, Map<Token, Integer> markers) {
+        AstBuilder builders = new AstBuilder(source, markers);
         return new ParsedSql(builders.statements.build(context), builders.parameters.count());
     }
 
     /** Builds an expression. Reports errors like {@link #statement}. */
-    public static Expression expression(SourceText source, TarnParser.ExpressionContext context) {
-        return new AstBuilder(source).expressions.expression(context);
+    public static Expression expression(
+            SourceText source, TarnParser.ExpressionContext context, Map<Token, Integer> markers) {
+        return new AstBuilder(source, markers).expressions.expression(context);
     }
 
     /** Builds a node for each context. A stream would allocate more than the nodes do. */

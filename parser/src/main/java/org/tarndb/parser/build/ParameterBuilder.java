@@ -1,9 +1,7 @@
 package org.tarndb.parser.build;
 
-import java.util.HashMap;
 import java.util.Map;
-import org.antlr.v4.runtime.ParserRuleContext;
-import org.antlr.v4.runtime.tree.ParseTree;
+import org.antlr.v4.runtime.Token;
 import org.tarndb.parser.ast.expression.Parameter;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnParser.ParameterContext;
@@ -14,24 +12,16 @@ final class ParameterBuilder {
     private static final int MAX_NUMBER = 65_535;
 
     private final SourceText source;
-    private final Map<ParseTree, Integer> markers = new HashMap<>();
-    private boolean scanned;
+    private final Map<Token, Integer> markers;
     private int count;
 
-    ParameterBuilder(SourceText source) {
+    ParameterBuilder(SourceText source, Map<Token, Integer> markers) {
+        this.markers = markers;
         this.source = source;
     }
 
     Parameter parameter(ParameterContext context) {
-        if (!scanned) {
-            ParserRuleContext root = context;
-            while (root.getParent() != null) {
-                root = root.getParent();
-            }
-            numberMarkers(root);
-            scanned = true;
-        }
-        Integer index = markers.get(context);
+        Integer index = markers.get(context.getStart());
         int number = index != null ? index + 1 : number(context);
         count = Math.max(count, number);
         return new Parameter(number - 1, source.position(context));
@@ -45,17 +35,6 @@ final class ParameterBuilder {
     /** Forgets the parameters so far, which belong to a routine and not to the statement that defines it. */
     void reset() {
         count = 0;
-    }
-
-    private void numberMarkers(ParserRuleContext tree) {
-        if (tree instanceof ParameterContext parameter && parameter.QUESTION() != null) {
-            markers.put(tree, markers.size());
-        }
-        for (int i = 0, children = tree.getChildCount(); i < children; i++) {
-            if (tree.getChild(i) instanceof ParserRuleContext child) {
-                numberMarkers(child);
-            }
-        }
     }
 
     private int number(ParameterContext context) {

@@ -14,10 +14,25 @@ import org.jspecify.annotations.Nullable;
 public class CompactContext extends ParserRuleContext {
     private @Nullable ParseTree first;
 
+    /** Whether this is a labeled alternative, whose class extends that of its rule. */
+    private boolean isAlternative;
+
     public CompactContext() {}
 
     public CompactContext(@Nullable ParserRuleContext parent, int invokingState) {
         super(parent, invokingState);
+    }
+
+    @Override
+    public void copyFrom(ParserRuleContext rule) {
+        super.copyFrom(rule);
+        isAlternative = true;
+    }
+
+    /** Returns whether a node belongs to a rule. {@code isInstance} calls into the JVM unless it is fully compiled. */
+    private static boolean isRule(@Nullable ParseTree node, Class<?> type) {
+        return node instanceof CompactContext rule
+                && (rule.getClass() == type || (rule.isAlternative && type.isInstance(rule)));
     }
 
     @Override
@@ -60,11 +75,12 @@ public class CompactContext extends ParserRuleContext {
     }
 
     @Override
+    @SuppressWarnings("unchecked") // isRule checks the class.
     public <T extends ParseTree> @Nullable T getChild(Class<? extends T> type, int index) {
         for (int i = 0, found = 0, count = getChildCount(); i < count; i++) {
             ParseTree child = i == 0 ? first : children.get(i);
-            if (type.isInstance(child) && found++ == index) {
-                return type.cast(child);
+            if (isRule(child, type) && found++ == index) {
+                return (T) child;
             }
         }
         return null;
@@ -96,7 +112,7 @@ public class CompactContext extends ParserRuleContext {
         List<T> found = List.of();
         for (int i = 0, count = getChildCount(); i < count; i++) {
             ParseTree child = i == 0 ? first : children.get(i);
-            if (type.isInstance(child)) {
+            if (isRule(child, type)) {
                 found = found.isEmpty() ? new ArrayList<>(count - i) : found;
                 found.add(type.cast(child));
             }

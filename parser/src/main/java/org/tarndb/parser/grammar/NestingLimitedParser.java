@@ -1,5 +1,7 @@
 package org.tarndb.parser.grammar;
 
+import java.util.HashMap;
+import java.util.Map;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.TokenStream;
@@ -11,6 +13,7 @@ public abstract class NestingLimitedParser extends LazyLoadingParser<CompactCont
     static final int MAX_DEPTH = 1_200;
 
     private int depth;
+    private final Map<Token, Integer> markers = new HashMap<>();
 
     protected NestingLimitedParser(TokenStream input) {
         super(input);
@@ -18,10 +21,21 @@ public abstract class NestingLimitedParser extends LazyLoadingParser<CompactCont
 
     @Override
     public void enterRule(ParserRuleContext context, int state, int ruleIndex) {
+        if (depth == 0) {
+            markers.clear();
+        }
         if (++depth > MAX_DEPTH) {
             throw new NestingException(getCurrentToken());
         }
+        if (context instanceof TarnParser.ParameterContext && getCurrentToken().getType() == TarnLexer.QUESTION) {
+            markers.put(getCurrentToken(), markers.size());
+        }
         super.enterRule(context, state, ruleIndex);
+    }
+
+    /** Returns the index of each question mark that has been parsed as a parameter. */
+    public Map<Token, Integer> markers() {
+        return markers;
     }
 
     @Override
@@ -33,6 +47,7 @@ public abstract class NestingLimitedParser extends LazyLoadingParser<CompactCont
     @Override
     public void reset() {
         depth = 0;
+
         super.reset();
     }
 

@@ -151,6 +151,13 @@ public final class Rexes {
         };
     }
 
+    /** Returns some fields together with those that an expression reads. */
+    public static ImmutableBitSet withInputFields(ImmutableBitSet fields, RexNode node) {
+        ImmutableBitSet.Builder all = fields.rebuild();
+        addFields(List.of(node), all);
+        return all.build();
+    }
+
     public static ImmutableBitSet inputFields(List<RexNode> nodes) {
         ImmutableBitSet.Builder fields = ImmutableBitSet.builder();
         addFields(nodes, fields);

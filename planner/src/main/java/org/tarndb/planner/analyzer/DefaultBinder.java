@@ -2,7 +2,6 @@ package org.tarndb.planner.analyzer;
 
 import java.util.List;
 import java.util.Objects;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.FunctionCall;
 import org.tarndb.parser.ast.expression.Literal.StringLiteral;
@@ -21,7 +20,7 @@ public final class DefaultBinder {
         if (sql == null || column.isGenerated()) {
             return Literal.ofNull(column.type());
         }
-        Expression node = new SqlParser().parseExpression(sql);
+        Expression node = ParsedExpression.of(sql).node();
         if (column.isIdentity()
                 && node instanceof FunctionCall call
                 && call.arguments().get(0) instanceof StringLiteral sequence) {

@@ -291,10 +291,8 @@ public final class RowScope implements Scope {
             visible.addAll(side.visible);
             return side.visible;
         }
-        UnaryOperator<Expr> shift = expr -> Exprs.replaceColumns(
-                expr,
-                column -> new ColumnRef(column.index() + offset, column.type(), column.nullable() || nullExtended));
-        UnaryOperator<OutputColumn> shiftColumn = column -> column.withExpr(shift.apply(column.expr()));
+        UnaryOperator<Expr> shift = expr -> shift(expr, offset, nullExtended);
+        UnaryOperator<OutputColumn> shiftColumn = column -> column.withExpr(shift(column.expr(), offset, nullExtended));
         for (Relation item : side.relations) {
             add(
                     new Relation(
@@ -316,6 +314,12 @@ public final class RowScope implements Scope {
                 isOneItem ? relations.get(relations.size() - 1).columns : Lists.map(side.visible, shiftColumn);
         visible.addAll(columns);
         return columns;
+    }
+
+    private static Expr shift(Expr expr, int offset, boolean nullExtended) {
+        return expr instanceof ColumnRef column
+                ? new ColumnRef(column.index() + offset, column.type(), column.nullable() || nullExtended)
+                : Exprs.mapChildren(expr, child -> shift(child, offset, nullExtended));
     }
 
     /**

@@ -2,7 +2,6 @@ package org.tarndb.planner.constraint;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -10,15 +9,12 @@ import java.util.Random;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.SqlParser;
-import org.tarndb.parser.ast.expression.ColumnReference;
 import org.tarndb.parser.ast.expression.Expression;
-import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
+import org.tarndb.planner.analyzer.ParsedExpression;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.LruCache;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.function.Function.Input;
@@ -51,11 +47,8 @@ import org.tarndb.storage.type.SqlType;
  * does not cause a recompilation.
  */
 public final class RowExpressionService implements RowExpressionCompiler {
-    /** The maximum number of entries per cache, far above the number of indexes in a typical database. */
+    /** The maximum number of cached expressions, far above the number of indexes in a typical database. */
     private static final int CAPACITY = 4096;
-
-    /** A parsed expression and the distinct names in it that may refer to columns. */
-    private record Parsed(Expression node, List<String> names) {}
 
     /** A cache key: the SQL text, and the names and types of the table columns that it references. */
     private record Key(
@@ -64,7 +57,6 @@ public final class RowExpressionService implements RowExpressionCompiler {
             List<TypeDef> definitions,
             @Nullable String locale) {}
 
-    private static final LruCache<String, Parsed> PARSED = new LruCache<>(CAPACITY, key -> 1);
     private static final LruCache<Key, CompiledRowExpression> COMPILED = new LruCache<>(CAPACITY, key -> 1);
 
     /** Creates the compiler. Called by {@link java.util.ServiceLoader}. */
@@ -79,7 +71,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     public RowExpression compile(TableDef table, String sql) {
         List<ColumnDef> columns = new ArrayList<>();
         List<Integer> ordinals = new ArrayList<>();
-        for (String name : parseCached(sql).names) {
+        for (String name : ParsedExpression.of(sql).names()) {
             int ordinal = table.ordinalOf(name);
             if (ordinal >= 0) {
                 ColumnDef column = table.columns().get(ordinal);
@@ -98,7 +90,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     public RowExpression compile(
             TableDef table, String sql, @Nullable ColumnDef assignedTo, JobDef.Environment environment) {
         EvaluationContext context = contextOf(environment, SessionServices.NONE);
-        Expression node = parseCached(sql).node;
+        Expression node = ParsedExpression.of(sql).node();
         if (assignedTo == null) {
             Expr condition = new RowExpressionBinder(table, "check constraint", node).bindCheck();
             // Writers would compare their rows with the time at which the job started.
@@ -126,7 +118,11 @@ public final class RowExpressionService implements RowExpressionCompiler {
     public VolatileDefault compileDefault(TableDef table, int ordinal, String sql, JobDef.Environment environment) {
         BindContext names = namesOf(table, environment);
         ColumnConversion conversion = ColumnConversion.bind(
-                table, parseCached(sql).node, table.columns().get(ordinal), names, RowEvaluationContext.INSTANCE);
+                table,
+                ParsedExpression.of(sql).node(),
+                table.columns().get(ordinal),
+                names,
+                RowEvaluationContext.INSTANCE);
         byte[] anyRow =
                 table.layout().encode(new @Nullable Object[table.columns().size()]);
         Map<String, SequenceDef> sequences = new HashMap<>();
@@ -172,23 +168,6 @@ public final class RowExpressionService implements RowExpressionCompiler {
         }
     }
 
-    private static Parsed parseCached(String sql) {
-        Parsed cached = PARSED.get(sql);
-        if (cached == null) {
-            Expression node = new SqlParser().parseExpression(sql);
-            cached = new Parsed(node, columnNames(node));
-            PARSED.put(sql, cached);
-        }
-        return cached;
-    }
-
-    /** Returns the distinct names of the columns that an expression refers to. */
-    public static List<String> columnNames(Expression node) {
-        return List.copyOf(new LinkedHashSet<>(Lists.map(
-                SqlPrinter.find(ColumnReference.class, node),
-                column -> column.name().last().text())));
-    }
-
     /**
      * Compiles an expression over the key's columns. Compilation happens outside the cache's locks, so that it never
      * blocks a thread that holds the commit latch.
@@ -196,8 +175,11 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private static CompiledRowExpression compileCached(TableDef table, Key key) {
         CompiledRowExpression cached = COMPILED.get(key);
         if (cached == null) {
-            cached = CompiledRowExpression.of(
-                    new RowExpressionBinder(tableOf(table, key), "index expression", parseCached(key.sql).node).bind());
+            cached = CompiledRowExpression.of(new RowExpressionBinder(
+                            tableOf(table, key),
+                            "index expression",
+                            ParsedExpression.of(key.sql).node())
+                    .bind());
             COMPILED.put(key, cached);
         }
         return cached;

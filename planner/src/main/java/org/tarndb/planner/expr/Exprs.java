@@ -28,11 +28,14 @@ public final class Exprs {
     private Exprs() {}
 
     public static List<Expr> children(Expr expr) {
-        if (expr instanceof CompositeExpr composite) {
-            return composite.children();
-        }
         if (expr instanceof Call call) {
             return call.arguments();
+        }
+        if (isLeaf(expr)) {
+            return List.of();
+        }
+        if (expr instanceof CompositeExpr composite) {
+            return composite.children();
         }
         if (expr instanceof CastExpr cast) {
             return List.of(cast.operand());
@@ -58,6 +61,14 @@ public final class Exprs {
             return children;
         }
         return List.of();
+    }
+
+    /** Recognizes the most common nodes without children, which saves the slower tests for other classes. */
+    private static boolean isLeaf(Expr expr) {
+        return expr instanceof ColumnRef
+                || expr instanceof Literal
+                || expr instanceof ParameterRef
+                || expr instanceof CorrelationRef;
     }
 
     /** Returns a copy of an expression with a function applied to each direct child. */
@@ -91,14 +102,15 @@ public final class Exprs {
 
     /** Returns a copy of an expression with its column references renumbered. */
     public static Expr remapColumns(Expr expr, IntUnaryOperator newIndex) {
-        return replaceColumns(
-                expr, column -> new ColumnRef(newIndex.applyAsInt(column.index()), column.type(), column.nullable()));
+        return expr instanceof ColumnRef column
+                ? new ColumnRef(newIndex.applyAsInt(column.index()), column.type(), column.nullable())
+                : isLeaf(expr) ? expr : mapChildren(expr, child -> remapColumns(child, newIndex));
     }
 
     public static Expr replaceColumns(Expr expr, Function<ColumnRef, Expr> replacement) {
         return expr instanceof ColumnRef column
                 ? replacement.apply(column)
-                : mapChildren(expr, child -> replaceColumns(child, replacement));
+                : isLeaf(expr) ? expr : mapChildren(expr, child -> replaceColumns(child, replacement));
     }
 
     /** Returns a copy of an expression in which the parameters are replaced with their values. */
@@ -112,6 +124,9 @@ public final class Exprs {
     public static boolean contains(Expr expr, Predicate<Expr> test) {
         if (test.test(expr)) {
             return true;
+        }
+        if (isLeaf(expr)) {
+            return false;
         }
         List<Expr> children = children(expr);
         for (int i = 0, size = children.size(); i < size; i++) {
@@ -198,10 +213,10 @@ public final class Exprs {
 
     /** Returns the volatility of a node, ignoring its children. */
     static Volatility volatility(Expr node) {
-        if (node instanceof CompositeExpr composite) {
-            return composite.volatility();
+        if (node instanceof Call call) {
+            return call.function().volatility();
         }
-        return node instanceof Call call ? call.function().volatility() : Volatility.IMMUTABLE;
+        return !isLeaf(node) && node instanceof CompositeExpr composite ? composite.volatility() : Volatility.IMMUTABLE;
     }
 
     public static List<SqlType> types(List<Expr> exprs) {

@@ -223,7 +223,8 @@ final class LookupPlanner {
             for (int side = 0; side < 2; side++) {
                 Expr value = call.arguments().get(1 - side);
                 if (call.arguments().get(side) instanceof ColumnRef column
-                        && Exprs.contains(value, CorrelationRef.class::isInstance)
+                        && !isVariable(value)
+                        && Exprs.contains(value, part -> part instanceof CorrelationRef)
                         && !Exprs.contains(
                                 value,
                                 part -> part instanceof ColumnRef || part instanceof Subquery || isVariable(part))) {

@@ -12,6 +12,8 @@ import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.prepare.RelOptTableImpl;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.Correlate;
+import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalTableScan;
 import org.apache.calcite.schema.Table;
@@ -305,13 +307,17 @@ public final class QueryCompilation implements QueryPlanner {
         TableStatistics statistics = newStatistics();
         LogicalRules rules = new LogicalRules(cancellation);
         ConstantConditions constants = new ConstantConditions(sources.guards());
-        RelNode rel = rules.apply(constants.apply(inline(query)));
+        // A pass is skipped if the query lacks the nodes that it rewrites. No earlier pass adds them.
+        Set<Class<?>> kinds = new HashSet<>();
+        RelNode rel = rules.apply(constants.apply(inline(query, kinds)));
         // A condition that has moved into a branch of a union may now compare constants.
-        RelNode decided = Rels.hasNode(rel, Union.class) ? constants.apply(rel) : rel;
-        RelNode simplified = JoinDisjunctions.apply(OuterJoins.reduce(Decorrelator.unnestExists(decided)));
+        RelNode simplified = kinds.contains(Union.class) ? constants.apply(rel) : rel;
+        simplified = kinds.contains(Correlate.class) ? Decorrelator.unnestExists(simplified) : simplified;
+        boolean joins = kinds.contains(Join.class) || kinds.contains(Correlate.class);
+        simplified = joins ? JoinDisjunctions.apply(OuterJoins.reduce(simplified)) : simplified;
         rel = simplified == rel ? rel : rules.apply(simplified);
         RowEstimator estimator = new RowEstimator(statistics);
-        rel = new JoinOrder(estimator, cancellation).apply(rel);
+        rel = joins ? new JoinOrder(estimator, cancellation).apply(rel) : rel;
         rel = rules.apply(ColumnPruner.prune(rel));
         subqueries.planAll(rel);
         return new PhysicalPlanner(statistics, estimator, sources.access(), cancellation).plan(rel);
@@ -329,11 +335,15 @@ public final class QueryCompilation implements QueryPlanner {
                 : seen.add(table) && (test.test(table.rel()) || anyCommonTable(table.rel(), test, seen));
     }
 
-    private RelNode inline(RelNode rel) {
+    /** Inlines common table expressions, and collects the base classes of the nodes, such as {@link Join}. */
+    private RelNode inline(RelNode rel, Set<Class<?>> kinds) {
         countRelation();
         context.enter();
-        CommonTableDefinition table = commonTableScans.get(rel);
-        RelNode result = table != null && table.isInlined() ? inline(table.rel()) : Rels.mapInputs(rel, this::inline);
+        kinds.add(rel.getClass().getSuperclass());
+        CommonTableDefinition table = rel instanceof OperatorRel ? commonTableScans.get(rel) : null;
+        RelNode result = table != null && table.isInlined()
+                ? inline(table.rel(), kinds)
+                : Rels.mapInputs(rel, input -> inline(input, kinds));
         context.exit();
         return result;
     }

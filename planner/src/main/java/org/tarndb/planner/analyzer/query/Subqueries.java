@@ -106,7 +106,7 @@ final class Subqueries {
     }
 
     static boolean occurIn(Expr expr) {
-        return Exprs.contains(expr, Subquery.class::isInstance);
+        return Exprs.contains(expr, part -> part instanceof Subquery);
     }
 
     RelNode relOf(Subquery subquery) {

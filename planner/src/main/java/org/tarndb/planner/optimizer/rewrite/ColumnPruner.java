@@ -66,13 +66,13 @@ public final class ColumnPruner {
             return project(project, used);
         }
         if (rel instanceof Filter filter) {
-            return filter(filter, used.union(Rexes.inputFields(List.of(filter.getCondition()))));
+            return filter(filter, Rexes.withInputFields(used, filter.getCondition()));
         }
         if (rel instanceof BiRel join && isUnused(join, used)) {
             return prune(join.getLeft(), used);
         }
         if (rel instanceof Join join) {
-            return join(join, used.union(Rexes.inputFields(List.of(join.getCondition()))));
+            return join(join, Rexes.withInputFields(used, join.getCondition()));
         }
         if (rel instanceof Correlate correlate) {
             // The required columns come first, so they keep the indexes by which the right input reads them.
@@ -161,7 +161,11 @@ public final class ColumnPruner {
                 rel instanceof Join join && !join.getJoinType().projectsRight() && !Rels.isVolatile(join);
         Pruned right =
                 (testsExistence ? DISTINCT_ROWS : this).prune(rel.getRight(), Rels.rightFields(needed, leftWidth));
-        ImmutableBitSet both = left.kept.union(right.kept.shift(leftWidth));
+        ImmutableBitSet.Builder kept = left.kept.rebuild();
+        for (int field = right.kept.nextSetBit(0); field >= 0; field = right.kept.nextSetBit(field + 1)) {
+            kept.set(leftWidth + field);
+        }
+        ImmutableBitSet both = kept.build();
         RelNode pruned = rel instanceof Join join
                 ? Rels.join(
                         left.rel,

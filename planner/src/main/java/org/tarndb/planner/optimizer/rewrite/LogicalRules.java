@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
@@ -48,6 +49,8 @@ public final class LogicalRules {
     /** The result for each visited node. A node to which no rule applies is its own result. */
     private final Map<RelNode, RelNode> results = new HashMap<>();
 
+    private final UnaryOperator<RelNode> self = this::apply;
+
     public LogicalRules(Cancellation cancellation) {
         this.cancellation = cancellation;
     }
@@ -69,19 +72,21 @@ public final class LogicalRules {
     /** Applies the rules from the root downward until none changes the tree. Skips the results of earlier calls. */
     public RelNode apply(RelNode original) {
         RelNode rel = original;
-        while (!results.containsKey(rel)) {
+        RelNode result;
+        while ((result = rel instanceof TableScan ? rel : results.get(rel)) == null) {
             cancellation.throwIfCancelled();
             RelNode next = applyFirstRule(rel);
             if (next == null) {
-                next = Rels.mapInputs(rel, this::apply);
+                next = Rels.mapInputs(rel, self);
             }
             if (next == rel) {
                 results.put(rel, rel);
             }
             rel = next;
         }
-        RelNode result = results.get(rel);
-        results.put(original, result);
+        if (rel != original) {
+            results.put(original, result);
+        }
         return result;
     }
 

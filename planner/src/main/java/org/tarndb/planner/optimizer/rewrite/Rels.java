@@ -1,5 +1,6 @@
 package org.tarndb.planner.optimizer.rewrite;
 
+import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
 import java.util.List;
@@ -221,8 +222,11 @@ public final class Rels {
                     ? rel
                     : rel.copy(rel.getTraitSet(), List.of(left, right));
         }
+        if (rel instanceof TableScan) {
+            return rel;
+        }
         List<RelNode> inputs = Lists.map(rel.getInputs(), operator);
-        return inputs.isEmpty() || inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
+        return inputs.equals(rel.getInputs()) ? rel : rel.copy(rel.getTraitSet(), inputs);
     }
 
     /** Returns an expression with its input fields renumbered. */
@@ -234,13 +238,13 @@ public final class Rels {
         if (!(node instanceof RexCall call)) {
             return node;
         }
-        List<RexNode> operands = Lists.map(call.getOperands(), operand -> remapFields(operand, fields));
-        for (int i = 0; i < operands.size(); i++) {
-            if (operands.get(i) != call.getOperands().get(i)) {
-                return call.clone(call.getType(), operands);
-            }
+        RexNode[] operands = new RexNode[call.operands.size()];
+        boolean changed = false;
+        for (int i = 0; i < operands.length; i++) {
+            operands[i] = remapFields(call.operands.get(i), fields);
+            changed |= operands[i] != call.operands.get(i);
         }
-        return call;
+        return changed ? call.clone(call.getType(), ImmutableList.copyOf(operands)) : call;
     }
 
     // The methods of ImmutableBitSet for the next three tasks visit every bit, which makes a wide join quadratic.
