@@ -21,8 +21,8 @@ import org.tarndb.storage.testkit.ChildJvm;
  * but not the classes of the JDK, whose number depends on its version.
  */
 class StartupTest {
-    private static final int FIRST_ROW_CLASSES = 1_580;
-    private static final int FIRST_JOIN_CLASSES = 2_880;
+    private static final int FIRST_ROW_CLASSES = 1_520;
+    private static final int FIRST_JOIN_CLASSES = 2_400;
 
     static final class Program {
         /** A class whose loading marks the first row in the log. */
@@ -85,8 +85,8 @@ class StartupTest {
                 firstRow.size() + " classes for the first row, and " + classes.size() + " for the first join");
     }
 
-    /** Later JDKs need the constructor of Calcite's cluster, which loads its metadata provider. */
+    /** Later JDKs need the constructor of Calcite's cluster, which loads its operators and metadata provider. */
     private static int fallbackClasses() {
-        return Runtime.version().feature() > 25 ? 600 : 0;
+        return Runtime.version().feature() > 25 ? 1_200 : 0;
     }
 }
