@@ -36,6 +36,7 @@ import org.tarndb.txn.ddl.ForeignKeySpec;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.job.JobOptions;
 import org.tarndb.txn.job.JobPhase;
+import org.tarndb.txn.job.JobSettings;
 import org.tarndb.txn.job.JobStatus;
 import org.tarndb.txn.job.JobWait;
 import org.tarndb.txn.job.ManualBuild;
@@ -191,6 +192,21 @@ class ClusterBuildTest {
                 assertEquals(JobWait.Reason.ACTIVATION, status(0).waitReason());
             }
         }
+    }
+
+    @Test
+    void keepsRateLimitWhileRegistrationAwaitsQuorum() {
+        JobSettings limited = JobSettings.DEFAULT.withMaxRowsPerSecond(1);
+        TestDatabase db = cluster.leader().db;
+        cluster.leader()
+                .client(() -> db.database
+                        .jobs()
+                        .start(db.table(), TestDatabase.indexOnB("I", true).withOptions(limited.toOptions())));
+        db.scheduler.runUntilIdle();
+        assertEquals(JobPhase.REGISTERING, status(0).phase());
+        assertEquals(limited, status(0).settings());
+        cluster.replicate();
+        assertEquals(limited, status(0).settings());
     }
 
     @Test

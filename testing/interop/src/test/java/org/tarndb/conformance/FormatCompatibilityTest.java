@@ -273,7 +273,7 @@ class FormatCompatibilityTest {
                 }
             }
         } catch (SQLException e) {
-            throw new SQLException(sql, e.getSQLState(), e);
+            throw new SQLException(sql + ": " + e.getMessage(), e.getSQLState(), e);
         }
         return rows.stream().sorted().toList();
     }

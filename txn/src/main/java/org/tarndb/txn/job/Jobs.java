@@ -122,7 +122,12 @@ public final class Jobs implements AutoCloseable {
             if (!closed && registrations == 0) {
                 resumeUnfinished(false);
             }
-            jobs.values().stream().filter(job -> !job.isEnded()).forEach(job -> job.follow(pipeline.confirmed()));
+            for (Job job : jobs.values()) {
+                // The confirmed catalog lacks the settings of a job that is still registering.
+                if (!job.isEnded() && job.progress().phase() != JobPhase.REGISTERING) {
+                    job.follow(pipeline.confirmed());
+                }
+            }
             return !closed;
         } finally {
             lock.unlock();
