@@ -2,6 +2,7 @@ package org.tarndb.txn;
 
 import java.util.Optional;
 import java.util.function.LongPredicate;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.SchemaObject;
@@ -12,6 +13,7 @@ import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.txn.schema.SchemaEditor;
 import org.tarndb.txn.statement.MigrationGuard;
 import org.tarndb.txn.statement.RunningStatement;
+import org.tarndb.txn.statement.ScanGate;
 import org.tarndb.txn.statement.StatementRestart;
 import org.tarndb.txn.statement.TransactionState;
 import org.tarndb.txn.view.ReadView;
@@ -37,6 +39,11 @@ public final class StatementScope {
     /** Returns a view that includes the objects that the statement has created so far. */
     public ReadView currentView() {
         return statement.transaction().viewForWriting(view.version());
+    }
+
+    /** Returns the control over the statement's scan if a job keeps its progress, and otherwise null. */
+    public @Nullable ScanGate scanGate() {
+        return statement.transaction().scanGate();
     }
 
     /** Returns the operations that insert, update, delete and lock rows. */

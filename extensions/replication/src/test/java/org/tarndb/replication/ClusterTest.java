@@ -299,6 +299,36 @@ class ClusterTest {
         }
     }
 
+    @Test
+    @Tag("slow")
+    void onlineUpdateKeepsProgressAcrossLeaderChange() throws Exception {
+        String leader = cluster.startAll("abc", PATIENT);
+        String second = cluster.followers().get(0);
+        String rowsDone = "SELECT max(rows_done) FROM information_schema.tarn_jobs WHERE kind = 'UPDATE'";
+        cluster.run(leader, "CREATE SEQUENCE calls");
+        cluster.run(leader, "CREATE TABLE t AS SELECT id, 0 AS n, 0::bigint AS call FROM generate_series(1, 5000) id");
+        cluster.run(
+                leader, "UPDATE t SET n = n + 1, call = nextval('calls') ONLINE NOWAIT WITH (max_rows_per_second = 5)");
+        awaitBuildOnAllNodes(second, "name = 't'");
+        cluster.await(() -> Long.parseLong(cluster.run(leader, rowsDone)) > 2);
+        cluster.run(leader, "ALTER JOB t PAUSE");
+        cluster.await(() -> cluster.run(leader, "SELECT wait_reason FROM information_schema.tarn_jobs")
+                .equals("RESUME"));
+        long done = Long.parseLong(cluster.run(leader, rowsDone));
+        cluster.await(() -> cluster.run(second, rowsDone).equals(Long.toString(done)));
+
+        cluster.stop(leader);
+        String next = cluster.leader();
+        cluster.run(next, "UPDATE t SET n = 10 WHERE id = 1");
+        cluster.run(next, "ALTER JOB t SET (max_rows_per_second = DEFAULT)");
+        String before = cluster.run(next, "SELECT nextval('calls')");
+        cluster.run(next, "ALTER JOB t RESUME");
+        cluster.run(next, "ALTER JOB t WAIT");
+        assertEquals(Long.toString(done - 1), cluster.run(next, "SELECT count(*) FROM t WHERE call < " + before));
+        cluster.start(leader, "abc", PATIENT);
+        cluster.assertReads("5010", leader, "SELECT sum(n) FROM t");
+    }
+
     /** A fault that ends a leadership while the followers' disks hang. */
     private interface Fault {
         void inject(String leader, List<String> followers, List<TestDisk.Hang> disks) throws SQLException;

@@ -32,6 +32,7 @@ import org.tarndb.txn.activity.SessionActivity;
 import org.tarndb.txn.memory.QueryMemory;
 import org.tarndb.txn.memory.Reservation;
 import org.tarndb.txn.snapshot.SnapshotTable;
+import org.tarndb.txn.statement.ScanGate;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.TableView;
 
@@ -120,6 +121,11 @@ public final class ExecutionContext implements PooledContext {
 
     public void endMainStatement() {
         bindings.mainStatementEnd.run();
+    }
+
+    /** See {@link StatementScope#scanGate}. */
+    public @Nullable ScanGate scanGate() {
+        return bindings.scope == null ? null : bindings.scope.scanGate();
     }
 
     public void setReadListener(IntConsumer listener) {

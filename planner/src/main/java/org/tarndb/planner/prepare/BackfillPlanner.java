@@ -23,6 +23,7 @@ import org.tarndb.planner.analyzer.query.TableLinks.Column;
 import org.tarndb.planner.analyzer.query.TableLinks.Link;
 import org.tarndb.planner.analyzer.query.TableLinks.Reference;
 import org.tarndb.planner.analyzer.query.TableLinks.Term;
+import org.tarndb.planner.exec.Filter;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.modify.ColumnValue;
@@ -31,6 +32,7 @@ import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.exec.modify.TableModify;
 import org.tarndb.planner.exec.modify.TableModify.Operation;
 import org.tarndb.planner.exec.scan.PartitionScan;
+import org.tarndb.planner.exec.scan.ScanOrder;
 import org.tarndb.planner.exec.scan.TableScan;
 import org.tarndb.planner.exec.sort.Limit;
 import org.tarndb.planner.expr.Call;
@@ -152,7 +154,15 @@ public final class BackfillPlanner {
                 ordinal ->
                         assigns(ordinal) || (hasTrigger && !target.primaryKey().contains(ordinal)),
                 ordinal -> !isGenerated(ordinal),
+                plan.operation() != Operation.INSERT && sources.size() == 1 && isOneScan(plan.operators()),
                 body);
+    }
+
+    /** Accepts only operators that pass on all rows of a block before they read the next. */
+    private static boolean isOneScan(@Nullable Plan node) {
+        return node instanceof TableScan scan
+                ? scan.order().equals(ScanOrder.FORWARD)
+                : (node instanceof Project || node instanceof Filter) && isOneScan(((Plan.Unary) node).input());
     }
 
     /**

@@ -23,6 +23,7 @@ import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.Database;
 import org.tarndb.txn.SessionLocks;
 import org.tarndb.txn.cluster.Cluster;
+import org.tarndb.txn.job.StatementJob;
 import org.tarndb.txn.schema.OnlineDdl;
 import org.tarndb.txn.view.ReadView;
 
@@ -90,7 +91,16 @@ final class FunctionServices implements SessionServices {
 
     @Override
     public int processId() {
+        onIdentityRead();
         return session.processId();
+    }
+
+    /** Keeps a job from saving an ID that its next attempt would not have. */
+    private void onIdentityRead() {
+        StatementJob job = session.transaction().job();
+        if (job != null) {
+            job.stopSaving();
+        }
     }
 
     @Override
@@ -154,11 +164,13 @@ final class FunctionServices implements SessionServices {
 
     @Override
     public @Nullable String transactionId() {
+        onIdentityRead();
         return session.transaction().currentId();
     }
 
     @Override
     public String requireTransactionId() {
+        onIdentityRead();
         return session.transaction().requireId();
     }
 

@@ -36,6 +36,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.run.Pin;
+import org.tarndb.storage.type.DateTimes;
 import org.tarndb.txn.Savepoint;
 import org.tarndb.txn.StatementBody;
 import org.tarndb.txn.Transaction;
@@ -364,6 +365,7 @@ final class SessionBackfills {
         if (plan.dml().table().id() != job.tableId()) {
             throw new TarnException(ErrorCode.UNDEFINED_TABLE, "the name of the job's table now denotes another table");
         }
+        context.setStatementTime(DateTimes.toInstant(job.request().nowMicros()));
         try {
             transaction
                     .current()

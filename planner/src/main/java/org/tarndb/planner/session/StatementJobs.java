@@ -77,6 +77,7 @@ final class StatementJobs {
             session.set("statement_timeout", "0");
             session.set("lock_timeout", "0");
             session.identity().assume(request.userIds());
+            job.setSettings(session.settings().changedValues() + " " + session.zone());
             session.transaction().begin(IsolationLevel.READ_COMMITTED, false);
             session.transaction().setJob(job, DateTimes.toInstant(request.nowMicros()));
 

@@ -11,6 +11,7 @@ import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.Call;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.txn.Database;
+import org.tarndb.txn.DatabaseOptions;
 import org.tarndb.txn.TestStorage;
 
 /** One life of a database process, on a deterministic scheduler and a virtual clock. */
@@ -24,13 +25,13 @@ final class Node implements AutoCloseable {
     final Client client;
 
     Node(SimulatedFileSystem files, int seed) {
+        this(files, TestStorage.forSeed(seed).options());
+    }
+
+    Node(SimulatedFileSystem files, DatabaseOptions options) {
         this.files = files;
         this.engine = call(() -> new SqlEngine(
-                Database.open(
-                        DIRECTORY,
-                        InMemoryDatabase.env(scheduler).withFiles(files),
-                        TestStorage.forSeed(seed).options()),
-                () -> {}));
+                Database.open(DIRECTORY, InMemoryDatabase.env(scheduler).withFiles(files), options), () -> {}));
         this.client = new Client(engine);
     }
 
@@ -58,6 +59,16 @@ final class Node implements AutoCloseable {
             scheduler.advance(TimeUnit.MILLISECONDS.toNanos(10));
             scheduler.runUntilIdle();
         }
+    }
+
+    /** Closes the database, and returns its files. */
+    SimulatedFileSystem shutDown() {
+        call(() -> {
+            engine.close();
+            engine.database().close();
+            return true;
+        });
+        return files;
     }
 
     void run(String... statements) {

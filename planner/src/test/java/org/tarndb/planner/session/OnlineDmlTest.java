@@ -149,12 +149,7 @@ class OnlineDmlTest {
                     + " ?::text, now()::text = ?) ONLINE";
             node.call(() -> node.client.run(sql + SLOWLY, 5, "y", null, now));
             node.run("ALTER JOB t PAUSE");
-            node.call(() -> {
-                node.engine.close();
-                node.engine.database().close();
-                return true;
-            });
-            files = node.files;
+            files = node.shutDown();
         }
         try (Node node = new Node(files, 0)) {
             node.pass(5000);
@@ -174,9 +169,9 @@ class OnlineDmlTest {
             image = node.files.crash(0);
         }
         try (Node node = new Node(image, 0)) {
-            node.pass(2500); // The scan starts again at the first row, at the same rate.
+            node.pass(1500); // The scan continues after its first step, at the same rate.
             node.expect("[[0, 3000], [10, 1]]", VALUES);
-            node.pass(2500);
+            node.pass(700);
             node.expect("[[1, 3000], [11, 1]]", VALUES);
             node.expect("[[UPDATE, DONE, null]]", JOBS);
         }

@@ -206,7 +206,9 @@ public final class Backfills {
                 .flatMap(key -> Stream.of(key.table().id(), key.key().referencedTableId()))
                 .collect(Collectors.toSet());
         Round round = roundBefore(statement, inputs);
-        DataStage stage = new DataStage(inputs, data, transaction.evaluator().captureSettings(), watchedIds);
+        ResumableScan scan =
+                job != null && data.isOneScan() ? new ResumableScan(job, transaction, inputs.table(target.id())) : null;
+        DataStage stage = new DataStage(inputs, data, transaction.evaluator().captureSettings(), watchedIds, scan);
         add(round, stage);
         if (target.isPartitioned()) {
             PartitionStage.Routes routes = new PartitionStage.Routes(inputs.catalog(), levels.get(0), stage);

@@ -48,6 +48,7 @@ final class DataStage extends Stage {
     private final boolean inserts;
     private final Set<Long> watchedIds;
     private final RowEvaluator.Settings settings;
+    private final @Nullable ResumableScan firstRun;
 
     // By the position of the source.
     private final List<@Nullable LinkIndex> ownIndexes = new ArrayList<>();
@@ -67,9 +68,18 @@ final class DataStage extends Stage {
     /** The number of rows that the latest run of the plan has affected. */
     private long latestCount;
 
-    /** @param watchedIds the tables whose foreign keys later stages enforce for this one */
-    DataStage(Inputs inputs, DataStatement statement, RowEvaluator.Settings settings, Set<Long> watchedIds) {
+    /**
+     * @param watchedIds the tables whose foreign keys later stages enforce for this one
+     * @param firstRun null unless a job keeps the statement's progress
+     */
+    DataStage(
+            Inputs inputs,
+            DataStatement statement,
+            RowEvaluator.Settings settings,
+            Set<Long> watchedIds,
+            @Nullable ResumableScan firstRun) {
         super(inputs);
+        this.firstRun = firstRun;
         this.watchedIds = watchedIds;
         this.statement = statement;
         this.sources = statement.sources();
@@ -105,7 +115,23 @@ final class DataStage extends Stage {
     }
 
     @Override
+    @Nullable
+    SavedResult savedResult() {
+        return firstRun == null ? null : firstRun.savedResult();
+    }
+
+    @Override
     void advance(Round round) {
+        if (result != null || firstRun == null) {
+            update(round);
+            return;
+        }
+        lastInputs = Map.of(target.id(), firstRun.open(round, inputs.read(round, target.id())));
+        settings.run(round.statement().cancellation(), () -> runAll(round, lastInputs, firstRun));
+        firstRun.catchUp(Objects.requireNonNull(result), () -> update(round));
+    }
+
+    private void update(Round round) {
         Map<Long, TableVersion> current = new HashMap<>();
         boolean changed = result == null;
         for (Source source : sources) {
@@ -118,7 +144,7 @@ final class DataStage extends Stage {
             settings.run(round.statement().cancellation(), () -> {
                 SortedStore units = result == null ? null : affectedUnits(round, current);
                 if (units == null || !tryRepair(round, current, units)) {
-                    runAll(round, current);
+                    runAll(round, current, null);
                 }
             });
         }
@@ -135,14 +161,18 @@ final class DataStage extends Stage {
         return Objects.requireNonNull(tables.get(source.table().id()));
     }
 
-    private void runAll(Round round, Map<Long, TableVersion> current) {
+    private void runAll(Round round, Map<Long, TableVersion> current, @Nullable ResumableScan scan) {
         Map<Long, TableVersion> tables = new HashMap<>(current);
         TableVersion base = round.fork(target, data(current, sources.get(0)));
         tables.put(target.id(), base);
-        WriteSet rows = run(round, tables, key -> true);
+        SortedStore restored = scan == null ? SortedStore.empty() : scan.start(round);
+        WriteSet rows = run(round, tables, restored, key -> true, scan);
         requireSameKeys(rows, key -> base.rows().get(key) != null);
-        TableVersion fresh = round.apply(target, base, rows, true);
         SortedStore changed = rows.changesOf(target.id());
+        if (scan != null) {
+            scan.end(changed);
+        }
+        TableVersion fresh = round.apply(target, base, rows, true);
         if (statement.kind() == Kind.UPDATE
                 && changed.hasRuns()
                 && changed.size() == base.rows().size()
@@ -153,7 +183,7 @@ final class DataStage extends Stage {
         result = result == null ? fresh : keepUnchanged(round, result, fresh, changed);
         insertedRows = inserts ? changed : SortedStore.empty();
         written = null;
-        count = latestCount;
+        count = restored.size() + latestCount;
     }
 
     /**
@@ -177,15 +207,21 @@ final class DataStage extends Stage {
         return round.apply(target, previous, WriteSet.EMPTY.with(target.id(), rows.build()), false);
     }
 
-    /** Runs the statement on private tables, and returns its changes. */
-    private WriteSet run(Round round, Map<Long, TableVersion> tables, Predicate<byte[]> rowKeys) {
+    /** Runs the statement on private tables, and returns its changes together with the restored ones. */
+    private WriteSet run(
+            Round round,
+            Map<Long, TableVersion> tables,
+            SortedStore restored,
+            Predicate<byte[]> rowKeys,
+            @Nullable ResumableScan scan) {
         WriteSet bases = WriteSet.EMPTY;
         for (Map.Entry<Long, TableVersion> table : tables.entrySet()) {
             bases = bases.withBase(table.getKey(), table.getValue());
         }
+        bases = restored.isEmpty() ? bases : bases.with(target.id(), restored);
         return round.statement()
                 .transaction()
-                .runInSandbox(inputs.catalogChanges(), bases, target.id(), rowKeys, () -> {
+                .runInSandbox(inputs.catalogChanges(), bases, target.id(), rowKeys, scan, () -> {
                     DataStatement.Counts counts = statement.body().get();
                     latestCount = counts.affected();
                     round.countRows(counts.scanned());
@@ -197,10 +233,14 @@ final class DataStage extends Stage {
         if (statement.kind() == Kind.UPDATE && !target.triggers().isEmpty()) {
             for (Cursor<byte[]> row = rows.changesOf(target.id()).cursor(KeyRange.all()); row.next(); ) {
                 if (row.value() == WriteSet.DELETED || !isKnown.test(row.key())) {
-                    throw new BlockingRequiredException("A trigger changes the primary key of a row.");
+                    throw keyChanged();
                 }
             }
         }
+    }
+
+    static BlockingRequiredException keyChanged() {
+        return new BlockingRequiredException("A trigger changes the primary key of a row.");
     }
 
     @Override
@@ -436,7 +476,7 @@ final class DataStage extends Stage {
             units.addAll(batch);
             Map<Long, TableVersion> slices = slices(units);
             TableVersion slice = data(slices, sources.get(0));
-            WriteSet changed = run(round, slices, key -> inserts || units.contains(key));
+            WriteSet changed = run(round, slices, SortedStore.empty(), key -> inserts || units.contains(key), null);
             requireSameKeys(changed, units::contains);
             round.forEach(changed.changesOf(target.id()), (key, row) -> {
                 if (!inserts) {

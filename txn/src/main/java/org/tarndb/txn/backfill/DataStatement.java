@@ -18,10 +18,17 @@ import org.tarndb.storage.catalog.TableDef;
  *     its parent.
  * @param assigned the ordinals of the columns that the statement may write
  * @param stable for INSERT, the ordinals of the columns whose values are not generated
+ * @param isOneScan whether the statement reads only its target, in one scan that obeys a
+ *     {@link org.tarndb.txn.statement.ScanGate}
  * @param body runs the statement in its transaction
  */
 public record DataStatement(
-        Kind kind, List<Source> sources, IntPredicate assigned, IntPredicate stable, Supplier<Counts> body) {
+        Kind kind,
+        List<Source> sources,
+        IntPredicate assigned,
+        IntPredicate stable,
+        boolean isOneScan,
+        Supplier<Counts> body) {
     /** The kind of statement. */
     public enum Kind {
         INSERT,

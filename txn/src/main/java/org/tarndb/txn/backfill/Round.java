@@ -26,7 +26,7 @@ import org.tarndb.txn.view.WriteSet;
 
 /** One pass over the stages of a migration, which brings their results up to one confirmed version. Not thread-safe. */
 final class Round {
-    private static final int ROWS_PER_CHECK = 256;
+    static final int ROWS_PER_CHECK = 256;
 
     private final RunningStatement statement;
     private final Runnable pacer;

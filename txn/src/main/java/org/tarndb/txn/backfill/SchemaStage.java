@@ -137,6 +137,7 @@ final class SchemaStage extends Stage {
                                     WriteSet.EMPTY,
                                     CatalogChange.NO_TABLE,
                                     key -> false,
+                                    null,
                                     () -> new Pass(round, input).run()));
         }
         lastInput = input;

@@ -1,5 +1,7 @@
 package org.tarndb.txn.backfill;
 
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.statement.DeferredStage;
 
 /**
@@ -10,6 +12,13 @@ import org.tarndb.txn.statement.DeferredStage;
  */
 abstract sealed class Stage implements DeferredStage
         permits DataStage, PartitionStage, SchemaStage, ReferenceStage, TruncateStage {
+    /**
+     * A shadow table that has most rows of the result.
+     *
+     * @param rows the result of an earlier round if it has exactly the same rows, and otherwise null
+     */
+    record SavedResult(long shadowId, @Nullable TableVersion rows) {}
+
     final Inputs inputs;
 
     Stage(Inputs inputs) {
@@ -25,6 +34,12 @@ abstract sealed class Stage implements DeferredStage
     /** Returns whether the result shares no row with the input. */
     boolean replacesRows() {
         return false;
+    }
+
+    /** Returns the result that the stage has stored as its job's progress, or null. */
+    @Nullable
+    SavedResult savedResult() {
+        return null;
     }
 
     /** Returns the number of rows that the first round has written. */

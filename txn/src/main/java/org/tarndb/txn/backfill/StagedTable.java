@@ -7,25 +7,16 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.TableDef;
-import org.tarndb.storage.catalog.TableEngine;
-import org.tarndb.storage.error.ErrorCode;
-import org.tarndb.storage.error.TarnException;
-import org.tarndb.storage.store.SortedStore;
-import org.tarndb.storage.store.StoreLoader;
-import org.tarndb.storage.store.StoreSpace;
-import org.tarndb.storage.store.StoreStatus;
 import org.tarndb.storage.tree.DiffCursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.version.DatabaseVersion;
 import org.tarndb.storage.version.IndexVersion;
 import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.Changes;
-import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.lock.LockKey;
 import org.tarndb.txn.statement.KeyMoves;
@@ -45,13 +36,6 @@ final class StagedTable {
 
     /** The share of the memtable that each of those rows needs, which lowers the limit if the memtable is small. */
     private static final int DIRECT_ROW_BYTES = 128;
-
-    /** The size of one commit to a shadow table, whose journal record delays other commits. */
-    private static final long COMMIT_BYTES = 8 << 20;
-
-    private static final long HEAP_COMMIT_BYTES = 256 << 10;
-    private static final int MAX_LAYERS = 8;
-    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
     private final TransactionContext context;
     private final TableDef table;
@@ -87,13 +71,20 @@ final class StagedTable {
     /** Follows the result of a round. */
     void sync(Round round) {
         TableVersion result = Objects.requireNonNull(last.result());
+        RunningStatement statement = round.statement();
+        ShadowWriter writer = new ShadowWriter(statement.transaction(), statement.cancellation(), round::countRow);
         if (shadow == null && !trackKeys(round, result)) {
             keys.clear();
-            createShadow(round);
+            createShadow(writer);
         }
         if (shadow != null) {
+            TableDef into = shadow;
             TableVersion before = Objects.requireNonNull(synced);
-            copyToShadow(round, shadow, before, result);
+            // If this fails, the shadow holds rows of both versions.
+            shadow = null;
+            synced = null;
+            writer.copy(into, before, result, round::throwIfCancelled);
+            shadow = into;
         }
         synced = result;
     }
@@ -129,75 +120,16 @@ final class StagedTable {
         return true;
     }
 
-    private void createShadow(Round round) {
+    private void createShadow(ShadowWriter writer) {
         TableDef created = table.rowsOnly(context.nextObjectId());
         shadowIds.add(created.id());
         synced = null;
-        DatabaseVersion version = commit(
-                round,
-                Changes.ofCatalog(
-                        new CatalogChange.CreateShadow(created, mayClone ? table.id() : CatalogChange.NO_TABLE)));
-        synced = Objects.requireNonNull(version.table(created.id()));
+        Stage.SavedResult saved = first == null ? null : first.savedResult();
+        long sourceId = saved != null ? saved.shadowId() : mayClone ? table.id() : CatalogChange.NO_TABLE;
+        DatabaseVersion version = writer.commit(Changes.ofCatalog(new CatalogChange.CreateShadow(created, sourceId)));
+        TableVersion same = saved == null ? null : saved.rows();
+        synced = same != null ? same : Objects.requireNonNull(version.table(created.id()));
         shadow = created;
-    }
-
-    private void copyToShadow(Round round, TableDef into, TableVersion before, TableVersion result) {
-        boolean hasRuns = context.stores.engineOf(table) == TableEngine.LSM && context.stores.hasDirectory();
-        StoreSpace space = hasRuns ? context.stores.changeSpace() : StoreSpace.HEAP;
-        DiffCursor<byte[]> change = result.rows().changesSince(before.rows(), KeyRange.all(), round::throwIfCancelled);
-        // If this fails, the shadow holds rows of both versions.
-        shadow = null;
-        synced = null;
-        for (boolean more = before.rows() != result.rows() && change.next(); more; ) {
-            try (StoreLoader rows = space.loader(HEAP_COMMIT_BYTES)) {
-                long limit = hasRuns ? COMMIT_BYTES : HEAP_COMMIT_BYTES;
-                for (long bytes = 0; more && bytes < limit; more = change.next()) {
-                    round.countRow();
-                    if (!Arrays.equals(change.before(), change.after())) {
-                        byte[] row = Round.attach(table, result, change.after());
-                        rows.add(change.key(), row == null ? WriteSet.DELETED : row);
-                        bytes += change.key().length + (row == null ? 0 : row.length);
-                    }
-                }
-                SortedStore changed = rows.build();
-                if (changed.hasRuns()) {
-                    awaitCompaction(round, into);
-                }
-                commit(round, Changes.ofRows(WriteSet.EMPTY.with(into.id(), changed)));
-            }
-        }
-        shadow = into;
-    }
-
-    /** Waits briefly for compaction, because too many layers in the shadow table delay all commits. */
-    private void awaitCompaction(Round round, TableDef into) {
-        long deadline = context.env.clock().deadlineAfter(TimeUnit.SECONDS.toNanos(1));
-        for (TableVersion data;
-                (data = context.pipeline.confirmed().table(into.id())) != null
-                        && StoreStatus.of(data.rows()).layers() > MAX_LAYERS
-                        && context.env.clock().nanoTime() - deadline < 0; ) {
-            round.statement().pause(POLL_NANOS);
-        }
-    }
-
-    private DatabaseVersion commit(Round round, Changes changes) {
-        RunningStatement statement = round.statement();
-        context.pipeline.awaitCapacity(context.env.waits());
-        context.awaitWriteCapacity(statement.cancellation());
-        DatabaseVersion before = context.pipeline.confirmed();
-        PendingCommit commit = context.pipeline.prepareFor(statement.transaction(), changes);
-        DatabaseVersion after = commit.version();
-        try {
-            commit.awaitConfirmed(context.env.waits());
-        } catch (TarnException e) {
-            throw e.code() == ErrorCode.OUTCOME_UNKNOWN
-                    ? new TarnException(ErrorCode.COMMIT_ROLLED_BACK, "could not store the rows of a backfill", e)
-                    : e;
-        } finally {
-            commit.releaseWhenDecided();
-        }
-        context.afterCommit(changes, before);
-        return after;
     }
 
     /** Adds the result to the transaction's changes. The table must be locked, and the result current. */

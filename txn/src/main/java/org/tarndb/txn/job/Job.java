@@ -249,9 +249,11 @@ public final class Job {
         BuildState state = indexes.size() == 1 ? BuildState.find(confirmed, indexes.get(0)) : null;
         long total = tableRowCount();
         return new JobProgress.Rows(
-                state == null || state.isActive()
-                        ? 0
-                        : Math.min(total, state.index().entries().size()),
+                Math.min(
+                        total,
+                        state == null || state.isActive()
+                                ? SavedProgress.rowsDone(confirmed, id())
+                                : state.index().entries().size()),
                 total);
     }
 

@@ -25,6 +25,7 @@ import org.tarndb.txn.commit.PendingCommit;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.recovery.Checkpointer;
 import org.tarndb.txn.recovery.MaintenanceScheduler;
+import org.tarndb.txn.statement.AbandonedShadows;
 
 /**
  * The body of a job's background thread. It runs the job's steps, waits for commits, retries work that was rolled
@@ -35,7 +36,7 @@ import org.tarndb.txn.recovery.MaintenanceScheduler;
 final class JobWorker implements Runnable {
     private static final System.Logger LOGGER = System.getLogger(JobWorker.class.getName());
     /** The scan time after which a job saves its progress. */
-    private static final long SAVE_NANOS = TimeUnit.SECONDS.toNanos(1);
+    static final long SAVE_NANOS = TimeUnit.SECONDS.toNanos(1);
     /** The longer scan time for a memory table, which a checkpoint must write in full. */
     private static final long MEMORY_SAVE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
@@ -115,6 +116,7 @@ final class JobWorker implements Runnable {
                 progress.startWait(job.isForeign() ? JobWait.Reason.LEADER : JobWait.Reason.COMMIT, JobWait.NO_CSN);
                 return;
             }
+            dropSavedProgress();
             job.end(JobPhase.DONE, null);
         } catch (RuntimeException | Error e) {
             end(asJobError(e));
@@ -299,16 +301,39 @@ final class JobWorker implements Runnable {
             job.pacer().idle(JobWait.Reason.LEADER, POLL_NANOS);
             return false;
         }
+        StatementJob attempt = new StatementJob(context, job, definition);
         try {
-            runner.accept(new StatementJob(job, definition));
+            runner.accept(attempt);
             return true;
         } catch (TarnException e) {
-            if (!INTERRUPTIONS.contains(e.code()) || pipeline.writeError() != null) {
+            if (pipeline.writeError() != null) {
+                throw e;
+            } else if (INTERRUPTIONS.contains(e.code())) {
+                progress.recordRestart();
+                job.retryAfter(e, POLL_NANOS);
+            } else if (attempt.isResumed() && !stop.isCancelled()) {
+                // The cause may be a row or a definition that has changed since the progress was saved.
+                CatalogCommit.prepareIf(
+                        pipeline,
+                        tip -> SavedProgress.shadowsOf(tip.catalog(), job.id())
+                                .map(CatalogChange::drop)
+                                .toList());
+                awaitDecided(JobWait.Reason.REMOVAL, pipeline.tip().csn());
+                progress.recordRestart();
+            } else {
                 throw e;
             }
-            progress.recordRestart();
-            job.retryAfter(e, POLL_NANOS);
             return false;
+        }
+    }
+
+    /** Drops the shadow tables of a job that has left the catalog. */
+    private void dropSavedProgress() {
+        DatabaseVersion confirmed = pipeline.confirmed();
+        if (job.kind().runsStatement() && !job.existsIn(confirmed)) {
+            AbandonedShadows abandoned = context.transactions().abandonedShadows;
+            SavedProgress.shadowsOf(confirmed.catalog(), job.id()).forEach(shadow -> abandoned.add(shadow.id()));
+            abandoned.drop();
         }
     }
 
@@ -568,6 +593,7 @@ final class JobWorker implements Runnable {
         boolean tooLate = false;
         try {
             tooLate = !remove() || job.isReplaced();
+            dropSavedProgress();
         } catch (RuntimeException | Error e) {
             reason.addSuppressed(e);
             tooLate = job.isReplaced();

@@ -1,17 +1,36 @@
 package org.tarndb.txn.job;
 
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.SchemaObject;
+import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StatementJobDef;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.lsm.StorageUsage;
+import org.tarndb.storage.lsm.StoreManager;
+import org.tarndb.storage.version.DatabaseVersion;
+import org.tarndb.storage.version.NamedStore;
+import org.tarndb.storage.version.TableVersion;
 import org.tarndb.txn.commit.WriteDelayControl;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.recovery.Checkpointer;
 
 /**
  * One attempt of the job of an UPDATE, a DELETE or DDL on a partitioned table. The SQL layer runs the statement as a
  * migration on the job thread, and reports its work to this object, which paces it until the cut-over has its locks.
- * Not thread-safe.
+ * At the end of each step, it has the statement's scans store their {@link SavedProgress}. Not thread-safe.
  */
 public final class StatementJob {
+    private final JobContext context;
     private final Job job;
     private final StatementJobDef definition;
     private final JobPacer pacer;
@@ -23,12 +42,24 @@ public final class StatementJob {
     private Cancellation abortSignal = Cancellation.never();
     private long rowsRead;
     private long rowsAdmitted;
+    private long rowsBeforeStep;
+    private boolean isRepairing;
     private boolean locked;
+
+    /** The actions that save the scans, except those that have ended and are saved. */
+    private final List<Runnable> scans = new ArrayList<>();
+
+    private boolean maySave;
+    private boolean hasSaved;
+    private boolean isResumed;
+    private String settings = "";
+    private @Nullable String definitions;
 
     /** Whether the job has been paused since it last asked for its locks, so that it may be far behind the writers. */
     private boolean wasPaused;
 
-    StatementJob(Job job, StatementJobDef definition) {
+    StatementJob(JobContext context, Job job, StatementJobDef definition) {
+        this.context = context;
         this.job = job;
         this.definition = definition;
         this.pacer = job.pacer();
@@ -38,7 +69,34 @@ public final class StatementJob {
         progress.setPhase(JobPhase.SCANNING);
         pacer.awaitResume();
         this.rowsTotal = job.tableRowCount();
-        pacer.startScan(0, rowsTotal);
+        DatabaseVersion confirmed = job.pipeline.confirmed();
+        maySave = (context.checkpointer() != null || job.pipeline.isReplicated()) && hasMemoryForCopies(confirmed);
+        rowsRead = SavedProgress.rowsDone(confirmed, job.id());
+        rowsAdmitted = rowsRead;
+        rowsBeforeStep = rowsRead;
+        pacer.startTask(0, 1);
+        pacer.startScan(rowsRead, rowsTotal);
+        nextStep();
+    }
+
+    /** Recovery loads each copy of a memory table separately. A cluster also counts the copy for the cut-over. */
+    private boolean hasMemoryForCopies(DatabaseVersion version) {
+        StoreManager stores = context.transactions().stores;
+        long bytes = Stream.ofNullable(job.tableIn(version))
+                .flatMap(table -> version.catalog().leavesOf(table).stream())
+                .filter(leaf -> stores.engineOf(leaf) == TableEngine.MEMORY)
+                .flatMap(leaf -> NamedStore.of(version, leaf).stream())
+                .mapToLong(named -> named.store().heapBytes())
+                .sum();
+        long otherBytes = job.pipeline.isReplicated()
+                ? bytes + StorageUsage.of(stores, version).memoryTableBytes()
+                : 0;
+        return bytes == 0
+                || 2 * bytes + otherBytes <= context.transactions().memory.limitBytes();
+    }
+
+    public long id() {
+        return job.id();
     }
 
     public StatementJobDef.Request request() {
@@ -61,20 +119,143 @@ public final class StatementJob {
 
     /** Counts rows that the statement has read, and waits while the job is paused or ahead of its rate limit. */
     public void afterRead(int rows) {
-        if (progress.phase() != JobPhase.SCANNING) {
+        if (isRepairing || progress.phase() != JobPhase.SCANNING) {
             poll(); // Catching up must outpace the writers.
             return;
         }
         rowsRead += rows;
-        while (rowsRead > rowsAdmitted || pacer.isPaused()) {
+        awaitAdmission(rowsRead);
+    }
+
+    /** Waits like {@link #afterRead}, but before a read. Returns the number of rows that may follow, at least 1. */
+    public int admit(int maxRows) {
+        awaitAdmission(rowsRead + 1);
+        return (int) Math.min(maxRows, rowsAdmitted - rowsRead);
+    }
+
+    /** Counts rows that {@link #admit} has allowed. */
+    public void afterAdmittedRead(int rows) {
+        rowsRead += rows;
+    }
+
+    private void awaitAdmission(long rows) {
+        while (rows > rowsAdmitted || pacer.isPaused()) {
             abortSignal.throwIfCancelled(); // A slow scan would notice the abort much later.
-            long admitted = pacer.admit(Math.min(rowsRead, rowsAdmitted));
+            long admitted = pacer.admit(rowsInStep());
             if (admitted == 0) {
-                pacer.awaitResume();
-                pacer.startScan(0, rowsTotal);
+                nextStep();
             }
             rowsAdmitted += admitted;
         }
+    }
+
+    private long rowsInStep() {
+        return Math.min(rowsRead, rowsAdmitted) - rowsBeforeStep;
+    }
+
+    private void nextStep() {
+        pacer.endScan(rowsInStep());
+        rowsBeforeStep += rowsInStep();
+        save();
+        pacer.awaitResume();
+        pacer.limitScan(JobWorker.SAVE_NANOS);
+        pacer.startScan(rowsBeforeStep, rowsTotal);
+    }
+
+    /** Registers the action that saves the progress of a scan. */
+    public void addScan(Runnable save) {
+        if (maySave) {
+            scans.add(save);
+        }
+    }
+
+    /** Reports the end of a scan. A job that has not needed a second step saves nothing, unless it is paused. */
+    public void endScan() {
+        if (hasSaved || isResumed) {
+            save();
+            scans.clear();
+        }
+    }
+
+    private void save() {
+        scans.forEach(Runnable::run);
+        hasSaved |= !scans.isEmpty();
+    }
+
+    /** Stops saving progress, because the results may now depend on the identity of this attempt. */
+    public void stopSaving() {
+        maySave = false;
+        scans.clear();
+    }
+
+    /** Dumps a large memtable, because its copies would count as a backlog and delay the writers. */
+    public void beforeCopy(TableDef table) {
+        Checkpointer checkpointer = context.checkpointer();
+        StoreManager stores = context.transactions().stores;
+        TableVersion data = job.pipeline.confirmed().table(table.id());
+        if (checkpointer != null
+                && data != null
+                && stores.engineOf(table) == TableEngine.LSM
+                && data.rows().heapBytes() > stores.memtableBytes() / 8) {
+            checkpointer.checkpoint(cancellation());
+        }
+    }
+
+    /** Sets a description of the session's settings, which belongs to the {@link #fingerprint}. */
+    public void setSettings(String description) {
+        settings = description;
+    }
+
+    /** Returns a digest of everything but the rows on which the statement's effect on a table may depend. */
+    public String fingerprint(TableDef table) {
+        if (definitions == null) {
+            definitions = currentDefinitions();
+        }
+        return definitions
+                + digest(Stream.of(table.toBuilder().statementJob(null, 0).build()));
+    }
+
+    /** Includes all routines and types, because only its execution shows which of them a routine uses. */
+    private String currentDefinitions() {
+        return UUID.nameUUIDFromBytes(settings.getBytes(StandardCharsets.UTF_8))
+                + digest(job.pipeline.tip().catalog().objects().stream()
+                        .filter(object -> !(object instanceof TableDef || object instanceof SequenceDef)
+                                && !object.name().isTemporary()));
+    }
+
+    private static String digest(Stream<SchemaObject> objects) {
+        return UUID.nameUUIDFromBytes(CatalogChange.encode(
+                        objects.<CatalogChange>map(CatalogChange.PutObject::new).toList()))
+                .toString();
+    }
+
+    /** Reports that a scan continues from a position. Throws if the position is outdated. */
+    public void resume(SavedProgress.Position position, TableDef table) {
+        isResumed = true;
+        requireCurrent(position.fingerprint().equals(fingerprint(table)));
+    }
+
+    private static void requireCurrent(boolean isCurrent) {
+        if (!isCurrent) {
+            throw new TarnException(ErrorCode.OBJECT_NOT_IN_STATE, "saved progress of the job is outdated");
+        }
+    }
+
+    boolean isResumed() {
+        return isResumed;
+    }
+
+    /** Runs a repair between two scans, without the rate limit. */
+    public void catchUp(Runnable repair) {
+        isRepairing = true;
+        repair.run();
+        isRepairing = false;
+    }
+
+    /** Throws if the job is canceled, and applies the CPU limit but no pause. */
+    public void check() {
+        abortSignal.throwIfCancelled();
+        pacer.check();
     }
 
     /** Runs a provisional job of the statement with the settings of this one, and counts its rows. */
@@ -102,6 +283,7 @@ public final class StatementJob {
         long start = clock.nanoTime();
         if (pacer.isPaused()) {
             wasPaused = true;
+            save();
             pacer.awaitResume();
         }
         pacer.check();
@@ -139,6 +321,9 @@ public final class StatementJob {
         if (!locked) {
             release.run();
             progress.setPhase(JobPhase.CATCHING_UP);
+        } else if (isResumed) {
+            // This attempt has not locked the routines that only the earlier ones have called.
+            requireCurrent(currentDefinitions().equals(definitions));
         }
         return locked;
     }

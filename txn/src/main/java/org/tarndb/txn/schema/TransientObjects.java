@@ -8,11 +8,13 @@ import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.JobDef;
 import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.SearchPath;
+import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.txn.commit.Changes;
 import org.tarndb.txn.commit.CommitPipeline;
 import org.tarndb.txn.ddl.CatalogChange;
+import org.tarndb.txn.job.SavedProgress;
 import org.tarndb.txn.view.WriteSet;
 
 /** The removal of temporary schemas and provisional jobs whose session or transaction no longer exists. */
@@ -20,19 +22,27 @@ public final class TransientObjects {
     private TransientObjects() {}
 
     /**
-     * Drops the provisional jobs, shadow tables and temporary schemas left by a crash or an earlier leader, without waiting for the
-     * commit. Call this before the first write, so that a repeated migration does not conflict with its earlier jobs.
+     * Drops the provisional jobs, temporary schemas and shadow tables left by a crash or an earlier leader, except the
+     * progress of a job. Does not wait for the commit. Call this before the first write, so that a repeated migration
+     * does not conflict with its earlier jobs.
      */
     public static void dropAll(CommitPipeline pipeline) {
         List<CatalogChange> changes = new ArrayList<>();
-        for (TableDef table : pipeline.tip().catalog().tablesWithJobs()) {
+        Catalog catalog = pipeline.tip().catalog();
+        List<TableDef> shadows = new ArrayList<>(catalog.shadows());
+        for (TableDef table : catalog.tablesWithJobs()) {
+            StatementJobDef statement = table.statementJob();
+            if (statement != null) {
+                shadows.removeAll(
+                        SavedProgress.shadowsOf(catalog, statement.id()).toList());
+            }
             for (JobDef job : table.jobs()) {
                 if (job.isProvisional()) {
                     changes.add(0, new CatalogChange.DropJob(table.id(), job.id())); // A job may use an earlier one.
                 }
             }
         }
-        pipeline.tip().catalog().shadows().forEach(shadow -> changes.add(new CatalogChange.DropTable(shadow.id())));
+        shadows.forEach(shadow -> changes.add(new CatalogChange.DropTable(shadow.id())));
         prepare(pipeline, changes);
         dropSchemas(pipeline, SearchPath::isTemporary);
     }

@@ -331,12 +331,14 @@ public final class TransactionState extends ActiveTransaction {
      * The limits of a statement that a stage runs on private tables. It takes no locks and enforces no foreign keys.
      *
      * @param rowKeys selects the rows that it may update or delete
+     * @param gate controls its only scan, or null
      * @param outer the frame that encloses the statement
      * @param real the state that the sandbox hides
      */
     record Sandbox(
             long targetId,
             Predicate<byte[]> rowKeys,
+            @Nullable ScanGate gate,
             @Nullable StatementFrame outer,
             Mark real) {}
 
@@ -353,9 +355,10 @@ public final class TransactionState extends ActiveTransaction {
             WriteSet bases,
             long targetId,
             Predicate<byte[]> rowKeys,
+            @Nullable ScanGate gate,
             Runnable body) {
         Mark real = mark();
-        sandbox = new Sandbox(targetId, rowKeys, frame, real);
+        sandbox = new Sandbox(targetId, rowKeys, gate, frame, real);
         changes = new Changes(catalogChanges, bases, Map.of());
         deferred = DeferredDdl.NONE;
         try {
@@ -369,6 +372,10 @@ public final class TransactionState extends ActiveTransaction {
 
     public boolean isInSandbox() {
         return sandbox != null;
+    }
+
+    public @Nullable ScanGate scanGate() {
+        return sandbox == null ? null : sandbox.gate;
     }
 
     /** Returns whether the running statement must leave a row unchanged, because a repair does not concern it. */

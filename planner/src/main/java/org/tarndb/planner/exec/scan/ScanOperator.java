@@ -13,6 +13,7 @@ import org.tarndb.planner.expr.CompiledExpr;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.ColumnVector;
 import org.tarndb.storage.tree.KeyRange;
+import org.tarndb.txn.statement.ScanGate;
 import org.tarndb.txn.view.RowCursor;
 
 /**
@@ -150,6 +151,8 @@ final class ScanOperator implements Operator {
         if (cursor == null && !ranges.hasNext()) {
             return 0;
         }
+        ScanGate gate = context.scanGate();
+        blockRows = gate == null ? blockRows : gate.beforeBlock(blockRows);
         rows = new byte[blockRows][];
         keys = stepKeys == null ? keys : new byte[blockRows][];
         int count = 0;
@@ -170,7 +173,9 @@ final class ScanOperator implements Operator {
             }
         }
         report(count);
-        if (count > 0) {
+        if (count > 0 && gate != null) {
+            gate.afterBlock(keys[count - 1], count);
+        } else if (count > 0) {
             context.onRowsRead(count);
         }
         if (count == blockRows) {

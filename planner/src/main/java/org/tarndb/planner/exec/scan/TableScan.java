@@ -1,8 +1,12 @@
 package org.tarndb.planner.exec.scan;
 
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.ExecutionContext;
 import org.tarndb.planner.exec.Plan;
@@ -13,9 +17,11 @@ import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.StoredSql;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.KeyCodec;
+import org.tarndb.storage.tree.Cursor;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.txn.activity.SessionActivity;
+import org.tarndb.txn.statement.ScanGate;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
@@ -90,6 +96,10 @@ public record TableScan(
         TableView view = context.table(table);
         KeyRanges keys = new KeyRanges(view, index, context);
         List<KeyRange> ranges = order.merges() ? List.of(KeyRange.all()) : keys.of(bounds);
+        ScanGate gate = context.scanGate();
+        if (gate != null) {
+            return inKeyOrder(context, view, ranges, gate);
+        }
         return new ScanOperator(
                 context,
                 order.reversedParts() > 0
@@ -103,6 +113,37 @@ public record TableScan(
                 index != null && indexOnly
                         ? new EntryDecoder(table, index, columns)
                         : new RowDecoder(table, view.largeValues(), columns),
+                filter,
+                (scans, rows) -> count(context.activity(), scans, rows));
+    }
+
+    /** Returns the rows after a job's cursor in the order of their keys, even if an index finds them. */
+    private ScanOperator inKeyOrder(ExecutionContext context, TableView view, List<KeyRange> ranges, ScanGate gate) {
+        byte[] cursor = gate.cursor();
+        KeyRange rest = new KeyRange(
+                cursor == null ? new byte[0] : Arrays.copyOf(cursor, cursor.length + 1), true, null, false);
+        return new ScanOperator(
+                context,
+                index == null
+                        ? ranges.stream()
+                                .flatMap(range -> Stream.ofNullable(KeyRanges.intersect(range, rest)))
+                                .iterator()
+                        : List.of(rest).iterator(),
+                range -> {
+                    if (index == null) {
+                        return view.scan(range, false);
+                    }
+                    IndexEntries entries = table.entries(index);
+                    Cursor<byte[]> keys = gate.sortKeys(sink -> {
+                        for (KeyRange bounded : ranges) {
+                            for (RowCursor entry = open(view, bounded, true); entry.next(); ) {
+                                sink.accept(entries.rowKey(entry.key()));
+                            }
+                        }
+                    });
+                    return fetch(view, keys::next, keys::key);
+                },
+                new RowDecoder(table, view.largeValues(), columns),
                 filter,
                 (scans, rows) -> count(context.activity(), scans, rows));
     }
@@ -185,15 +226,19 @@ public record TableScan(
             return source;
         }
         IndexEntries entries = table.entries(index);
+        return fetch(view, source::next, () -> entries.rowKey(source.key()));
+    }
+
+    private static RowCursor fetch(TableView view, BooleanSupplier advance, Supplier<byte[]> rowKey) {
         return new RowCursor() {
             @Override
             public boolean next() {
-                return source.next();
+                return advance.getAsBoolean();
             }
 
             @Override
             public byte[] key() {
-                return entries.rowKey(source.key());
+                return rowKey.get();
             }
 
             @Override

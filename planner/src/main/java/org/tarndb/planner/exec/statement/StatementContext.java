@@ -139,6 +139,10 @@ public final class StatementContext implements PooledContext, VersionResolver {
         return time;
     }
 
+    public void setStatementTime(Instant time) {
+        statementTime = time;
+    }
+
     @Override
     public Entropy entropy() {
         return env().entropy();
