@@ -95,7 +95,7 @@ final class FunctionServices implements SessionServices {
         return session.processId();
     }
 
-    /** Keeps a job from saving an ID that its next attempt would not have. */
+    /** Keeps a job from saving a value that its next attempt would not have. */
     private void onIdentityRead() {
         StatementJob job = session.transaction().job();
         if (job != null) {
@@ -139,6 +139,7 @@ final class FunctionServices implements SessionServices {
 
     @Override
     public Instant startTime() {
+        onIdentityRead();
         return session.engine().server().started;
     }
 

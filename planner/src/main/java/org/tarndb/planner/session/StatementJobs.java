@@ -77,7 +77,13 @@ final class StatementJobs {
             session.set("statement_timeout", "0");
             session.set("lock_timeout", "0");
             session.identity().assume(request.userIds());
-            job.setSettings(session.settings().changedValues() + " " + session.zone());
+            job.setSettings(String.join(
+                    " ",
+                    session.settings().changedValues().toString(),
+                    session.zone().toString(),
+                    session.identity().current().name(),
+                    session.identity().sessionUser().name(),
+                    session.definition().name()));
             session.transaction().begin(IsolationLevel.READ_COMMITTED, false);
             session.transaction().setJob(job, DateTimes.toInstant(request.nowMicros()));
 

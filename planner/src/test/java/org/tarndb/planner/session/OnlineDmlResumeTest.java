@@ -183,6 +183,26 @@ class OnlineDmlResumeTest {
         node.expect("[[8]]", "SELECT sum(n) FROM t");
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+                    nextval('calls')                     | ALTER SEQUENCE calls RESTART | 50
+                    jsonb_populate_record(NULL::o, '{}') | ALTER TABLE o ADD b int      | 1
+                    current_user                         | ALTER ROLE r RENAME TO s     | 1
+                    """)
+    void startsAgainIfOtherDefinitionHasChanged(String value, String ddl, int distinctValues) {
+        Node node = create(TABLE + ";CREATE TABLE o (a int);CREATE ROLE r SUPERUSER;SET ROLE r");
+        node = restartDuring(node, "UPDATE t SET v = " + value + "::text");
+        node.run(ddl);
+        finish(node);
+        node.expect("[[" + distinctValues + "]]", "SELECT count(DISTINCT v) FROM t");
+    }
+
+    @Test
+    void savesNoServerStartTime() {
+        restartDuring(create(TABLE), "UPDATE t SET v = pg_postmaster_start_time()")
+                .expect("[[0]]", ROWS_DONE);
+    }
+
     @Test
     void startsAgainIfPartitionHasChanged() {
         Node node = restartDuring(create(PARTITIONED), COUNTED);

@@ -4,10 +4,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.SchemaObject;
-import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
@@ -201,7 +201,7 @@ public final class StatementJob {
         }
     }
 
-    /** Sets a description of the session's settings, which belongs to the {@link #fingerprint}. */
+    /** Sets a description of the session's settings and identity, which belongs to the {@link #fingerprint}. */
     public void setSettings(String description) {
         settings = description;
     }
@@ -211,21 +211,27 @@ public final class StatementJob {
         if (definitions == null) {
             definitions = currentDefinitions();
         }
-        return definitions
-                + digest(Stream.of(table.toBuilder().statementJob(null, 0).build()));
+        return definitions + digest(table.toBuilder().statementJob(null, 0).build());
     }
 
-    /** Includes all routines and types, because only its execution shows which of them a routine uses. */
+    /** Includes all objects, because only its execution shows which of them a routine uses. */
     private String currentDefinitions() {
-        return UUID.nameUUIDFromBytes(settings.getBytes(StandardCharsets.UTF_8))
-                + digest(job.pipeline.tip().catalog().objects().stream()
-                        .filter(object -> !(object instanceof TableDef || object instanceof SequenceDef)
-                                && !object.name().isTemporary()));
+        String text = job.pipeline.tip().catalog().objects().stream()
+                .filter(object -> !object.name().isTemporary())
+                .map(object -> object instanceof TableDef table ? rowTypeOf(table) : digest(object))
+                .collect(Collectors.joining("\n", settings, ""));
+        return UUID.nameUUIDFromBytes(text.getBytes(StandardCharsets.UTF_8)).toString();
     }
 
-    private static String digest(Stream<SchemaObject> objects) {
-        return UUID.nameUUIDFromBytes(CatalogChange.encode(
-                        objects.<CatalogChange>map(CatalogChange.PutObject::new).toList()))
+    /** Describes the only part of another table that a single scan can use. */
+    private static String rowTypeOf(TableDef table) {
+        return table.columns().stream()
+                .map(column -> column.name() + " " + column.type())
+                .collect(Collectors.joining(",", table.name() + "(", ")"));
+    }
+
+    private static String digest(SchemaObject object) {
+        return UUID.nameUUIDFromBytes(CatalogChange.encode(List.of(new CatalogChange.PutObject(object))))
                 .toString();
     }
 
@@ -322,7 +328,7 @@ public final class StatementJob {
             release.run();
             progress.setPhase(JobPhase.CATCHING_UP);
         } else if (isResumed) {
-            // This attempt has not locked the routines that only the earlier ones have called.
+            // This attempt has not locked the objects that only the earlier ones have used.
             requireCurrent(currentDefinitions().equals(definitions));
         }
         return locked;
