@@ -198,6 +198,17 @@ class OnlineDmlResumeTest {
     }
 
     @Test
+    void startsAgainIfRowTypeHasChangedBeforeFirstSave() {
+        Node node = create(TABLE + ";CREATE TABLE o (a int)");
+        node.run("UPDATE t SET v = jsonb_populate_record(NULL::o, '{}')::text" + SLOWLY);
+        node.pass(300);
+        node.run("ALTER TABLE o ADD b int", "ALTER JOB t PAUSE");
+        node = open(node.files.crash(0));
+        finish(node);
+        node.expect("[[1]]", "SELECT count(DISTINCT v) FROM t");
+    }
+
+    @Test
     void savesNoServerStartTime() {
         restartDuring(create(TABLE), "UPDATE t SET v = pg_postmaster_start_time()")
                 .expect("[[0]]", ROWS_DONE);

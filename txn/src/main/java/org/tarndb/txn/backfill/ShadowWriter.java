@@ -46,7 +46,7 @@ final class ShadowWriter {
         this.onRow = onRow;
     }
 
-    /** Gives a shadow table whose rows equal one version of a table those of another. */
+    /** Applies the differences between two versions of a table to a shadow table that equals the first. */
     void copy(TableDef into, TableVersion before, TableVersion after, Runnable cancellationCheck) {
         if (before.rows() == after.rows()) {
             return;
@@ -63,7 +63,7 @@ final class ShadowWriter {
         }
     }
 
-    /** @param withRows returns the other changes of the commit whose last row has a key */
+    /** @param withRows returns the additional changes of a commit, given the key of its last row */
     Rows open(TableDef into, Function<byte[], WriteSet> withRows) {
         return new Rows(into, withRows);
     }

@@ -15,7 +15,7 @@ abstract sealed class Stage implements DeferredStage
     /**
      * A shadow table that has most rows of the result.
      *
-     * @param rows the result of an earlier round if it has exactly the same rows, and otherwise null
+     * @param rows the stage's first result if the shadow table has exactly its rows, and otherwise null
      */
     record SavedResult(long shadowId, @Nullable TableVersion rows) {}
 

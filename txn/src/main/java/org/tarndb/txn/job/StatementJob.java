@@ -7,6 +7,7 @@ import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.StatementJobDef;
 import org.tarndb.storage.catalog.TableDef;
@@ -46,13 +47,16 @@ public final class StatementJob {
     private boolean isRepairing;
     private boolean locked;
 
-    /** The actions that save the scans, except those that have ended and are saved. */
+    /** The action that saves each scan which is running or has unsaved rows. */
     private final List<Runnable> scans = new ArrayList<>();
 
     private boolean maySave;
     private boolean hasSaved;
     private boolean isResumed;
     private String settings = "";
+    /** The catalog from before the statement was planned, because not every object that it uses is locked. */
+    private final Catalog firstCatalog;
+
     private @Nullable String definitions;
 
     /** Whether the job has been paused since it last asked for its locks, so that it may be far behind the writers. */
@@ -70,6 +74,7 @@ public final class StatementJob {
         pacer.awaitResume();
         this.rowsTotal = job.tableRowCount();
         DatabaseVersion confirmed = job.pipeline.confirmed();
+        firstCatalog = confirmed.catalog();
         maySave = (context.checkpointer() != null || job.pipeline.isReplicated()) && hasMemoryForCopies(confirmed);
         rowsRead = SavedProgress.rowsDone(confirmed, job.id());
         rowsAdmitted = rowsRead;
@@ -79,7 +84,7 @@ public final class StatementJob {
         nextStep();
     }
 
-    /** Recovery loads each copy of a memory table separately. A cluster also counts the copy for the cut-over. */
+    /** Checks the memory limit. Recovery loads each copy separately, and a cluster also counts that of the cut-over. */
     private boolean hasMemoryForCopies(DatabaseVersion version) {
         StoreManager stores = context.transactions().stores;
         long bytes = Stream.ofNullable(job.tableIn(version))
@@ -206,17 +211,17 @@ public final class StatementJob {
         settings = description;
     }
 
-    /** Returns a digest of everything but the rows on which the statement's effect on a table may depend. */
+    /** Returns a digest of the definitions and settings on which the statement's effect on a table may depend. */
     public String fingerprint(TableDef table) {
         if (definitions == null) {
-            definitions = currentDefinitions();
+            definitions = definitionsIn(firstCatalog);
         }
         return definitions + digest(table.toBuilder().statementJob(null, 0).build());
     }
 
-    /** Includes all objects, because only its execution shows which of them a routine uses. */
-    private String currentDefinitions() {
-        String text = job.pipeline.tip().catalog().objects().stream()
+    /** Includes all objects, because the objects that a routine uses are known only when it runs. */
+    private String definitionsIn(Catalog catalog) {
+        String text = catalog.objects().stream()
                 .filter(object -> !object.name().isTemporary())
                 .map(object -> object instanceof TableDef table ? rowTypeOf(table) : digest(object))
                 .collect(Collectors.joining("\n", settings, ""));
@@ -329,7 +334,7 @@ public final class StatementJob {
             progress.setPhase(JobPhase.CATCHING_UP);
         } else if (isResumed) {
             // This attempt has not locked the objects that only the earlier ones have used.
-            requireCurrent(currentDefinitions().equals(definitions));
+            requireCurrent(definitionsIn(job.pipeline.tip().catalog()).equals(definitions));
         }
         return locked;
     }
