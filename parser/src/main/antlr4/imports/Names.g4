@@ -1,8 +1,9 @@
 /* Identifiers and non-reserved keywords. */
 parser grammar Names;
 
+// The rule identifier is written out, because its nodes would be a quarter of the parse tree of a typical query.
 qualifiedName
-    : identifier (DOT identifier)*
+    : (IDENTIFIER | QUOTED_IDENTIFIER | nonReserved) (DOT (IDENTIFIER | QUOTED_IDENTIFIER | nonReserved))*
     ;
 
 identifier

@@ -1,7 +1,10 @@
 package org.tarndb.parser.build;
 
 import java.util.List;
+import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.tree.ParseTree;
+import org.antlr.v4.runtime.tree.TerminalNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Position;
@@ -61,13 +64,13 @@ final class NameBuilder {
 
     QualifiedName qualified(QualifiedNameContext context) {
         Position position = source.position(context);
-        Token first = context.getStart();
-        List<Identifier> parts = switch (context.getChildCount()) {
-            case 1 -> List.of(identifier(first));
-            case 3 -> List.of(identifier(first), identifier(context.getStop()));
-            default -> identifiers(context.identifier());
-        };
-        return new QualifiedName(parts, position);
+        Identifier[] parts = new Identifier[(context.getChildCount() + 1) / 2];
+        for (int i = 0; i < parts.length; i++) {
+            ParseTree part = context.getChild(2 * i);
+            parts[i] = identifier(
+                    part instanceof TerminalNode name ? name.getSymbol() : ((ParserRuleContext) part).getStart());
+        }
+        return new QualifiedName(List.of(parts), position);
     }
 
     List<QualifiedName> qualified(List<QualifiedNameContext> contexts) {
