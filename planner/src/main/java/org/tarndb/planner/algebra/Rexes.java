@@ -186,15 +186,16 @@ public final class Rexes {
     }
 
     public static boolean isVolatile(RexNode node) {
-        if (!(node instanceof RexCall call)) {
-            return false;
-        }
-        for (int i = 0; i < call.getOperands().size(); i++) {
-            if (isVolatile(call.getOperands().get(i))) {
+        return node instanceof ExprCall own ? own.isVolatile : node instanceof RexCall call && findVolatile(call);
+    }
+
+    private static boolean findVolatile(RexCall call) {
+        for (int i = 0; i < call.operands.size(); i++) {
+            if (isVolatile(call.operands.get(i))) {
                 return true;
             }
         }
-        return !call.getOperator().isDeterministic();
+        return !call.op.isDeterministic();
     }
 
     private static List<RexNode> operands(RexNode node) {
@@ -203,9 +204,7 @@ public final class Rexes {
 
     /** Splits a condition at its ANDs. The caller must not modify the result. */
     public static List<RexNode> conjuncts(RexNode condition) {
-        return condition.getKind() != SqlKind.AND && !condition.isAlwaysTrue()
-                ? List.of(condition)
-                : RelOptUtil.conjunctions(condition);
+        return condition instanceof ExprCall call ? call.conjuncts() : RelOptUtil.conjunctions(condition);
     }
 
     /** Returns the conjunction of some conditions, without duplicates. */
@@ -218,18 +217,30 @@ public final class Rexes {
                 : flat.isEmpty() ? TRUE : flat.get(0);
     }
 
-    /** A call that is converted only once, however many passes examine it. */
+    /** A call that derives each fact only once, however many passes examine it. */
     private static final class ExprCall extends RexCall {
+        private final boolean isVolatile;
         private @Nullable Expr expr;
+        private @Nullable List<RexNode> conjuncts;
 
         ExprCall(RelDataType type, SqlOperator operator, List<RexNode> operands, @Nullable Expr expr) {
             super(type, operator, operands);
+            this.isVolatile = findVolatile(this);
             this.expr = expr;
         }
 
         @Override
         public boolean isAlwaysTrue() {
             return this == TRUE;
+        }
+
+        List<RexNode> conjuncts() {
+            if (conjuncts == null) {
+                conjuncts = getKind() == SqlKind.AND || isAlwaysTrue()
+                        ? List.copyOf(RelOptUtil.conjunctions(this))
+                        : List.of(this);
+            }
+            return conjuncts;
         }
 
         Expr expr() {

@@ -2,6 +2,7 @@ package org.tarndb.planner.algebra;
 
 import com.google.common.collect.ImmutableList;
 import java.lang.ref.WeakReference;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -23,6 +24,7 @@ import org.apache.calcite.sql.type.SqlTypeMappingRule;
 import org.apache.calcite.sql.type.SqlTypeName;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.ColumnRef;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeKind;
 
@@ -40,7 +42,7 @@ public final class TypeMapping {
 
         @Override
         public RelDataType createStructType(StructKind kind, List<RelDataType> types, List<String> names) {
-            return structType(List.of(), types, Function.identity());
+            return structType(types, Function.identity());
         }
 
         @Override
@@ -118,19 +120,17 @@ public final class TypeMapping {
     }
 
     public static RelDataType rowType(List<SqlType> types) {
-        return structType(List.of(), types, TypeMapping::toCalcite);
+        return structType(types, TypeMapping::toCalcite);
     }
 
     /** Returns the row type of a projection. */
     public static RelDataType rowTypeOf(List<? extends RexNode> nodes) {
-        return structType(List.of(), nodes, RexNode::getType);
+        return structType(nodes, RexNode::getType);
     }
 
     /** Returns the row type with the fields of two others. */
     public static RelDataType concat(RelDataType left, RelDataType right) {
-        RelDataType first =
-                left instanceof RowType ? left : structType(List.of(), left.getFieldList(), RelDataTypeField::getType);
-        return structType(first.getFieldList(), right.getFieldList(), RelDataTypeField::getType);
+        return new RowType(left, right);
     }
 
     /** Returns an equal row type. Threads must not share one, because it computes its digest on demand. */
@@ -138,23 +138,74 @@ public final class TypeMapping {
         return new RowType(rowType.getFieldList());
     }
 
-    private static <T> RelDataType structType(
-            List<RelDataTypeField> leading, List<T> columns, Function<? super T, RelDataType> type) {
-        ImmutableList.Builder<RelDataTypeField> fields =
-                ImmutableList.builderWithExpectedSize(leading.size() + columns.size());
-        fields.addAll(leading);
-        for (int i = 0; i < columns.size(); i++) {
-            fields.add(position(leading.size() + i, type.apply(columns.get(i))).field);
-        }
-        return new RowType(fields.build());
+    private static <T> RelDataType structType(List<T> columns, Function<? super T, RelDataType> type) {
+        return new RowType(fields(columns, type));
     }
 
-    /** The type of a relation. Calcite's factory would hash, print and index the fields of each one to share it. */
+    private static <T> List<RelDataTypeField> fields(List<T> columns, Function<? super T, RelDataType> type) {
+        ImmutableList.Builder<RelDataTypeField> fields = ImmutableList.builderWithExpectedSize(columns.size());
+        for (int i = 0; i < columns.size(); i++) {
+            fields.add(position(i, type.apply(columns.get(i))).field);
+        }
+        return fields.build();
+    }
+
+    /**
+     * The type of a relation. Calcite's factory would hash, print and index the fields of each one to share it. The type
+     * of a join lists its fields on demand, because that is quadratic in a chain, and most callers only count them.
+     */
     private static final class RowType extends RelDataTypeImpl {
+        private final List<RelDataType> parts;
+        private final int count;
+        private @Nullable List<RelDataTypeField> fields;
         private boolean hasDigest;
 
         RowType(List<RelDataTypeField> fields) {
             super(fields);
+            this.parts = List.of();
+            this.count = fields.size();
+            this.fields = fields;
+        }
+
+        RowType(RelDataType left, RelDataType right) {
+            super(ImmutableList.of());
+            this.parts = List.of(left, right);
+            this.count = left.getFieldCount() + right.getFieldCount();
+        }
+
+        @Override
+        public int getFieldCount() {
+            return count;
+        }
+
+        @Override
+        public List<RelDataTypeField> getFieldList() {
+            if (fields == null) {
+                List<RelDataTypeField> all = new ArrayList<>(count);
+                collect(this, all);
+                fields = fields(all, RelDataTypeField::getType);
+            }
+            return fields;
+        }
+
+        private static void collect(RelDataType type, List<RelDataTypeField> all) {
+            if (type instanceof RowType row && row.fields == null) {
+                collect(row.parts.get(0), all);
+                collect(row.parts.get(1), all);
+            } else {
+                all.addAll(type.getFieldList());
+            }
+        }
+
+        @Override
+        public List<String> getFieldNames() {
+            return Lists.map(getFieldList(), RelDataTypeField::getName);
+        }
+
+        @Override
+        public @Nullable RelDataTypeField getField(String name, boolean caseSensitive, boolean elideRecord) {
+            int index = getFieldNames().indexOf(name);
+            return index < 0 ? null : getFieldList().get(index);
         }
 
         @Override

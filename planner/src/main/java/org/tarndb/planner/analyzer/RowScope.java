@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -300,7 +301,7 @@ public final class RowScope implements Scope {
                             item.schema,
                             item.table,
                             item.source,
-                            Lists.map(item.columns, shiftColumn),
+                            shiftColumns(item, offset, nullExtended, shiftColumn),
                             Lists.map(item.hidden, shift),
                             item.rowType,
                             item.domain),
@@ -314,6 +315,24 @@ public final class RowScope implements Scope {
                 isOneItem ? relations.get(relations.size() - 1).columns : Lists.map(side.visible, shiftColumn);
         visible.addAll(columns);
         return columns;
+    }
+
+    /** The columns of a table at some place in the row of a join. */
+    private record Placement(int offset, boolean nullExtended, List<OutputColumn> columns) {}
+
+    /** Moves the columns of an item. A table keeps its latest placement, because queries tend to repeat their joins. */
+    private static List<OutputColumn> shiftColumns(
+            Relation item, int offset, boolean nullExtended, UnaryOperator<OutputColumn> shift) {
+        if (item.table == null || item.columns != references(item.table)) {
+            return Lists.map(item.columns, shift);
+        }
+        AtomicReference<Placement> latest = item.table.derive(Placement.class, same -> new AtomicReference<>());
+        Placement known = latest.get();
+        if (known == null || known.offset != offset || known.nullExtended != nullExtended) {
+            known = new Placement(offset, nullExtended, Lists.map(item.columns, shift));
+            latest.set(known);
+        }
+        return known.columns;
     }
 
     private static Expr shift(Expr expr, int offset, boolean nullExtended) {
