@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SplittableRandom;
+import java.util.StringJoiner;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
@@ -129,29 +130,52 @@ final class Workloads {
         // The bits of the statement number select the terms, so that no two statements have the same shape.
         firstExecutions(
                 "New statement",
-                number -> IntStream.range(0, 9)
-                        .filter(bit -> (number >> bit & 1) != 0)
-                        .mapToObj(bit -> List.of(
-                                        " + a.id",
-                                        " + a.category",
-                                        " + a.amount",
-                                        " - a.id",
-                                        " - a.category",
-                                        " - a.amount",
-                                        " + abs(a.id)",
-                                        " + abs(a.category)",
-                                        " + abs(a.amount)")
-                                .get(bit))
-                        .collect(Collectors.joining("", "a.amount", "")));
-        firstExecutions("New literals", number -> "a.amount");
+                number -> query(
+                        number,
+                        IntStream.range(0, 9)
+                                .filter(bit -> (number >> bit & 1) != 0)
+                                .mapToObj(bit -> List.of(
+                                                " + a.id",
+                                                " + a.category",
+                                                " + a.amount",
+                                                " - a.id",
+                                                " - a.category",
+                                                " - a.amount",
+                                                " + abs(a.id)",
+                                                " + abs(a.category)",
+                                                " + abs(a.amount)")
+                                        .get(bit))
+                                .collect(Collectors.joining("", "a.amount", ""))));
+        firstExecutions("New literals", number -> query(number, "a.amount"));
+        firstExecutions("New join of 9 tables", number -> chain(number, 9, "JOIN", "@.id, @.category"));
+        firstExecutions(
+                "New join of 25 tables",
+                number -> chain(number, 25, "LEFT JOIN", "@.id, @.code, @.category, @.amount, @.note"));
+    }
+
+    private static String query(int number, String expression) {
+        return String.format(Locale.ROOT, QUERY_SHAPES.get(number % QUERY_SHAPES.size()), expression, number);
+    }
+
+    /** Returns a query that follows primary keys from one row, as an ORM does. Its aliases make it new. */
+    private static String chain(int number, int tables, String join, String columns) {
+        StringJoiner outputs = new StringJoiner(", ", "SELECT ", " FROM ");
+        StringJoiner from = new StringJoiner(" " + join + " ");
+        String prefix = "t" + number + "_";
+        for (int t = 0; t < tables; t++) {
+            outputs.add(columns.replace("@", prefix + t));
+            from.add("item " + prefix + t
+                    + (t == 0 ? "" : " ON " + prefix + t + ".id = " + prefix + (t - 1) + ".category"));
+        }
+        return outputs + from.toString() + " WHERE " + prefix + "0.id = " + number;
     }
 
     /** Reports the mean time of 200 distinct statements, after 200 others. */
-    private void firstExecutions(String workload, IntFunction<String> expression) throws SQLException {
+    private void firstExecutions(String workload, IntFunction<String> query) throws SQLException {
         List<Double> answer = new ArrayList<>();
         double millis = 0;
         for (int i = 0; i < 2 * STATEMENTS; i++) {
-            String sql = String.format(Locale.ROOT, QUERY_SHAPES.get(i % QUERY_SHAPES.size()), expression.apply(i), i);
+            String sql = query.apply(i);
             long start = System.nanoTime();
             try (Statement statement = connection.createStatement();
                     ResultSet rows = statement.executeQuery(sql)) {
