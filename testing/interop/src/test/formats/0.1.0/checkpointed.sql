@@ -108,6 +108,24 @@ INSERT INTO joined VALUES (0, 1);
 CREATE VIEW spans AS SELECT ROW(k, 2, 3)::span AS s FROM (joined CROSS JOIN (SELECT 1) one) j (u, k);
 CREATE TABLE adopted AS SELECT i AS id, 0 AS n FROM generate_series(1, 2500) i;
 
+CREATE TABLE events (id int, kind text, owner text, PRIMARY KEY (id, kind)) PARTITION BY RANGE (id);
+CREATE TABLE old_events PARTITION OF events FOR VALUES FROM (MINVALUE) TO (100) PARTITION BY LIST (kind);
+CREATE TABLE old_sales PARTITION OF old_events FOR VALUES IN ('sale', 'refund');
+CREATE TABLE old_others PARTITION OF old_events DEFAULT;
+CREATE TABLE new_events PARTITION OF events FOR VALUES FROM (100) TO (1000) PARTITION BY HASH (kind, id);
+CREATE TABLE even_events PARTITION OF new_events FOR VALUES WITH (MODULUS 2, REMAINDER 0);
+CREATE TABLE odd_events PARTITION OF new_events FOR VALUES WITH (MODULUS 2, REMAINDER 1);
+CREATE INDEX ON events (owner);
+INSERT INTO events SELECT i, (ARRAY['sale', 'visit'])[1 + i % 2], (ARRAY['format_user', 'other', NULL])[1 + i % 3]
+    FROM generate_series(1, 200) i;
+ALTER TABLE events ENABLE ROW LEVEL SECURITY;
+CREATE POLICY own ON events USING (owner = current_user) WITH CHECK (id > 0);
+
+CREATE EXTENSION vector;
+CREATE TABLE embedded (id int PRIMARY KEY, v vector(3), h halfvec(3));
+INSERT INTO embedded SELECT i, ARRAY[i, i % 7, 1], ARRAY[i % 100, i % 7, 1] FROM generate_series(1, 1500) i;
+CREATE INDEX ON embedded USING hnsw (v vector_l2_ops) WITH (m = 8);
+
 -- The tables of the unfinished jobs.
 CREATE TABLE bumped AS SELECT i AS id, i AS n FROM generate_series(1, 1500) i;
 /*tarn UPDATE bumped SET n = n + 1 ONLINE NOWAIT WITH (max_rows_per_second = 2) */;

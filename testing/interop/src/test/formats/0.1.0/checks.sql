@@ -66,6 +66,14 @@ SELECT rolname, rolinherit, rolcreatedb, rolcreaterole, rolcanlogin, rolconfig::
     has_function_privilege(oid, 'plus(int, int)', 'EXECUTE'), has_schema_privilege(oid, 'sales', 'CREATE')
     FROM pg_roles WHERE rolname LIKE 'format%';
 
+SELECT relname, pg_get_partkeydef(oid), pg_get_expr(relpartbound, oid) FROM pg_class WHERE relispartition AND relkind IN ('r', 'p');
+SELECT tableoid::regclass::text, count(*), sum(id) FROM events GROUP BY 1;
+SELECT policyname, permissive, roles::text, cmd FROM pg_policies;
+SET ROLE format_user;
+SELECT count(*), sum(id) FROM events;
+RESET ROLE;
+SELECT id, v::text, h::text FROM embedded ORDER BY v <-> '[0.5, -1, 2]' LIMIT 1;
+
 -- The restored constraints and triggers act on new writes.
 INSERT INTO customer (name) VALUES ('new') RETURNING title, region, id > 1595, doubled = 2 * rank;
 INSERT INTO totals VALUES ('south', 1);

@@ -39,6 +39,14 @@ CREATE MATERIALIZED VIEW unfilled AS SELECT count(*) FROM regions WITH NO DATA;
 REFRESH MATERIALIZED VIEW regions WITH NO DATA;
 REFRESH MATERIALIZED VIEW regions;
 ALTER VIEW counted RENAME TO totals;
+CREATE TABLE late_events (LIKE events);
+ALTER TABLE events ATTACH PARTITION late_events FOR VALUES FROM (1000) TO (MAXVALUE);
+ALTER TABLE old_events DETACH PARTITION old_others;
+UPDATE events SET id = id + 1000 WHERE id IN (6, 150);
+CREATE POLICY sales ON events AS RESTRICTIVE FOR SELECT TO format_readers USING (kind = 'sale');
+GRANT SELECT ON events TO format_user;
+CREATE INDEX ON embedded USING ivfflat (h halfvec_cosine_ops) WITH (lists = 2);
+UPDATE embedded SET v = '[0.5, -1, 2]' WHERE id = 700;
 
 CREATE SCHEMA scratch;
 CREATE TABLE scratch.draft (id int NOT NULL, dropped int, customer_id bigint);

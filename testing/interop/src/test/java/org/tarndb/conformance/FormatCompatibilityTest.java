@@ -43,6 +43,8 @@ import org.tarndb.storage.testkit.PostgresServer;
  */
 class FormatCompatibilityTest {
     private static final Path RELEASES = Path.of("src/test/formats");
+    private static final String PASSPHRASE = ";encryption_key=a passphrase";
+    private static final String RAW_KEY = ";encryption_key=" + "0123456789abcdef".repeat(4);
 
     static List<Path> releases() throws IOException {
         try (Stream<Path> directories = Files.list(RELEASES)) {
@@ -118,13 +120,37 @@ class FormatCompatibilityTest {
             try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + files.resolve("closed"))) {
                 unfinished = query(connection, jobs);
             }
-            try (Connection connection = openNode(files.resolve("node"))) {
+            try (Connection connection = openNode(files.resolve("node").toString())) {
                 // A node starts the jobs of the log in the background, and has others that complete its indexes.
                 while (!query(connection, jobs).equals(unfinished)) {
                     Thread.sleep(10);
                 }
                 check(connection);
             }
+        }
+
+        @Test
+        @Tag("slow")
+        void opensEncryptedFiles() throws Exception {
+            try (Connection connection = DriverManager.getConnection(
+                    "jdbc:tarn:" + files.resolve("encrypted") + ";create=false;allowed_locations=*" + PASSPHRASE)) {
+                checkSecrets(connection);
+                query(
+                        connection,
+                        "RESTORE FROM '" + files.resolve("encrypted-backups") + "' TO '" + files.resolve("new") + "'");
+            }
+            try (Connection restored = DriverManager.getConnection("jdbc:tarn:" + files.resolve("new") + PASSPHRASE);
+                    Connection node = openNode(files.resolve("encrypted-node") + RAW_KEY)) {
+                checkSecrets(restored);
+                checkSecrets(node);
+            }
+        }
+
+        private static void checkSecrets(Connection connection) throws SQLException {
+            assertEquals(
+                    List.of("1000|500500|9000"),
+                    query(connection, "SELECT count(*), sum(id), max(length(body)) FROM secret"));
+            assertAllOk(query(connection, "CHECK TABLE secret"));
         }
 
         private void checkServer(String name) throws Exception {
@@ -179,18 +205,39 @@ class FormatCompatibilityTest {
             copyWhileOpen(closed, files.resolve("crashed"));
             query(connection, "CHECKPOINT");
         }
-        try (Connection connection = openNode(files.resolve("running"))) {
+        try (Connection connection = openNode(files.resolve("running").toString())) {
             run(connection, release.resolve("checkpointed.sql"), "tarn");
             run(connection, release.resolve("journaled.sql"), "tarn");
             copyWhileOpen(files.resolve("running"), files.resolve("node"));
         }
+        try (Connection connection =
+                DriverManager.getConnection("jdbc:tarn:" + files.resolve("open") + ";allowed_locations=*" + PASSPHRASE)) {
+            query(connection, "SET DATABASE archive '" + files.resolve("encrypted-backups") + "'");
+            writeSecrets(connection, "BACKUP TO '" + files.resolve("encrypted-backups") + "'");
+            await(connection, "SELECT archived_csn = confirmed_csn FROM information_schema.tarn_database");
+            query(connection, "SET DATABASE archive DEFAULT");
+            copyWhileOpen(files.resolve("open"), files.resolve("encrypted"));
+        }
+        try (Connection connection = openNode(files.resolve("open-node") + RAW_KEY)) {
+            writeSecrets(connection, "SELECT 1");
+            copyWhileOpen(files.resolve("open-node"), files.resolve("encrypted-node"));
+        }
         Path target = (version == null ? files : release).resolve("databases.zip");
         assertFalse(Files.exists(target), "the files of a release must not change");
         try (FileSystem zip = FileSystems.newFileSystem(target, Map.of("create", true))) {
-            for (String name : List.of("closed", "crashed", "backups", "node")) {
+            for (String name : List.of("closed", "crashed", "backups", "node", "encrypted", "encrypted-backups", "encrypted-node")) {
                 copy(files.resolve(name), zip.getPath(name));
             }
         }
+    }
+
+    /** Writes rows before and after a checkpoint and another statement. */
+    private static void writeSecrets(Connection connection, String statement) throws SQLException {
+        query(connection, "CREATE TABLE secret (id int PRIMARY KEY, body text)");
+        query(connection, "INSERT INTO secret SELECT i, repeat('large', 1800 / i) FROM generate_series(1, 999) i");
+        query(connection, "CHECKPOINT");
+        query(connection, statement);
+        query(connection, "INSERT INTO secret VALUES (1000, 'journaled')");
     }
 
     private static void addServerObjects(Connection connection, Path database, Path lake) throws Exception {
@@ -227,10 +274,10 @@ class FormatCompatibilityTest {
     }
 
     /** Opens the only node of a cluster. No other node dials its stored address, so it can listen on any port. */
-    private static Connection openNode(Path directory) throws Exception {
+    private static Connection openNode(String database) throws Exception {
         int port = ExternalPrograms.freePort();
         Connection connection = DriverManager.getConnection(
-                "jdbc:tarn:" + directory + ";node=a;peers=a=127.0.0.1:1;peer_bind=127.0.0.1:" + port);
+                "jdbc:tarn:" + database + ";node=a;peers=a=127.0.0.1:1;peer_bind=127.0.0.1:" + port);
         // A node has the leader's role before it accepts writes.
         while (!query(connection, "SHOW transaction_read_only").equals(List.of("off"))) {
             Thread.sleep(10);
