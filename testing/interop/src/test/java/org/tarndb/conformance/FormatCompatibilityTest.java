@@ -210,8 +210,8 @@ class FormatCompatibilityTest {
             run(connection, release.resolve("journaled.sql"), "tarn");
             copyWhileOpen(files.resolve("running"), files.resolve("node"));
         }
-        try (Connection connection =
-                DriverManager.getConnection("jdbc:tarn:" + files.resolve("open") + ";allowed_locations=*" + PASSPHRASE)) {
+        try (Connection connection = DriverManager.getConnection(
+                "jdbc:tarn:" + files.resolve("open") + ";allowed_locations=*" + PASSPHRASE)) {
             query(connection, "SET DATABASE archive '" + files.resolve("encrypted-backups") + "'");
             writeSecrets(connection, "BACKUP TO '" + files.resolve("encrypted-backups") + "'");
             await(connection, "SELECT archived_csn = confirmed_csn FROM information_schema.tarn_database");
@@ -225,7 +225,8 @@ class FormatCompatibilityTest {
         Path target = (version == null ? files : release).resolve("databases.zip");
         assertFalse(Files.exists(target), "the files of a release must not change");
         try (FileSystem zip = FileSystems.newFileSystem(target, Map.of("create", true))) {
-            for (String name : List.of("closed", "crashed", "backups", "node", "encrypted", "encrypted-backups", "encrypted-node")) {
+            for (String name : List.of(
+                    "closed", "crashed", "backups", "node", "encrypted", "encrypted-backups", "encrypted-node")) {
                 copy(files.resolve(name), zip.getPath(name));
             }
         }

@@ -116,8 +116,8 @@ final class ColumnTypeDependents {
 
     /** Writes out the implicit casts in the checks and indexes that depend on some columns. */
     private static void addCasts(DdlContext ddl, TableDef table, Set<String> columns) {
-        PgObjects objects = ddl.session().services().catalog().describe(ddl.catalog());
         UnaryOperator<StoredSql> print = sql -> {
+            PgObjects objects = ddl.session().services().catalog().describe(ddl.catalog());
             Expression node = Deparser.withImplicitCasts(sql.text(), table, objects);
             BindContext context = ddl.forStoredSql().newBindContext().withoutInlining();
             return context.inStoredSql(sql, () -> {
