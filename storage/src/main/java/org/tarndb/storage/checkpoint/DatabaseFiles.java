@@ -271,12 +271,7 @@ public final class DatabaseFiles implements AutoCloseable {
             throw FileErrors.missing(
                     directory.resolve(DatabaseIdentity.FILE_NAME), "The directory contains other database files.");
         }
-        if (files.exists(directory.resolve(UNFINISHED_NAME))) {
-            throw new TarnException(
-                            ErrorCode.CANNOT_CONNECT,
-                            "could not open database \"" + directory + "\": restore or salvage is incomplete")
-                    .withHint("Delete the directory and repeat the operation.");
-        }
+        requireFinished(files, directory);
         for (Path path : files.list(directory)) {
             String name = CheckpointStore.nameOf(path);
             if (!CREATION_FILES.contains(name)) {
@@ -291,6 +286,17 @@ public final class DatabaseFiles implements AutoCloseable {
                 || !files.list(directory.resolve(CHECKPOINT_NAME)).isEmpty()) {
             throw FileErrors.missing(
                     directory.resolve(DatabaseIdentity.FILE_NAME), "The directory contains other database files.");
+        }
+    }
+
+    /** Throws CANNOT_CONNECT if a restore or a salvage into the directory was interrupted. */
+    static void requireFinished(FileSystem files, Path directory) {
+        if (files.exists(directory.resolve(UNFINISHED_NAME))
+                && !files.exists(directory.resolve(DatabaseIdentity.FILE_NAME))) {
+            throw new TarnException(
+                            ErrorCode.CANNOT_CONNECT,
+                            "could not open database \"" + directory + "\": restore or salvage is incomplete")
+                    .withHint("Delete the directory and repeat the operation.");
         }
     }
 

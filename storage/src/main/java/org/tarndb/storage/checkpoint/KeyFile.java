@@ -42,6 +42,7 @@ public final class KeyFile {
             if (!files.isDirectory(directory)) {
                 DatabaseFiles.requireExists(files, directory);
             }
+            DatabaseFiles.requireFinished(files, directory);
             throw Encryption.notEncrypted(subject(directory)).withDetail("File \"" + path + "\" does not exist.");
         }
 
