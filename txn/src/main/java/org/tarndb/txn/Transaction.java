@@ -619,8 +619,17 @@ public final class Transaction {
         }
     }
 
+    /** Returns the reason for an abort instead of SCHEMA_CHANGED, because a cascading rollback also undoes definitions. */
+    private TarnException rootCause(TarnException error) {
+        TarnException abort = state.abortSignal().reason();
+        return abort != null && error.code() == ErrorCode.SCHEMA_CHANGED
+                ? abort.wrap(abort.code(), abort.primaryMessage())
+                : error;
+    }
+
     /** Fails the transaction if the error is of SQLSTATE class 40, and returns the error. */
-    private TarnException rollBackIfFatal(TarnException error) {
+    private TarnException rollBackIfFatal(TarnException thrown) {
+        TarnException error = rootCause(thrown);
         if (error.code().sqlState().startsWith("40")) {
             fatalError = error;
             if (!isRunningStatement()) {
@@ -829,6 +838,8 @@ public final class Transaction {
             PendingCommit commit;
             try {
                 commit = prepare(cancellation);
+            } catch (TarnException e) {
+                throw rootCause(e);
             } finally {
                 endAndFlush(!changes.isEmpty() || journalsOutcome);
             }
