@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
@@ -66,7 +66,7 @@ class ScheduleScriptTest {
 
     private static String runOnPostgres(String schedule) throws SQLException {
         try (PostgresConnections postgres = new PostgresConnections()) {
-            return run(schedule, (name, step) -> postgres.turn(name, connection -> lastOutcome(step, connection)));
+            return run(schedule, postgres::turn);
         }
     }
 
@@ -76,27 +76,36 @@ class ScheduleScriptTest {
                         new InMemoryDatabase(InMemoryDatabase.env(scheduler), storage.optionsWithLargeValues())) {
             Map<String, Actor> actors = new HashMap<>();
             Map<String, Client> clients = new HashMap<>();
-            return run(schedule, (name, step) -> {
+            return run(schedule, (name, action) -> {
                 Client client = clients.computeIfAbsent(name, absent -> db.connect());
                 CompletableFuture<String> outcome = new CompletableFuture<>();
                 actors.computeIfAbsent(name, scheduler::actor)
-                        .submit(() -> outcome.complete(lastOutcome(step, client::outcome)));
+                        .submit(() -> outcome.complete(action.apply(client::outcome)));
                 scheduler.runUntilIdle();
                 return outcome;
             });
         }
     }
 
-    private static String lastOutcome(String step, UnaryOperator<String> connection) {
-        String outcome = "";
+    private interface Connections {
+        /** Queues an action on a connection, and returns when every connection is idle or waits for a lock. */
+        CompletableFuture<String> turn(String name, Function<UnaryOperator<String>, String> action);
+    }
+
+    /** Gives each statement its own turn, so that it cannot race with a connection that the previous one has woken. */
+    private static CompletableFuture<String> start(String name, String step, Connections connections) {
+        CompletableFuture<String> last = CompletableFuture.completedFuture("");
         for (String sql : step.split("; ", -1)) {
-            outcome = outcome.startsWith(Client.ERROR) ? outcome : connection.apply(sql);
+            CompletableFuture<String> previous = last;
+            last = connections.turn(
+                    name,
+                    connection -> previous.join().startsWith(Client.ERROR) ? previous.join() : connection.apply(sql));
         }
-        return outcome;
+        return last;
     }
 
     /** Returns the schedule with its actual results. */
-    private static String run(String schedule, BiFunction<String, String, CompletableFuture<String>> connections) {
+    private static String run(String schedule, Connections connections) {
         StringBuilder text = new StringBuilder();
         Map<String, CompletableFuture<String>> running = new TreeMap<>();
         for (String line :
@@ -106,7 +115,7 @@ class ScheduleScriptTest {
                 continue;
             }
             String[] step = line.split(": ", 2);
-            CompletableFuture<String> started = connections.apply(step[0], step[1]);
+            CompletableFuture<String> started = start(step[0], step[1], connections);
             running.put(step[0], started);
             text.append(started.isDone() ? "" : RESULT + step[0] + " waits\n");
             for (Map.Entry<String, CompletableFuture<String>> entry : running.entrySet()) {
