@@ -125,6 +125,9 @@ CREATE EXTENSION vector;
 CREATE TABLE embedded (id int PRIMARY KEY, v vector(3), h halfvec(3));
 INSERT INTO embedded SELECT i, ARRAY[i, i % 7, 1], ARRAY[i % 100, i % 7, 1] FROM generate_series(1, 1500) i;
 CREATE INDEX ON embedded USING hnsw (v vector_l2_ops) WITH (m = 8);
+INSERT INTO embedded SELECT i, NULL, ARRAY[i % 9, i % 7, 1] FROM generate_series(1501, 20000) i;
+CREATE INDEX ON embedded USING ivfflat (h halfvec_l2_ops);
+DELETE FROM embedded WHERE id > 1500;
 
 -- The tables of the unfinished jobs.
 CREATE TABLE bumped AS SELECT i AS id, i AS n FROM generate_series(1, 1500) i;

@@ -3,7 +3,9 @@ package org.tarndb.vector;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import org.tarndb.storage.index.DistanceClass;
+import org.tarndb.storage.tree.KeyRange;
 
 /**
  * The sketch of a vector, and the estimates that a search derives from it. A sketch holds the signs of the {@linkplain
@@ -20,6 +22,9 @@ final class Sketch implements DistanceClass.Search {
 
     private static final double THOROUGH_DEVIATIONS = 4.5;
 
+    /** The number of lists that a search with default settings scans beyond those that its candidates call for. */
+    private static final int DEFAULT_LISTS = 24;
+
     private final Metric metric;
     private final float[] target;
     private final double norm;
@@ -33,6 +38,13 @@ final class Sketch implements DistanceClass.Search {
 
     /** The upper bound of the cosine for each number of different signs. */
     private final double[] cosines;
+
+    private final Centroids centroids;
+    private final int prefixLength;
+    private final double effort;
+
+    /** The numbers of the lists from the nearest on, each in the low half of its element. */
+    private final long[] lists;
 
     private double limit = Double.NEGATIVE_INFINITY;
 
@@ -68,8 +80,21 @@ final class Sketch implements DistanceClass.Search {
                 | (bytes[offset + 3] & 0x7F) << 3);
     }
 
-    /** Prepares a target, for bounds that are a number of standard deviations from the estimates. */
-    Sketch(Metric metric, float[] target, double deviations) {
+    static long word(byte[] bytes, int offset, int word) {
+        return (long) LONGS.get(bytes, offset + word * Long.BYTES);
+    }
+
+    /**
+     * Prepares a target.
+     *
+     * @param deviations the distance of the bounds from the estimates, in standard deviations
+     * @param effort the session's setting, relative to its default
+     */
+    Sketch(Metric metric, float[] target, double deviations, Centroids centroids, double effort) {
+        this.centroids = centroids;
+        this.prefixLength = centroids.prefixLength();
+        // The lists group directions, but a long vector in another direction can have the greatest inner product.
+        this.effort = metric == Metric.INNER_PRODUCT ? 2 * effort : effort;
         this.metric = metric;
         this.target = target;
         this.norm = Distances.norm(target);
@@ -79,7 +104,7 @@ final class Sketch implements DistanceClass.Search {
         int dimensions = rotated.length;
         signs = new long[dimensions / Long.SIZE];
         for (int word = 0; word < signs.length; word++) {
-            signs[word] = (long) LONGS.get(sketch, word * Long.BYTES);
+            signs[word] = word(sketch, 0, word);
         }
         float largest = Float.MIN_NORMAL;
         for (float element : rotated) {
@@ -103,6 +128,31 @@ final class Sketch implements DistanceClass.Search {
             double variance = sineSquared * (Math.PI * Math.PI * share * (1 - share) - sineSquared) / dimensions;
             cosines[different] = Math.min(1, cosine + (deviations + FILTER_MARGIN) * Math.sqrt(variance));
         }
+        lists = new long[centroids.size()];
+        for (int list = 0; list < lists.length; list++) {
+            long weight = 0;
+            for (int word = 0; word < Centroids.WORDS; word++) {
+                weight += weightOf(centroids.word(list, word) ^ signs[word], word);
+            }
+            lists[list] = weight << Integer.SIZE | list;
+        }
+        Arrays.sort(lists);
+    }
+
+    @Override
+    public KeyRange list(int rank) {
+        if (lists.length == 0) {
+            return KeyRange.all();
+        }
+        int list = (int) lists[rank];
+        return new KeyRange(Centroids.prefix(list), true, Centroids.prefix(list + 1), false);
+    }
+
+    /** If the lists do not fit the data, good candidates turn up at all ranks, and the search scans every list. */
+    @Override
+    public int listsToScan(int rank) {
+        return (int)
+                Math.min(Math.max(1, lists.length), 1 + rank * (1 + 0.5 * Math.sqrt(effort)) + DEFAULT_LISTS * effort);
     }
 
     /** The constants were fitted to text embeddings. */
@@ -113,7 +163,7 @@ final class Sketch implements DistanceClass.Search {
 
     @Override
     public Sketch thorough() {
-        return new Sketch(metric, target, Math.max(deviations, THOROUGH_DEVIATIONS));
+        return new Sketch(metric, target, Math.max(deviations, THOROUGH_DEVIATIONS), centroids, Integer.MAX_VALUE);
     }
 
     @Override
@@ -124,7 +174,7 @@ final class Sketch implements DistanceClass.Search {
     private double distance(byte[] bytes, int offset, double cosine) {
         return metric == Metric.COSINE
                 ? 1 - cosine
-                : metric.distance(norm, normAt(bytes, offset + signs.length * Long.BYTES), cosine);
+                : metric.distance(norm, normAt(bytes, offset + prefixLength + signs.length * Long.BYTES), cosine);
     }
 
     @Override
@@ -151,7 +201,7 @@ final class Sketch implements DistanceClass.Search {
     }
 
     private long differentSigns(byte[] bytes, int offset, int word) {
-        return (long) LONGS.get(bytes, offset + word * Long.BYTES) ^ signs[word];
+        return word(bytes, offset + prefixLength, word) ^ signs[word];
     }
 
     private int countPair(byte[] bytes, int offset, int word) {
@@ -168,16 +218,19 @@ final class Sketch implements DistanceClass.Search {
         return different;
     }
 
+    private int weightOf(long different, int word) {
+        int planes = word * WEIGHT_BITS;
+        return Long.bitCount(different & weights[planes])
+                + 2 * Long.bitCount(different & weights[planes + 1])
+                + 4 * Long.bitCount(different & weights[planes + 2])
+                + 8 * Long.bitCount(different & weights[planes + 3]);
+    }
+
     /** Returns a better upper bound of the cosine, for which each different sign counts with the target's magnitude. */
     private double weightedCosine(byte[] bytes, int offset) {
         int weight = 0;
         for (int word = 0; word < signs.length; word++) {
-            long different = differentSigns(bytes, offset, word);
-            int planes = word * WEIGHT_BITS;
-            weight += Long.bitCount(different & weights[planes])
-                    + 2 * Long.bitCount(different & weights[planes + 1])
-                    + 4 * Long.bitCount(different & weights[planes + 2])
-                    + 8 * Long.bitCount(different & weights[planes + 3]);
+            weight += weightOf(differentSigns(bytes, offset, word), word);
         }
         double cosine = 1 - 2 * weight / totalWeight;
         double sine = Math.sqrt(1 - cosine * cosine);

@@ -18,7 +18,8 @@ import org.tarndb.storage.type.SqlType;
  *
  * @param typeName {@code vector}, {@code halfvec} or {@code bit}
  */
-record SketchClass(IndexMethod method, String typeName, int maxDimensions, Metric metric) implements DistanceClass {
+record SketchClass(IndexMethod method, String typeName, int maxDimensions, Metric metric, Centroids centroids)
+        implements DistanceClass {
     static final String EF_SEARCH = "hnsw.ef_search";
     static final String PROBES = "ivfflat.probes";
     static final int DEFAULT_EF_SEARCH = 40;
@@ -35,10 +36,10 @@ record SketchClass(IndexMethod method, String typeName, int maxDimensions, Metri
                 if (method == IndexMethod.IVFFLAT && (metric == Metric.L1 || metric == Metric.JACCARD)) {
                     continue;
                 } else if (metric == Metric.HAMMING || metric == Metric.JACCARD) {
-                    classes.add(new SketchClass(method, "bit", 64_000, metric));
+                    classes.add(new SketchClass(method, "bit", 64_000, metric, Centroids.NONE));
                 } else {
-                    classes.add(new SketchClass(method, "vector", 2_000, metric));
-                    classes.add(new SketchClass(method, "halfvec", 4_000, metric));
+                    classes.add(new SketchClass(method, "vector", 2_000, metric, Centroids.NONE));
+                    classes.add(new SketchClass(method, "halfvec", 4_000, metric, Centroids.NONE));
                 }
             }
         }
@@ -92,8 +93,23 @@ record SketchClass(IndexMethod method, String typeName, int maxDimensions, Metri
         float[] elements = elementsOf(value);
         double norm = Distances.norm(elements);
         if (norm > 0 || metric != Metric.COSINE) {
-            keys.accept(Sketch.of(elements, norm));
+            keys.accept(centroids.keyOf(Sketch.of(elements, norm)));
         }
+    }
+
+    @Override
+    public int sampleSize(long rows) {
+        return metric == Metric.L1 ? 0 : Centroids.sampleSize(rows);
+    }
+
+    @Override
+    public String train(List<byte[]> sample, Runnable cancellationCheck) {
+        return Centroids.train(sample, cancellationCheck).encode();
+    }
+
+    @Override
+    public SketchClass withCentroids(String text) {
+        return new SketchClass(method, typeName, maxDimensions, metric, Centroids.decode(text));
     }
 
     @Override
@@ -111,6 +127,6 @@ record SketchClass(IndexMethod method, String typeName, int maxDimensions, Metri
                 ? Double.parseDouble(settings.apply(EF_SEARCH)) / DEFAULT_EF_SEARCH
                 : Double.parseDouble(settings.apply(PROBES));
         double deviations = DEFAULT_DEVIATIONS + DEVIATIONS_PER_DOUBLING * Math.log(effort) / Math.log(2);
-        return new Sketch(metric, target, Math.max(0, deviations));
+        return new Sketch(metric, target, Math.max(0, deviations), centroids, effort);
     }
 }

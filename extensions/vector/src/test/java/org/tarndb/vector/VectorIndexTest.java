@@ -16,6 +16,8 @@ import java.sql.SQLException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Base64;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -33,6 +35,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.tarndb.planner.session.DatabaseRegistry;
+import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
@@ -45,6 +48,10 @@ import org.tarndb.txn.job.JobOptions;
 /** Compares searches with a model that sorts all rows. The data is seeded, so the recall is the same in every run. */
 class VectorIndexTest {
     private static final int ROWS = 2000;
+
+    /** The least number of rows for which an index has several lists. */
+    private static final int TRAINING_ROWS = 20_000;
+
     private static final int K = 10;
 
     private final Random random = new Random(1);
@@ -54,6 +61,7 @@ class VectorIndexTest {
     private String type = "vector";
     private String operator = "<->";
     private Connection db;
+    private Database database;
 
     @AfterEach
     void close() throws SQLException {
@@ -88,7 +96,7 @@ class VectorIndexTest {
             sums[0] += (double) a[i] * b[i];
             sums[1] += (double) a[i] * a[i];
             sums[2] += (double) b[i] * b[i];
-            sums[3] += Math.pow(a[i] - b[i], 2);
+            sums[3] += (double) (a[i] - b[i]) * (a[i] - b[i]);
         }
         return switch (operator) {
             case "<->" -> Math.sqrt(sums[3]);
@@ -113,10 +121,36 @@ class VectorIndexTest {
         run(db, "CREATE EXTENSION vector", "CREATE TABLE t (id int PRIMARY KEY, v " + type + "(" + dimensions + "))");
     }
 
+    private void createInMemory() throws SQLException {
+        String name = UUID.randomUUID().toString();
+        DatabaseRegistry.registerInMemory(
+                name, (address, options) -> database = Database.openInMemory(address, Env.system(), options));
+        create("jdbc:tarn:mem:" + name + ";keep_open=false");
+    }
+
     private void createIndexed() throws SQLException {
-        create("jdbc:tarn:mem:" + UUID.randomUUID() + ";keep_open=false");
+        createInMemory();
         write(IntStream.range(0, ROWS));
-        run(db, "CREATE INDEX i ON t USING hnsw (v vector_l2_ops)");
+        withManyRows("CREATE INDEX i ON t USING hnsw (v vector_l2_ops)");
+    }
+
+    /** Runs statements while the table has enough rows for several lists. */
+    private void withManyRows(String sql) throws SQLException {
+        run(
+                db,
+                "INSERT INTO t SELECT id + n * %d, v FROM t, generate_series(1, %d) n"
+                        .formatted(ROWS, TRAINING_ROWS / ROWS - 1));
+        run(db, sql.split(";\n"));
+        run(db, "DELETE FROM t WHERE id >= " + ROWS);
+    }
+
+    /** Returns the number of lists of each index, in creation order. */
+    private List<Integer> lists() {
+        return database.confirmed().catalog().tables().stream()
+                .flatMap(table -> table.indexes().stream())
+                .sorted(Comparator.comparing(IndexDef::id))
+                .map(index -> Centroids.decode(index.shape().centroids()).size())
+                .toList();
     }
 
     private void write(IntStream ids) throws SQLException {
@@ -211,6 +245,62 @@ class VectorIndexTest {
         assertRecall(db, 40);
         assertTrue(recall(db, 40, "id % 3 <> 0", id -> id % 3 != 0) >= 0.95);
         assertTrue(recall(db, 20, "id % 100 + 1 > 99", id -> id % 100 == 99) >= 0.95);
+    }
+
+    /** The centroids are computed for the first distribution, and do not fit the second. */
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({
+        "cosine, <=>, clustered, gaussian, 24",
+        "l2, <->, positive, scaled, 2",
+        "l2, <->, scaled, positive, 32",
+        "ip, <#>, far, scaled, 8"
+    })
+    void keepsRecallWhenDataMovesAwayFromCentroids(
+            String metric, String operator, String first, String second, int dimensions) throws SQLException {
+        this.operator = operator;
+        this.distribution = first;
+        this.dimensions = dimensions;
+        createInMemory();
+        write(IntStream.range(0, 60_000));
+        run(db, "CREATE INDEX ON t USING hnsw (v vector_" + metric + "_ops) ONLINE");
+        assertEquals(List.of(150), lists());
+        assertRecall(db, 40);
+        assertTrue(recall(db, 20, "id % 20 + 1 > 19", id -> id % 20 == 19) >= 0.95);
+        distribution = second;
+        assertRecall(db, 40);
+        write(IntStream.range(0, 60_000).filter(id -> id % 4 != 0));
+        assertRecall(db, 40);
+        assertEquals("OK OK", run(db, "CHECK TABLE t"));
+    }
+
+    @Test
+    @Tag("slow")
+    void keepsCentroidsOnlyForSameIndex() throws SQLException {
+        createIndexed();
+        run(db, "REINDEX INDEX i", "REINDEX INDEX i ONLINE", "ALTER INDEX i SET (m = 8)");
+        run(db, "CREATE TABLE copy (LIKE t INCLUDING ALL)");
+        assertEquals(List.of(50, 0), lists());
+        run(db, "DROP TABLE copy");
+        run(db, "ALTER TABLE t ALTER v TYPE vector(500) USING v || array_fill(0, '{484}')::vector ONLINE");
+        dimensions = 500;
+        model.replaceAll((id, vector) -> Arrays.copyOf(vector, dimensions));
+        assertEquals("7", run(db, search("ORDER BY %s LIMIT 1")));
+        assertRecall(db, 10);
+        withManyRows("""
+                BEGIN;
+                SET LOCAL online_ddl = require;
+                ALTER TABLE t ADD w vector(2);
+                UPDATE t SET w = subvector(v, 1, 2);
+                CREATE INDEX ON t USING hnsw (w vector_l2_ops);
+                CREATE INDEX ON t USING hnsw ((subvector(v, 1, 3)::halfvec(3)) halfvec_l2_ops);
+                COMMIT;
+                CREATE TABLE parent (LIKE t) PARTITION BY HASH (id);
+                ALTER TABLE parent ATTACH PARTITION t FOR VALUES WITH (MODULUS 1, REMAINDER 0);
+                CREATE INDEX ON parent USING hnsw (v vector_l2_ops);
+                CREATE INDEX ON parent USING hnsw (v vector_ip_ops) ONLINE""");
+        assertEquals(List.of(50, 50, 50, 0, 0, 50), lists());
+        assertEquals("OK OK OK OK OK", run(db, "CHECK TABLE t"));
     }
 
     @Test
@@ -390,13 +480,15 @@ class VectorIndexTest {
                         new YieldingFileSystem(current, scheduler), scheduler, scheduler, scheduler, Entropy.system());
                 String name = UUID.randomUUID().toString();
                 DatabaseRegistry.registerInMemory(
-                        name, (address, options) -> Database.open(Path.of("/db").toAbsolutePath(), env, options));
+                        name,
+                        (address, options) ->
+                                database = Database.open(Path.of("/db").toAbsolutePath(), env, options));
                 String url = "jdbc:tarn:mem:" + name + ";keep_open=false;default_engine=" + engine;
                 String online = " ONLINE NOWAIT WITH (max_rows_per_second = 1000)";
                 if (round == 0) {
                     create(url);
                     write(IntStream.range(0, ROWS));
-                    run(db, "CREATE INDEX i ON t USING hnsw (v vector_l2_ops)" + online);
+                    withManyRows("CREATE INDEX i ON t USING hnsw (v vector_l2_ops)" + online);
                 } else {
                     db = DriverManager.getConnection(url);
                 }
@@ -417,6 +509,7 @@ class VectorIndexTest {
                     scheduler.runUntilIdle();
                 }
                 assertTrue(round > 0 || isBuilding());
+                assertEquals(50, lists().get(0));
                 assertTrue(!finishes || usesIndex(db, search("ORDER BY %s LIMIT 5")));
                 assertRecall(db, 20);
                 assertEquals(
@@ -467,7 +560,7 @@ class VectorIndexTest {
                 for (int i = 0; i < length; i++) {
                     value[i] = (float) (target[i] + spread * value[i]);
                 }
-                Sketch search = new Sketch(Metric.COSINE, target, SketchClass.DEFAULT_DEVIATIONS);
+                Sketch search = new Sketch(Metric.COSINE, target, SketchClass.DEFAULT_DEVIATIONS, Centroids.NONE, 1);
                 double bound = search.lowerBound(Sketch.of(value, Distances.norm(value)), 0);
                 failures += bound > distance(value, target) + 1e-12 ? 1 : 0;
             }
@@ -489,5 +582,12 @@ class VectorIndexTest {
             checksum.update(sketch);
         }
         assertEquals(67481275, checksum.getValue());
+        byte[] signs = new byte[300 * Centroids.WORDS * Long.BYTES];
+        random.nextBytes(signs);
+        Centroids centroids = Centroids.decode(Base64.getEncoder().encodeToString(signs));
+        for (int i = 0; i < 100; i++) {
+            checksum.update(centroids.keyOf(Sketch.of(draw(), 1)));
+        }
+        assertEquals(3028715134L, checksum.getValue());
     }
 }

@@ -118,7 +118,10 @@ final class ComputedKey {
 
     private static OperatorClass operatorClass(IndexDef index, int part, SqlType type) {
         try {
-            return CompilerHolder.COMPILER.operatorClass(index.shape(), part, type);
+            OperatorClass found = CompilerHolder.COMPILER.operatorClass(index.shape(), part, type);
+            return found instanceof DistanceClass distances
+                    ? distances.withCentroids(index.shape().centroids())
+                    : found;
         } catch (TarnException e) {
             // Recovery reports this code as a missing library rather than as a damaged journal.
             throw e.code() == ErrorCode.UNDEFINED_OBJECT ? e.wrap(ErrorCode.UNDEFINED_FUNCTION, e.primaryMessage()) : e;

@@ -11,6 +11,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
+import org.tarndb.storage.index.DistanceClass;
 import org.tarndb.storage.index.IndexMethod;
 
 /**
@@ -54,12 +55,14 @@ public record IndexShape(
      * @param parameters the storage parameters as {@code name=value}, which have no effect
      * @param operators the operators of an exclusion constraint as declared, or none. The operand of {@link #OVERLAPS}
      *     is always the last key part.
+     * @param centroids a result of {@link DistanceClass#train}, or empty. It never changes for an index ID.
      */
     public record Using(
             @Stored(1) IndexMethod method,
             @Stored(2) boolean inverted,
             @Stored(3) List<String> parameters,
-            @Stored(40) List<String> operators) {
+            @Stored(40) List<String> operators,
+            @Stored(41) String centroids) {
         public Using {
             parameters = List.copyOf(parameters);
             operators = List.copyOf(operators);
@@ -122,12 +125,21 @@ public record IndexShape(
     }
 
     public IndexShape withMethod(IndexMethod method, boolean inverted, List<String> parameters) {
-        return with(new Using(method, inverted, parameters, operators()));
+        return with(new Using(method, inverted, parameters, operators(), centroids()));
     }
 
     /** Returns the shape of an exclusion constraint with these key parts, given its operators as declared. */
     public IndexShape asExclusion(List<String> operators) {
-        return with(new Using(method(), isInverted(), parameters(), operators)).withUnique(true);
+        return with(new Using(method(), isInverted(), parameters(), operators, ""))
+                .withUnique(true);
+    }
+
+    public IndexShape withCentroids(String centroids) {
+        return with(new Using(method(), isInverted(), parameters(), operators(), centroids));
+    }
+
+    public String centroids() {
+        return using == null ? "" : using.centroids;
     }
 
     private IndexShape with(Using declared) {

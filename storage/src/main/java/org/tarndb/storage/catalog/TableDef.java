@@ -734,6 +734,11 @@ public final class TableDef implements SchemaObject {
         throw new IllegalArgumentException(index.name() + " is not an index of " + name);
     }
 
+    /** Returns the entries that a new index would have. */
+    public IndexEntries entries(IndexShape shape) {
+        return new IndexEntries(this, new IndexDef(IndexDef.NO_INDEX, "", id, shape, false, IndexState.BUILDING));
+    }
+
     public KeyCodec indexCodec(IndexDef index) {
         return entries(index).codec();
     }

@@ -3,6 +3,7 @@ package org.tarndb.storage.index;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 
 /**
@@ -11,11 +12,20 @@ import org.tarndb.storage.type.SqlType;
  *
  * <p>A sketch must not contain a zero byte, so that an entry can hold it unescaped. It is never shortened. A value
  * without a sketch must have a distance that sorts last, which is NULL or NaN.
+ *
+ * <p>An index can group similar sketches into <em>lists</em>, so that a search reads only the nearest lists. Their
+ * <em>centroids</em> are computed when the index is created, and never change. Without centroids, there is one list.
  */
 public interface DistanceClass extends OperatorClass {
 
     /** The state of one search. Not thread-safe. */
     interface Search {
+        /** Returns the keys of a list. The one that is nearest to the target has rank 0. */
+        KeyRange list(int rank);
+
+        /** Returns how many lists to scan before reading a row from the list of a rank, or all if there are fewer. */
+        int listsToScan(int rank);
+
         /**
          * Returns a lower bound of a value's distance that holds with high probability. If the bound is wrong, the
          * search may miss the value.
@@ -33,12 +43,21 @@ public interface DistanceClass extends OperatorClass {
         /** Returns the number of rows that a search rarely exceeds in reading, for each row that it returns. */
         double readsPerResult();
 
-        /** Returns a search for the same target whose bounds are so low that they hardly ever fail. */
+        /** Returns a search for the same target that scans all lists, with bounds that hardly ever fail. */
         Search thorough();
 
         /** Returns the result of the operator for an indexed value. */
         double distance(Object value);
     }
+
+    /** Returns the number of sketches that {@link #train} should get for a table, or 0 if one list is enough. */
+    int sampleSize(long rows);
+
+    /** Computes centroids from a sample of sketches. Returns them as text, which is empty if the sample is too small. */
+    String train(List<byte[]> sample, Runnable cancellationCheck);
+
+    /** Returns the class whose keys start with their list, given a result of {@link #train}. */
+    DistanceClass withCentroids(String centroids);
 
     /** Returns whether the class can search by a symmetric operator whose result is {@code double precision}. */
     boolean ordersBy(String operator);

@@ -109,13 +109,13 @@ public final class SortedStore {
     }
 
     /**
-     * Returns a cursor for each layer. Together they return every key, and also overwritten and deleted ones. Reading
+     * Returns a cursor for each layer. Together they return every key in a range, and also overwritten and deleted ones. Reading
      * them is faster than merging them. Their values must not be used.
      */
-    public List<Cursor<byte[]>> layerCursors() {
-        return representation.layers().stream()
-                .map(layer -> layer.cursor(KeyRange.all(), false))
-                .toList();
+    public List<Cursor<byte[]>> layerCursors(KeyRange range) {
+        List<Cursor<byte[]>> cursors = new ArrayList<>();
+        representation.layers().forEach(layer -> cursors.add(layer.cursor(range, false)));
+        return cursors;
     }
 
     /** Returns the index entries with a key, using Bloom filters. The key must include all key columns of the index. */

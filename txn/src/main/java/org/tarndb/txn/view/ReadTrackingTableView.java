@@ -77,9 +77,9 @@ final class ReadTrackingTableView implements TableView {
     }
 
     @Override
-    public List<Cursor<byte[]>> scanLayers(IndexDef index) {
+    public List<Cursor<byte[]>> scanLayers(IndexDef index, KeyRange range) {
         reads.scan(KeyRange.all(), false).markExhausted();
-        return table.scanLayers(index);
+        return table.scanLayers(index, range);
     }
 
     @Override

@@ -49,10 +49,10 @@ public interface TableView {
             IndexSearch search, boolean descending, LongFunction<EntrySorter> sorters, Runnable cancellationCheck);
 
     /**
-     * Returns cursors whose keys include all entries of an active index, in any order. They also return duplicates, and
-     * the entries of deleted and replaced rows.
+     * Returns cursors whose keys include a range of an active index, in any order. They also return duplicates, and the
+     * entries of deleted and replaced rows.
      */
-    List<Cursor<byte[]>> scanLayers(IndexDef index);
+    List<Cursor<byte[]>> scanLayers(IndexDef index, KeyRange range);
 
     /** Returns the exact row count. Costs one lookup for each row that the transaction has changed. */
     long count();

@@ -114,12 +114,12 @@ final class VersionTableView implements TableView {
     }
 
     @Override
-    public List<Cursor<byte[]>> scanLayers(IndexDef index) {
-        List<Cursor<byte[]>> layers = new ArrayList<>(activeEntries(index).layerCursors());
+    public List<Cursor<byte[]>> scanLayers(IndexDef index, KeyRange range) {
+        List<Cursor<byte[]>> layers = new ArrayList<>(activeEntries(index).layerCursors(range));
         if (!writes.isEmpty()) {
             layers.addAll(writeSetIndexes
                     .entries(table.entries(index), writes.rows(), largeValues())
-                    .layerCursors());
+                    .layerCursors(range));
         }
         return layers;
     }

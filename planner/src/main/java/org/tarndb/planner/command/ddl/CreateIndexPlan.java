@@ -152,9 +152,16 @@ public final class CreateIndexPlan extends DdlCommand {
     private static IndexDef create(DdlContext ddl, TableDef table, IndexSpec spec) {
         spec.shape().routines(ddl.catalog()).forEach(routine -> ddl.lockUsed(routine, table.name()));
         ddl.lockKeyObjects(spec.shape().uses(), table.name());
-        return spec.constraint()
-                ? ddl.schema().constraints().addUnique(table, spec)
-                : ddl.schema().indexes().createIndex(table, spec);
+        return spec.constraint() ? ddl.schema().constraints().addUnique(table, spec) : trainAndCreate(ddl, table, spec);
+    }
+
+    static IndexDef trainAndCreate(DdlContext ddl, TableDef table, IndexSpec spec) {
+        return ddl.schema()
+                .indexes()
+                .createIndex(
+                        table,
+                        IndexTraining.train(
+                                table, spec, ddl.scope()::view, ddl.session().cancellation()));
     }
 
     /** Drops an index on expressions, and returns the step that binds and builds it again after a change. */
@@ -256,9 +263,11 @@ public final class CreateIndexPlan extends DdlCommand {
 
     /** Acts like {@link #build}, but starts a job. */
     static Job start(SessionControl session, TableDef table, IndexSpec spec) {
+        IndexSpec trained;
         try (Pin pin = session.database().stores().pin()) {
             TableChecks.checkZonedKeys(table, spec.name(), spec.shape(), session::view, session.context());
+            trained = IndexTraining.train(table, spec, session::view, session.cancellation());
         }
-        return session.database().jobs().start(table, spec, session.cancellation());
+        return session.database().jobs().start(table, trained, session.cancellation());
     }
 }

@@ -176,11 +176,8 @@ record TableTemplate(DdlContext ddl, LikeClause clause, SchemaObject source) {
         if (shape.primary()) {
             ConstraintEditor.requireNoPrimaryKey(ddl.current(copy));
         }
-        return ddl.schema()
-                .indexes()
-                .createIndex(
-                        ddl.current(copy),
-                        new IndexSpec(name, shape, index.constraint(), Collections.emptySortedMap()));
+        return CreateIndexPlan.trainAndCreate(
+                ddl, ddl.current(copy), new IndexSpec(name, shape, index.constraint(), Collections.emptySortedMap()));
     }
 
     private void copyComment(ObjectAddress from, ObjectAddress to) {

@@ -24,6 +24,9 @@ import org.tarndb.txn.view.TableView;
  * their sketches yield, and returns a row once no unread one has a smaller bound (G. Hjaltason and H. Samet, "Distance
  * Browsing in Spatial Databases", TODS 1999). A row whose bound is too high comes late, but is not lost.
  *
+ * <p>The cursor scans the lists of the index from the nearest on. It goes further whenever a row that it is about to
+ * read comes from one of the later lists. The order of the rows does not depend on how many the caller wants.
+ *
  * <p>The index only proposes row keys. Rows and distances come from the read snapshot, so an obsolete entry costs time
  * but cannot change a result.
  */
@@ -36,9 +39,12 @@ final class NearestCursor implements RowCursor {
     private static final int SAMPLE_SIZE = 256;
     private static final int OVERHEAD_BYTES = 120;
 
-    /** An entry with its lower bound, or a row key with its distance. */
+    /** The number of candidates whose lists decide how far to scan before the first row is read. */
+    private static final int LOOKAHEAD = 10;
+
+    /** An entry with its lower bound, or a row key with its distance, and the rank of its list. */
     @SuppressWarnings("ArrayRecordComponent")
-    private record Ranked(double distance, byte[] key) implements Comparable<Ranked> {
+    private record Ranked(double distance, byte[] key, int list) implements Comparable<Ranked> {
         @Override
         public int compareTo(Ranked other) {
             // Equal vectors must have the same order for every limit, or pages would overlap.
@@ -60,12 +66,14 @@ final class NearestCursor implements RowCursor {
     /** The unread entries that the last pass selected, in descending order. */
     private final List<Ranked> candidates = new ArrayList<>();
 
-    /** The least bound that an entry outside the candidates can have. */
+    /** The least bound that an unread entry of the scanned lists can have if it is not a candidate. */
     private double floor = Double.NEGATIVE_INFINITY;
 
     private DistanceClass.Search search;
     private boolean isThorough;
     private long passSize;
+    private int scannedLists;
+    private int reservedCandidates;
     private byte[] key = {};
 
     /**
@@ -107,13 +115,19 @@ final class NearestCursor implements RowCursor {
             } else if (nearest != null && nearest.distance <= nextBound()) {
                 key = readRows.remove().key;
                 return true;
-            } else if (candidates.isEmpty()) {
-                requireBudget(floor < Double.POSITIVE_INFINITY && passSize <= GROWTH * maxRead);
-                selectCandidates();
+            } else if (candidates.isEmpty() && floor < Double.POSITIVE_INFINITY) {
+                passSize *= scannedLists == 0 ? 1 : GROWTH;
+                requireBudget(passSize <= GROWTH * maxRead);
+                scannedLists = Math.max(scannedLists, search.listsToScan(0));
+                select(0, floor, Double.POSITIVE_INFINITY);
+            } else if (scannedLists < requiredLists()) {
+                int first = scannedLists;
+                scannedLists = requiredLists();
+                select(first, Double.NEGATIVE_INFINITY, floor);
             } else {
-                requireBudget(readKeys.size() < maxRead);
+                requireBudget(!candidates.isEmpty() && readKeys.size() < maxRead);
                 cancellationCheck.run();
-                read(index.rowKey(candidates.remove(candidates.size() - 1).key));
+                read(candidates.remove(candidates.size() - 1));
             }
         }
     }
@@ -128,43 +142,57 @@ final class NearestCursor implements RowCursor {
         return candidates.isEmpty() ? floor : candidates.get(candidates.size() - 1).distance;
     }
 
-    private void read(byte[] rowKey) {
+    /** Returns the number of lists to scan before the next candidate is read. */
+    private int requiredLists() {
+        int first = candidates.size() - Math.max(1, LOOKAHEAD - readKeys.size());
+        int rank = first < 0 ? scannedLists : 0;
+        for (int i = Math.max(0, first); i < candidates.size(); i++) {
+            rank = Math.max(rank, candidates.get(i).list);
+        }
+        return search.listsToScan(rank);
+    }
+
+    private void read(Ranked entry) {
+        byte[] rowKey = index.rowKey(entry.key);
         byte[] row = readKeys.add(ByteBuffer.wrap(rowKey)) ? view.get(rowKey) : null;
         Object value = row == null ? null : index.firstPart(view.largeValues().attach(index, row));
         double distance = value == null ? Double.NaN : search.distance(value);
         if (!Double.isNaN(distance)) {
-            readRows.add(new Ranked(distance, rowKey));
+            readRows.add(new Ranked(distance, rowKey, entry.list));
         }
     }
 
-    /** Scans the whole index for the entries with the next higher bounds. */
-    private void selectCandidates() {
+    /** Adds the entries with the least bounds in an interval, from a list up to the last scanned one. */
+    private void select(int firstList, double from, double to) {
         DistanceClass.Search current = search;
         Cursor.KeyTest test = (bytes, start) -> current.mayBeWithin(bytes, start + InvertedKeys.KEY_OFFSET);
-        double limit = Double.POSITIVE_INFINITY;
-        search.restrict(limit);
-        int reserved = 0;
-        for (Cursor<byte[]> layer : view.scanLayers(index.index())) {
-            while (layer.next(test)) {
-                cancellationCheck.run();
-                double bound = search.lowerBound(layer.keyBytes(), layer.keyStart() + InvertedKeys.KEY_OFFSET);
-                if (bound < limit && bound >= floor) {
-                    candidates.add(new Ranked(bound, layer.key()));
-                    if (candidates.size() > reserved) {
-                        reserved++;
-                        memory.add(layer.key().length + OVERHEAD_BYTES);
-                        requireBudget(true);
-                    }
-                    if (candidates.size() > passSize + passSize / 2) {
-                        limit = dropFarthest();
-                        search.restrict(limit);
+        floor = to;
+        search.restrict(floor);
+        for (int list = firstList; list < scannedLists; list++) {
+            for (Cursor<byte[]> layer : view.scanLayers(index.index(), InvertedKeys.entries(0, search.list(list)))) {
+                while (layer.next(test)) {
+                    cancellationCheck.run();
+                    double bound = search.lowerBound(layer.keyBytes(), layer.keyStart() + InvertedKeys.KEY_OFFSET);
+                    if (bound >= from && bound < floor) {
+                        add(new Ranked(bound, layer.key(), list));
                     }
                 }
             }
         }
-        floor = limit;
-        passSize *= GROWTH;
         candidates.sort(Comparator.reverseOrder());
+    }
+
+    private void add(Ranked candidate) {
+        candidates.add(candidate);
+        if (candidates.size() > reservedCandidates) {
+            reservedCandidates++;
+            memory.add(candidate.key.length + OVERHEAD_BYTES);
+            requireBudget(true);
+        }
+        if (candidates.size() > passSize + passSize / 2) {
+            floor = dropFarthest();
+            search.restrict(floor);
+        }
     }
 
     /** Removes about a third of the candidates, which is cheaper than maintaining a heap. Returns their least bound. */

@@ -441,26 +441,12 @@ public final class TableStatistics {
 
     /** Samples a column. Counts hash codes instead of the values, which may be large. */
     public static ColumnSample sampleColumn(TableView rows, TableDef table, int column) {
-        List<byte[]> starts = List.of(new byte[0]);
-        if (rows.estimate() > ROWS_PER_SAMPLE) {
-            RowCursor first = rows.scan(KeyRange.all(), false);
-            RowCursor last = rows.scan(KeyRange.all(), true);
-            starts = first.next() && last.next() ? sampleKeys(first.key(), last.key()) : starts;
-        }
         SqlType type = table.columns().get(column).type();
         Map<Integer, Integer> frequencies = new HashMap<>();
         double sampled = 0;
         double nulls = 0;
         long bytes = 0;
-        for (int i = 0; i < starts.size(); i++) {
-            // The first sample key is padded, so it may follow the first row.
-            RowCursor cursor = rows.scan(
-                    new KeyRange(
-                            i == 0 ? null : starts.get(i),
-                            true,
-                            i + 1 < starts.size() ? starts.get(i + 1) : null,
-                            false),
-                    false);
+        for (RowCursor cursor : split(rows, SAMPLES)) {
             for (int row = 0; row < ROWS_PER_SAMPLE && cursor.next(); row++) {
                 LargeValue large = table.layout().largeValue(cursor.row(), column);
                 Object value = large == null ? table.layout().get(cursor.row(), column) : null;
@@ -486,6 +472,23 @@ public final class TableStatistics {
                 nullFraction,
                 sampled * frequencies.size() / (sampled - singletons + singletons * sampled / values),
                 (int) (bytes / sampled));
+    }
+
+    /** Returns cursors over at most {@code parts} evenly spaced key ranges, which together cover a table. */
+    public static List<RowCursor> split(TableView rows, int parts) {
+        List<byte[]> starts = List.of(new byte[0]);
+        if (rows.estimate() > ROWS_PER_SAMPLE) {
+            RowCursor first = rows.scan(KeyRange.all(), false);
+            RowCursor last = rows.scan(KeyRange.all(), true);
+            starts = first.next() && last.next() ? sampleKeys(first.key(), last.key(), parts) : starts;
+        }
+        List<RowCursor> cursors = new ArrayList<>();
+        for (int i = 0; i < starts.size(); i++) {
+            // The first sample key is padded, so it may follow the first row.
+            byte[] end = i + 1 < starts.size() ? starts.get(i + 1) : null;
+            cursors.add(rows.scan(new KeyRange(i == 0 ? null : starts.get(i), true, end, false), false));
+        }
+        return cursors;
     }
 
     private static long width(SqlType type, Object value) {
@@ -556,7 +559,7 @@ public final class TableStatistics {
         int samples = 0;
         KeyRange largest = KeyRange.all();
         double largestRows = 0;
-        for (byte[] sampleKey : first == null || last == null ? List.<byte[]>of() : sampleKeys(first, last)) {
+        for (byte[] sampleKey : first == null || last == null ? List.<byte[]>of() : sampleKeys(first, last, SAMPLES)) {
             byte[] key = firstKey(table, index, new KeyRange(sampleKey, true, null, true), false);
             if (key != null) {
                 KeyRange group = KeyRange.prefix(codec.prefix(key, parts));
@@ -597,7 +600,7 @@ public final class TableStatistics {
     }
 
     /** Returns evenly spaced keys, interpolating on the eight bytes that follow the common prefix. */
-    private static List<byte[]> sampleKeys(byte[] first, byte[] last) {
+    private static List<byte[]> sampleKeys(byte[] first, byte[] last, int count) {
         int common = 0;
         while (common < Math.min(first.length, last.length) && first[common] == last[common]) {
             common++;
@@ -605,8 +608,8 @@ public final class TableStatistics {
         long from = readLong(first, common);
         long distance = readLong(last, common) - from;
         List<byte[]> sampleKeys = new ArrayList<>();
-        for (int i = 0; i < SAMPLES; i++) {
-            long suffix = from + Long.divideUnsigned(distance, SAMPLES) * i;
+        for (int i = 0; i < count; i++) {
+            long suffix = from + Long.divideUnsigned(distance, count) * i;
             byte[] sampleKey = Arrays.copyOf(first, common + Long.BYTES);
             for (int b = 0; b < Long.BYTES; b++) {
                 sampleKey[common + b] = (byte) (suffix >>> Byte.SIZE * (Long.BYTES - 1 - b));

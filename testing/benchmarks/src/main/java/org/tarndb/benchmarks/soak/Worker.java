@@ -124,7 +124,7 @@ record Worker(Bank bank, String properties) {
                         ALTER TABLE account DROP COLUMN IF EXISTS token, DROP COLUMN IF EXISTS region,
                             DROP COLUMN IF EXISTS place;
                         ALTER TABLE payment DROP CONSTRAINT IF EXISTS positive, DROP CONSTRAINT IF EXISTS payee;
-                        DROP INDEX IF EXISTS payment_amount, payment_reference, payment_memo"""),
+                        DROP INDEX IF EXISTS payment_amount, payment_reference, payment_memo, payment_route"""),
                 sql(connection, "index", "CREATE INDEX payment_amount ON payment (amount, target) ONLINE"),
                 sql(connection, "to-numeric", "ALTER TABLE payment ALTER amount TYPE numeric(12) ONLINE"),
                 sql(connection, "unique-index", "CREATE UNIQUE INDEX payment_reference ON payment (reference) ONLINE"),
@@ -149,6 +149,11 @@ record Worker(Bank bank, String properties) {
                         ALTER TABLE account ALTER place SET NOT NULL;
                         COMMIT"""),
                 sql(connection, "vector-index", "CREATE INDEX ON account USING hnsw (place vector_l2_ops) ONLINE"),
+                sql(
+                        connection,
+                        "vector-lists",
+                        "CREATE INDEX payment_route ON payment"
+                                + " USING hnsw ((ARRAY[source, target]::vector(2)) vector_l2_ops) ONLINE"),
                 new Step("vector-search", () -> findNearest(connection)),
                 sql(
                         connection,

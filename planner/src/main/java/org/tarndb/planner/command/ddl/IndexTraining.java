@@ -1,0 +1,51 @@
+package org.tarndb.planner.command.ddl;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Queue;
+import java.util.function.Supplier;
+import org.tarndb.planner.optimizer.statistics.TableStatistics;
+import org.tarndb.storage.catalog.IndexEntries;
+import org.tarndb.storage.catalog.IndexShape;
+import org.tarndb.storage.catalog.TableDef;
+import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.index.DistanceClass;
+import org.tarndb.storage.index.InvertedKeys;
+import org.tarndb.txn.ddl.IndexSpec;
+import org.tarndb.txn.view.ReadView;
+import org.tarndb.txn.view.RowCursor;
+import org.tarndb.txn.view.TableView;
+
+/** Computes the centroids of a new vector index. They affect only its speed, so any sample of the rows will do. */
+final class IndexTraining {
+    private static final int KEY_RANGES = 256;
+
+    private IndexTraining() {}
+
+    /** Returns a definition with centroids for the table's current rows, or the same one for other kinds of index. */
+    static IndexSpec train(TableDef table, IndexSpec spec, Supplier<ReadView> view, Cancellation cancellation) {
+        if (spec.shape().method().isBuiltIn() || spec.shape().fill() != null || table.isPartitioned()) {
+            return spec;
+        }
+        IndexEntries entries = table.entries(spec.shape().withCentroids(""));
+        DistanceClass distances = (DistanceClass) entries.operatorClass(0);
+        TableView rows = view.get().statistics(table);
+        int size = distances.sampleSize(rows.estimate());
+        List<byte[]> sample = new ArrayList<>();
+        Queue<RowCursor> ranges = new ArrayDeque<>(size == 0 ? List.of() : TableStatistics.split(rows, KEY_RANGES));
+        for (int read = 0; read < size && !ranges.isEmpty(); ) {
+            cancellation.throwIfCancelled();
+            RowCursor range = ranges.remove();
+            if (range.next()) {
+                read++;
+                ranges.add(range);
+                entries.keysIfComputable(rows.largeValues().attach(entries, range.row()))
+                        .forEach(key -> sample.add(Arrays.copyOfRange(key, InvertedKeys.KEY_OFFSET, key.length)));
+            }
+        }
+        IndexShape trained = spec.shape().withCentroids(distances.train(sample, cancellation::throwIfCancelled));
+        return new IndexSpec(spec.name(), trained, spec.constraint(), spec.options());
+    }
+}
