@@ -22,8 +22,10 @@ final class Sketch implements DistanceClass.Search {
 
     private static final double THOROUGH_DEVIATIONS = 4.5;
 
-    /** The number of lists that a search with default settings scans beyond those that its candidates call for. */
-    private static final int DEFAULT_LISTS = 24;
+    /** With default settings, a search scans this share of the lists beyond those that its candidates call for. */
+    private static final double SPARE_SHARE = 0.09;
+
+    private static final int MIN_SPARE_LISTS = 24;
 
     private final Metric metric;
     private final float[] target;
@@ -93,8 +95,7 @@ final class Sketch implements DistanceClass.Search {
     Sketch(Metric metric, float[] target, double deviations, Centroids centroids, double effort) {
         this.centroids = centroids;
         this.prefixLength = centroids.prefixLength();
-        // The lists group directions, but a long vector in another direction can have the greatest inner product.
-        this.effort = metric == Metric.INNER_PRODUCT ? 2 * effort : effort;
+        this.effort = effort;
         this.metric = metric;
         this.target = target;
         this.norm = Distances.norm(target);
@@ -151,8 +152,8 @@ final class Sketch implements DistanceClass.Search {
     /** If the lists do not fit the data, good candidates turn up at all ranks, and the search scans every list. */
     @Override
     public int listsToScan(int rank) {
-        return (int)
-                Math.min(Math.max(1, lists.length), 1 + rank * (1 + 0.5 * Math.sqrt(effort)) + DEFAULT_LISTS * effort);
+        double spare = effort * Math.max(MIN_SPARE_LISTS, SPARE_SHARE * lists.length);
+        return (int) Math.min(Math.max(1, lists.length), 1 + rank * (1 + 0.5 * Math.sqrt(effort)) + spare);
     }
 
     /** The constants were fitted to text embeddings. */

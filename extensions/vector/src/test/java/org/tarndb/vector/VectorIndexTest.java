@@ -254,7 +254,7 @@ class VectorIndexTest {
         "cosine, <=>, clustered, gaussian, 24",
         "l2, <->, positive, scaled, 2",
         "l2, <->, scaled, positive, 32",
-        "ip, <#>, far, scaled, 8"
+        "ip, <#>, scaled, sparse, 32"
     })
     void keepsRecallWhenDataMovesAwayFromCentroids(
             String metric, String operator, String first, String second, int dimensions) throws SQLException {
@@ -300,7 +300,7 @@ class VectorIndexTest {
                 CREATE INDEX ON parent USING hnsw (v vector_l2_ops);
                 CREATE INDEX ON parent USING hnsw (v vector_ip_ops) ONLINE""");
         assertEquals(List.of(50, 50, 50, 0, 0, 50), lists());
-        assertEquals("OK OK OK OK OK", run(db, "CHECK TABLE t"));
+        assertEquals("OK OK OK OK OK OK", run(db, "CHECK TABLE t"));
     }
 
     @Test

@@ -201,7 +201,7 @@ public final class VectorBenchmarkCommand extends BaseCommand {
             for (long start = System.nanoTime(); Trial.millisSince(start) < 4000; ) {
                 countFound(search, workload); // Warms up the caches and the JIT compiler.
             }
-            for (int effort : workload.filter.isEmpty() ? efforts : List.of(40)) {
+            for (int effort : efforts) {
                 set.setString(1, String.valueOf(effort));
                 set.execute();
                 double bestMillis = Double.MAX_VALUE;
