@@ -304,6 +304,21 @@ class VectorIndexTest {
     }
 
     @Test
+    @Tag("slow")
+    void createsIndexAfterRewriteInSameStatement() throws SQLException {
+        createInMemory();
+        run(
+                db,
+                "CREATE TABLE pair AS SELECT i AS a, i % 100 AS b FROM generate_series(1, " + TRAINING_ROWS + ") i",
+                "CREATE INDEX ON pair USING hnsw ((ARRAY[a, b]::vector(2)) vector_l2_ops)",
+                "ALTER TABLE pair ALTER a TYPE float8, ALTER b TYPE float8, ALTER a SET NOT NULL",
+                "CREATE TABLE parent (a float8 PRIMARY KEY, b float8) PARTITION BY HASH (a)",
+                "CREATE INDEX ON parent USING hnsw ((ARRAY[b, a]::vector(2)) vector_l2_ops)",
+                "ALTER TABLE parent ATTACH PARTITION pair FOR VALUES WITH (MODULUS 1, REMAINDER 0)");
+        assertEquals("OK OK OK OK", run(db, "CHECK TABLE pair"));
+    }
+
+    @Test
     void settingTradesTimeForRecall() throws SQLException {
         createIndexed();
         assertRecall(db, 20);

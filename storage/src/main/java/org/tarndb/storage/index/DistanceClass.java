@@ -23,7 +23,10 @@ public interface DistanceClass extends OperatorClass {
         /** Returns the keys of a list. The one that is nearest to the target has rank 0. */
         KeyRange list(int rank);
 
-        /** Returns how many lists to scan before reading a row from the list of a rank, or all if there are fewer. */
+        /**
+         * Returns the number of lists that must be scanned before a row of the list with this rank is read. The result
+         * never exceeds the number of lists.
+         */
         int listsToScan(int rank);
 
         /**
@@ -53,7 +56,7 @@ public interface DistanceClass extends OperatorClass {
     /** Returns the number of sketches that {@link #train} should get for a table, or 0 if one list is enough. */
     int sampleSize(long rows);
 
-    /** Computes centroids from a sample of sketches. Returns them as text, which is empty if the sample is too small. */
+    /** Returns the centroids for a sample of sketches as text, which is empty if the sample is too small. */
     String train(List<byte[]> sample, Runnable cancellationCheck);
 
     /** Returns the class whose keys start with their list, given a result of {@link #train}. */

@@ -28,7 +28,7 @@ public final class InvertedKeys {
     /** Finds the end of a key. The column number is never zero, so it reads as part of the byte string. */
     public static final KeyCodec CODEC = KeyCodec.of(List.of(BYTES), List.of(-1));
 
-    /** The same encoding for {@linkplain DistanceClass sketches}, which tells that the index is read in long ranges. */
+    /** The same encoding for {@linkplain DistanceClass sketches}, which marks an index that is read in long ranges. */
     public static final KeyCodec SKETCH_CODEC = KeyCodec.of(List.of(BYTES), List.of(-1));
 
     private static final int KEPT_BYTES = 64;

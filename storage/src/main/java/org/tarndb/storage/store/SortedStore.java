@@ -109,8 +109,8 @@ public final class SortedStore {
     }
 
     /**
-     * Returns a cursor for each layer. Together they return every key in a range, and also overwritten and deleted ones. Reading
-     * them is faster than merging them. Their values must not be used.
+     * Returns a cursor for each layer. Together they return every key in a range, and also overwritten and deleted
+     * ones. Reading them is faster than merging them. Their values must not be used.
      */
     public List<Cursor<byte[]>> layerCursors(KeyRange range) {
         List<Cursor<byte[]>> cursors = new ArrayList<>();

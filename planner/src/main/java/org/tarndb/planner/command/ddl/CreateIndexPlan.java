@@ -156,12 +156,11 @@ public final class CreateIndexPlan extends DdlCommand {
     }
 
     static IndexDef trainAndCreate(DdlContext ddl, TableDef table, IndexSpec spec) {
-        return ddl.schema()
-                .indexes()
-                .createIndex(
-                        table,
-                        IndexTraining.train(
-                                table, spec, ddl.scope()::view, ddl.session().cancellation()));
+        IndexSpec trained = ddl.schema().explains()
+                ? spec
+                : IndexTraining.train(
+                        table, spec, ddl.scope()::view, ddl.session().cancellation());
+        return ddl.schema().indexes().createIndex(table, trained);
     }
 
     /** Drops an index on expressions, and returns the step that binds and builds it again after a change. */

@@ -38,7 +38,8 @@ final class IndexTraining {
         for (int read = 0; read < size && !ranges.isEmpty(); ) {
             cancellation.throwIfCancelled();
             RowCursor range = ranges.remove();
-            if (range.next()) {
+            // The view lacks a rewrite that this statement has made.
+            if (range.next() && table.layout().canRead(range.row())) {
                 read++;
                 ranges.add(range);
                 entries.keysIfComputable(rows.largeValues().attach(entries, range.row()))

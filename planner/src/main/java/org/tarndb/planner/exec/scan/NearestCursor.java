@@ -24,8 +24,8 @@ import org.tarndb.txn.view.TableView;
  * their sketches yield, and returns a row once no unread one has a smaller bound (G. Hjaltason and H. Samet, "Distance
  * Browsing in Spatial Databases", TODS 1999). A row whose bound is too high comes late, but is not lost.
  *
- * <p>The cursor scans the lists of the index from the nearest on. It goes further whenever a row that it is about to
- * read comes from one of the later lists. The order of the rows does not depend on how many the caller wants.
+ * <p>The cursor scans the lists of the index from the nearest on. Before it reads a row, it scans some lists beyond
+ * that row's list. The order of the rows does not depend on how many the caller wants.
  *
  * <p>The index only proposes row keys. Rows and distances come from the read snapshot, so an obsolete entry costs time
  * but cannot change a result.
@@ -73,7 +73,7 @@ final class NearestCursor implements RowCursor {
     private boolean isThorough;
     private long passSize;
     private int scannedLists;
-    private int reservedCandidates;
+    private int reservedEntries;
     private byte[] key = {};
 
     /**
@@ -115,7 +115,7 @@ final class NearestCursor implements RowCursor {
             } else if (nearest != null && nearest.distance <= nextBound()) {
                 key = readRows.remove().key;
                 return true;
-            } else if (candidates.isEmpty() && floor < Double.POSITIVE_INFINITY) {
+            } else if (candidates.size() < lookahead() && floor < Double.POSITIVE_INFINITY) {
                 passSize *= scannedLists == 0 ? 1 : GROWTH;
                 requireBudget(passSize <= GROWTH * maxRead);
                 scannedLists = Math.max(scannedLists, search.listsToScan(0));
@@ -142,9 +142,13 @@ final class NearestCursor implements RowCursor {
         return candidates.isEmpty() ? floor : candidates.get(candidates.size() - 1).distance;
     }
 
+    private int lookahead() {
+        return Math.max(1, LOOKAHEAD - readKeys.size());
+    }
+
     /** Returns the number of lists to scan before the next candidate is read. */
     private int requiredLists() {
-        int first = candidates.size() - Math.max(1, LOOKAHEAD - readKeys.size());
+        int first = candidates.size() - lookahead();
         int rank = first < 0 ? scannedLists : 0;
         for (int i = Math.max(0, first); i < candidates.size(); i++) {
             rank = Math.max(rank, candidates.get(i).list);
@@ -162,7 +166,7 @@ final class NearestCursor implements RowCursor {
         }
     }
 
-    /** Adds the entries with the least bounds in an interval, from a list up to the last scanned one. */
+    /** Scans the lists up to {@link #scannedLists}, and adds the nearest entries with bounds in {@code [from, to)}. */
     private void select(int firstList, double from, double to) {
         DistanceClass.Search current = search;
         Cursor.KeyTest test = (bytes, start) -> current.mayBeWithin(bytes, start + InvertedKeys.KEY_OFFSET);
@@ -184,8 +188,8 @@ final class NearestCursor implements RowCursor {
 
     private void add(Ranked candidate) {
         candidates.add(candidate);
-        if (candidates.size() > reservedCandidates) {
-            reservedCandidates++;
+        if (candidates.size() + readKeys.size() > reservedEntries) {
+            reservedEntries++;
             memory.add(candidate.key.length + OVERHEAD_BYTES);
             requireBudget(true);
         }
