@@ -7,11 +7,14 @@ import java.util.Random;
 
 /**
  * The centroids of the lists of an index. Each has the first {@link #WORDS} words of a sketch, which every sketch has
- * whatever its type. A vector belongs to the first centroid with the fewest different signs. Immutable.
+ * whatever its type. A vector belongs to the first centroid with the fewest different signs.
+ *
+ * <p>Signs describe only the direction, but a vector of unusual length can be the nearest one in any direction. Such
+ * vectors belong to an extra list with the number {@link #size}, which every search scans. Immutable.
  */
 final class Centroids {
     static final int WORDS = Rotation.MIN_DIMENSIONS / Long.SIZE;
-    static final Centroids NONE = new Centroids(new long[0]);
+    static final Centroids NONE = new Centroids(new long[0], 0, 0);
 
     /** Seeking to a list takes about as long as scanning this many entries. */
     private static final int ROWS_PER_LIST = 400;
@@ -26,7 +29,14 @@ final class Centroids {
 
     private final long[] signs;
 
-    private Centroids(long[] signs) {
+    /** The range of the usual lengths. */
+    private final float shortest;
+
+    private final float longest;
+
+    private Centroids(long[] signs, float shortest, float longest) {
+        this.shortest = shortest;
+        this.longest = longest;
         this.signs = signs;
     }
 
@@ -36,12 +46,17 @@ final class Centroids {
     }
 
     /** Clusters sketches by k-majority (C. Grana et al., SPIE 8667, 2013), which is k-means for bit strings. */
-    static Centroids train(List<byte[]> sample, Runnable cancellationCheck) {
+    static Centroids train(List<byte[]> sample, boolean ignoresLength, Runnable cancellationCheck) {
         int lists = sample.size() / SAMPLES_PER_LIST;
         if (lists < MIN_LISTS) {
             return NONE;
         }
-        Centroids centroids = new Centroids(new long[lists * WORDS]);
+        double[] norms = sample.stream().mapToDouble(Sketch::normOf).sorted().toArray();
+        int unusual = norms.length / 100;
+        Centroids centroids = new Centroids(
+                new long[lists * WORDS],
+                ignoresLength ? 0 : (float) (norms[unusual] * 0.95),
+                ignoresLength ? Float.MAX_VALUE : (float) (norms[norms.length - 1 - unusual] * 1.05));
         Random random = new Random(0);
         for (int list = 0; list < lists; list++) {
             byte[] start = sample.get(list * SAMPLES_PER_LIST + random.nextInt(SAMPLES_PER_LIST));
@@ -70,20 +85,28 @@ final class Centroids {
     }
 
     static Centroids decode(String text) {
-        byte[] bytes = Base64.getDecoder().decode(text);
-        long[] signs = new long[bytes.length / Long.BYTES];
-        ByteBuffer.wrap(bytes).asLongBuffer().get(signs);
-        return new Centroids(signs);
+        if (text.isEmpty()) {
+            return NONE;
+        }
+        ByteBuffer bytes = ByteBuffer.wrap(Base64.getDecoder().decode(text));
+        Centroids centroids =
+                new Centroids(new long[bytes.capacity() / Long.BYTES - 1], bytes.getFloat(), bytes.getFloat());
+        bytes.asLongBuffer().get(centroids.signs);
+        return centroids;
     }
 
     String encode() {
-        ByteBuffer bytes = ByteBuffer.allocate(signs.length * Long.BYTES);
-        bytes.asLongBuffer().put(signs);
-        return Base64.getEncoder().encodeToString(bytes.array());
+        ByteBuffer bytes = ByteBuffer.allocate((1 + signs.length) * Long.BYTES);
+        bytes.putFloat(shortest).putFloat(longest).asLongBuffer().put(signs);
+        return size() == 0 ? "" : Base64.getEncoder().encodeToString(bytes.array());
     }
 
     int size() {
         return signs.length / WORDS;
+    }
+
+    boolean hasUnequalLengths() {
+        return longest > 2 * shortest;
     }
 
     long word(int list, int word) {
@@ -102,12 +125,15 @@ final class Centroids {
 
     /** Returns the key for a sketch. Recovery and replicas derive it again, so the procedure must not change. */
     byte[] keyOf(byte[] sketch) {
-        return size() == 0
-                ? sketch
-                : ByteBuffer.allocate(prefixLength() + sketch.length)
-                        .put(prefix(nearest(sketch)))
-                        .put(sketch)
-                        .array();
+        if (size() == 0) {
+            return sketch;
+        }
+        double norm = Sketch.normOf(sketch);
+        int list = norm < shortest || norm > longest ? size() : nearest(sketch);
+        return ByteBuffer.allocate(prefixLength() + sketch.length)
+                .put(prefix(list))
+                .put(sketch)
+                .array();
     }
 
     private int nearest(byte[] sketch) {

@@ -75,6 +75,10 @@ final class Sketch implements DistanceClass.Search {
         return sketch;
     }
 
+    static double normOf(byte[] sketch) {
+        return normAt(sketch, sketch.length - NORM_BYTES);
+    }
+
     private static double normAt(byte[] bytes, int offset) {
         return Float.intBitsToFloat((bytes[offset] & 0x7F) << 24
                 | (bytes[offset + 1] & 0x7F) << 17
@@ -95,7 +99,8 @@ final class Sketch implements DistanceClass.Search {
     Sketch(Metric metric, float[] target, double deviations, Centroids centroids, double effort) {
         this.centroids = centroids;
         this.prefixLength = centroids.prefixLength();
-        this.effort = effort;
+        // A longer vector in a more distant list can have the greater inner product.
+        this.effort = metric == Metric.INNER_PRODUCT && centroids.hasUnequalLengths() ? 2 * effort : effort;
         this.metric = metric;
         this.target = target;
         this.norm = Distances.norm(target);
@@ -129,9 +134,10 @@ final class Sketch implements DistanceClass.Search {
             double variance = sineSquared * (Math.PI * Math.PI * share * (1 - share) - sineSquared) / dimensions;
             cosines[different] = Math.min(1, cosine + (deviations + FILTER_MARGIN) * Math.sqrt(variance));
         }
-        lists = new long[centroids.size()];
-        for (int list = 0; list < lists.length; list++) {
-            long weight = 0;
+        lists = new long[centroids.size() + 1];
+        lists[centroids.size()] = centroids.size(); // The list of unusual lengths comes first.
+        for (int list = 0; list < centroids.size(); list++) {
+            long weight = 1;
             for (int word = 0; word < Centroids.WORDS; word++) {
                 weight += weightOf(centroids.word(list, word) ^ signs[word], word);
             }
@@ -142,7 +148,7 @@ final class Sketch implements DistanceClass.Search {
 
     @Override
     public KeyRange list(int rank) {
-        if (lists.length == 0) {
+        if (centroids.size() == 0) {
             return KeyRange.all();
         }
         int list = (int) lists[rank];
@@ -153,7 +159,7 @@ final class Sketch implements DistanceClass.Search {
     @Override
     public int listsToScan(int rank) {
         double spare = effort * Math.max(MIN_SPARE_LISTS, SPARE_SHARE * lists.length);
-        return (int) Math.min(Math.max(1, lists.length), 1 + rank * (1 + 0.5 * Math.sqrt(effort)) + spare);
+        return (int) Math.min(lists.length, 1 + rank * (1 + 0.5 * Math.sqrt(effort)) + spare);
     }
 
     /** The constants were fitted to text embeddings. */

@@ -104,7 +104,8 @@ record SketchClass(IndexMethod method, String typeName, int maxDimensions, Metri
 
     @Override
     public String train(List<byte[]> sample, Runnable cancellationCheck) {
-        return Centroids.train(sample, cancellationCheck).encode();
+        return Centroids.train(sample, metric == Metric.COSINE, cancellationCheck)
+                .encode();
     }
 
     @Override

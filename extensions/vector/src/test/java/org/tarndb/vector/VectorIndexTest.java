@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.vector.VectorTest.assertState;
 import static org.tarndb.vector.VectorTest.run;
 
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.DriverManager;
@@ -318,6 +319,31 @@ class VectorIndexTest {
         assertEquals("OK OK OK OK", run(db, "CHECK TABLE pair"));
     }
 
+    @ParameterizedTest
+    @Tag("slow")
+    @CsvSource({"ip, <#>, 1000, 1", "l2, <->, 0.001, 0.2"})
+    void findsVectorOfUnusualLengthInAnyDirection(String metric, String operator, float rowScale, float targetScale)
+            throws SQLException {
+        this.operator = operator;
+        distribution = "clustered";
+        createInMemory();
+        write(IntStream.range(0, ROWS));
+        withManyRows("CREATE INDEX ON t USING hnsw (v vector_" + metric + "_ops)");
+        run(
+                db,
+                "UPDATE t SET v = v * array_fill(" + rowScale + ", '{16}')::vector WHERE id < 2",
+                "SET hnsw.ef_search = 10");
+        for (int id = 10; id < 50; id++) {
+            float[] target = model.get(id);
+            for (int i = 0; i < dimensions; i++) {
+                target[i] *= targetScale;
+            }
+            model.put(7, target);
+            assertEquals(run(db, search("ORDER BY (%s) + 0 LIMIT 1")), run(db, search("ORDER BY %s LIMIT 1")));
+        }
+        assertTrue(run(db, "EXPLAIN " + search("ORDER BY %s LIMIT 1")).contains("by lists"));
+    }
+
     @Test
     void settingTradesTimeForRecall() throws SQLException {
         createIndexed();
@@ -597,12 +623,13 @@ class VectorIndexTest {
             checksum.update(sketch);
         }
         assertEquals(67481275, checksum.getValue());
-        byte[] signs = new byte[300 * Centroids.WORDS * Long.BYTES];
-        random.nextBytes(signs);
-        Centroids centroids = Centroids.decode(Base64.getEncoder().encodeToString(signs));
-        for (int i = 0; i < 100; i++) {
-            checksum.update(centroids.keyOf(Sketch.of(draw(), 1)));
+        byte[] encoded = new byte[(1 + 300 * Centroids.WORDS) * Long.BYTES];
+        random.nextBytes(encoded);
+        ByteBuffer.wrap(encoded).putFloat(10).putFloat(90);
+        Centroids centroids = Centroids.decode(Base64.getEncoder().encodeToString(encoded));
+        for (int norm = 1; norm <= 100; norm++) {
+            checksum.update(centroids.keyOf(Sketch.of(draw(), norm)));
         }
-        assertEquals(3028715134L, checksum.getValue());
+        assertEquals(241927754, checksum.getValue());
     }
 }

@@ -56,6 +56,15 @@ public final class InvertedKeys {
         return writer.toBytes();
     }
 
+    /** Decodes the key of a {@link DistanceClass}, which has no zero byte before its delimiter. */
+    public static byte[] sketchOf(byte[] key) {
+        int end = KEY_OFFSET;
+        while (key[end] != 0) {
+            end++;
+        }
+        return Arrays.copyOfRange(key, KEY_OFFSET, end);
+    }
+
     /** Returns whether a search for a key, or up to that bound, can find other keys too. */
     public static boolean isShortened(byte @Nullable [] key) {
         return key != null && key.length > KEPT_BYTES;

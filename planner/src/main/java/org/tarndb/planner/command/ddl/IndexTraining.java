@@ -2,7 +2,6 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Queue;
 import java.util.function.Supplier;
@@ -43,7 +42,7 @@ final class IndexTraining {
                 read++;
                 ranges.add(range);
                 entries.keysIfComputable(rows.largeValues().attach(entries, range.row()))
-                        .forEach(key -> sample.add(Arrays.copyOfRange(key, InvertedKeys.KEY_OFFSET, key.length)));
+                        .forEach(key -> sample.add(InvertedKeys.sketchOf(key)));
             }
         }
         IndexShape trained = spec.shape().withCentroids(distances.train(sample, cancellation::throwIfCancelled));

@@ -65,6 +65,7 @@ public record NearestScan(
     @Override
     public String describe() {
         return "NearestScan " + table.name() + " (" + TableColumns.names(table, columns) + ") using " + index.name()
+                + (index.shape().centroids().isEmpty() ? "" : " by lists")
                 + (filter == null ? "" : " where " + filter);
     }
 
