@@ -619,7 +619,7 @@ public final class Transaction {
         }
     }
 
-    /** Returns the reason for an abort instead of SCHEMA_CHANGED, because a cascading rollback also undoes definitions. */
+    /** Returns the reason for an abort instead of SCHEMA_CHANGED, because a cascading rollback also undoes DDL. */
     private TarnException rootCause(TarnException error) {
         TarnException abort = state.abortSignal().reason();
         return abort != null && error.code() == ErrorCode.SCHEMA_CHANGED
