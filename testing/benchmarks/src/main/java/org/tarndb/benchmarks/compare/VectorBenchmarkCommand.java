@@ -30,6 +30,8 @@ public final class VectorBenchmarkCommand extends BaseCommand {
     private static final int QUERIES = 200;
     private static final int NEIGHBORS = 10;
     private static final int GROUPS = 100;
+    private static final String INDEX =
+            "CREATE INDEX CONCURRENTLY nearest ON item USING hnsw (embedding vector_cosine_ops)";
     private static final String UPSERT = "INSERT INTO item VALUES (?, ?, ?::vector)"
             + " ON CONFLICT (id) DO UPDATE SET embedding = excluded.embedding";
 
@@ -66,7 +68,9 @@ public final class VectorBenchmarkCommand extends BaseCommand {
                 new Workload("1% filter", "WHERE category = 0", neighbors(GROUPS, id -> id)),
                 new Workload("half replaced", "", neighbors(1, id -> id % 2 == 0 ? rows + id / 2 : id)));
         try (TemporaryDirectory directory = TemporaryDirectory.create()) {
-            measure(Target.tarn("jdbc:tarn:" + directory.path().resolve("tarn") + ";sync=off"), workloads);
+            Target tarn = Target.tarn("jdbc:tarn:" + directory.path().resolve("tarn") + ";sync=off");
+            measure(tarn, workloads);
+            measureIndexBeforeRows(tarn, workloads.get(0).expected);
             if (!skipPgvector) {
                 try (RunningServer server = postgres.startPrimary(
                         directory.path().resolve("postgres"),
@@ -154,10 +158,7 @@ public final class VectorBenchmarkCommand extends BaseCommand {
                             UPSERT,
                             (upsert, random) -> bind(upsert, -1 - random.nextInt(1000), random.nextInt(rows))
                                     .executeUpdate())
-                    .measure(
-                            2000,
-                            () -> target.execute(
-                                    "CREATE INDEX CONCURRENTLY nearest ON item USING hnsw (embedding vector_cosine_ops)"));
+                    .measure(2000, () -> target.execute(INDEX));
             target.execute("DELETE FROM item WHERE id < 0");
             try (PreparedStatement size = connection.prepareStatement("SELECT pg_relation_size('nearest')");
                     ResultSet row = size.executeQuery()) {
@@ -171,6 +172,18 @@ public final class VectorBenchmarkCommand extends BaseCommand {
             search(target, connection, workloads.get(1));
             write(connection, 2, rows);
             search(target, connection, workloads.get(2));
+        }
+    }
+
+    /** Measures an index that has no centroids, because it was created on the empty table. */
+    private void measureIndexBeforeRows(Target target, List<TreeMap<Float, Integer>> expected) throws SQLException {
+        try (Connection connection = target.connect()) {
+            target.execute("TRUNCATE item; DROP INDEX nearest");
+            target.execute(INDEX);
+            write(connection, 1, 0);
+            search(target, connection, new Workload("index first", "", expected));
+            target.execute("REINDEX INDEX CONCURRENTLY nearest");
+            search(target, connection, new Workload("after REINDEX", "", expected));
         }
     }
 
