@@ -155,7 +155,11 @@ class VectorIndexTest {
     }
 
     private void write(IntStream ids) throws SQLException {
-        try (PreparedStatement upsert = db.prepareStatement(
+        write(db, ids);
+    }
+
+    private void write(Connection connection, IntStream ids) throws SQLException {
+        try (PreparedStatement upsert = connection.prepareStatement(
                 "INSERT INTO t VALUES (?, " + cast("?") + ") ON CONFLICT (id) DO UPDATE SET v = excluded.v")) {
             for (int id : ids.toArray()) {
                 model.put(id, draw());
@@ -279,7 +283,7 @@ class VectorIndexTest {
     @Tag("slow")
     void keepsCentroidsOnlyForSameIndex() throws SQLException {
         createIndexed();
-        run(db, "REINDEX INDEX i", "REINDEX INDEX i ONLINE", "ALTER INDEX i SET (m = 8)");
+        run(db, "REINDEX TABLE t", "REINDEX TABLE t ONLINE", "ALTER INDEX i SET (m = 8)");
         run(db, "CREATE TABLE copy (LIKE t INCLUDING ALL)");
         assertEquals(List.of(50, 0), lists());
         run(db, "DROP TABLE copy");
@@ -302,6 +306,40 @@ class VectorIndexTest {
                 CREATE INDEX ON parent USING hnsw (v vector_ip_ops) ONLINE""");
         assertEquals(List.of(50, 50, 50, 0, 0, 50), lists());
         assertEquals("OK OK OK OK OK OK", run(db, "CHECK TABLE t"));
+    }
+
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(
+            strings = {
+                "REINDEX INDEX i",
+                "REINDEX INDEX CONCURRENTLY i",
+                "BEGIN; SET LOCAL online_ddl = require; REINDEX INDEX i; COMMIT",
+                "BEGIN READ ONLY; REINDEX INDEX i; COMMIT"
+            })
+    void reindexComputesCentroids(String reindex) throws SQLException {
+        createInMemory();
+        run(db, "CREATE INDEX i ON t USING hnsw (v vector_l2_ops) WITH (m = 8)", "COMMENT ON INDEX i IS 'kept'");
+        run(db, "CREATE ROLE ann", "GRANT MAINTAIN ON t TO ann");
+        write(IntStream.range(0, ROWS));
+        String definition = "SELECT pg_get_indexdef('i'::regclass) || obj_description('i'::regclass)";
+        String before = run(db, definition);
+        try (Connection reader = DriverManager.getConnection(db.getMetaData().getURL())) {
+            run(reader, "BEGIN ISOLATION LEVEL REPEATABLE READ", "SELECT 1");
+            assertRecall(reader, 5);
+            withManyRows("SET ROLE ann;\n" + reindex + ";\nRESET ROLE");
+            assertEquals(List.of(50), lists());
+            assertRecall(reader, 10);
+            write(reader, IntStream.range(0, 100));
+            assertRecall(reader, 10);
+            run(reader, "COMMIT");
+        }
+        assertEquals(before, run(db, definition));
+        assertTrue(run(db, "EXPLAIN " + search("ORDER BY %s LIMIT 1")).contains("by lists"));
+        assertRecall(db, 20);
+        assertEquals("OK OK", run(db, "CHECK TABLE t"));
+        run(db, "BEGIN", "REINDEX INDEX i", "ROLLBACK");
+        assertEquals(List.of(50), lists());
     }
 
     @Test
@@ -475,8 +513,10 @@ class VectorIndexTest {
         }
     }
 
-    @Test
-    void forgetsPreparedRowsThatBuildHasScanned() throws SQLException {
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(ints = {ROWS, TRAINING_ROWS})
+    void forgetsPreparedRowsThatBuildHasScanned(int count) throws SQLException {
         ControlledJournal journal = new ControlledJournal();
         String name = UUID.randomUUID().toString();
         try (DeterministicScheduler scheduler = new DeterministicScheduler(1)) {
@@ -486,14 +526,14 @@ class VectorIndexTest {
                     (address, options) -> Database.withJournal(address, env, options, JobOptions.DEFAULT, journal));
             journal.setAutomatic(true);
             create("jdbc:tarn:mem:" + name + ";keep_open=false");
-            write(IntStream.range(0, ROWS));
+            write(IntStream.range(0, count));
             run(db, "CREATE INDEX i ON t USING ivfflat (v) ONLINE NOWAIT");
             journal.setAutomatic(false);
             try (Connection other = DriverManager.getConnection("jdbc:tarn:mem:" + name)) {
                 scheduler.runUntilBlocked(scheduler.actor(
                         "writer", () -> assertThrows(SQLException.class, () -> run(other, "UPDATE t SET v = v * v"))));
                 scheduler.runUntilIdle();
-                assertEquals("2000", run(db, "SELECT rows_done FROM information_schema.tarn_jobs"));
+                assertEquals(String.valueOf(count), run(db, "SELECT rows_done FROM information_schema.tarn_jobs"));
                 journal.reject(journal.pendingCsns().get(0));
                 journal.setAutomatic(true);
                 for (int step = 0; isBuilding(); step++) {
@@ -514,7 +554,7 @@ class VectorIndexTest {
     @ValueSource(strings = {"memory", "lsm;memtable_size=64KB", "lsm;memtable_size=64KB;large_value_size=60B"})
     void resumesBuildsAfterPowerLoss(String engine) throws SQLException {
         SimulatedFileSystem files = new SimulatedFileSystem();
-        for (int round = 0; round < 8; round++) {
+        for (int round = 0; round < 10; round++) {
             SimulatedFileSystem current = files;
             try (DeterministicScheduler scheduler = new DeterministicScheduler(round)) {
                 Env env = new Env(
@@ -533,13 +573,15 @@ class VectorIndexTest {
                 } else {
                     db = DriverManager.getConnection(url);
                 }
-                if (round == 3 || round == 6) {
+                if (round == 8) {
+                    run(db, "REINDEX INDEX i" + online);
+                } else if (round == 3 || round == 6) {
                     run(
                             db,
-                            (round == 3 ? "REINDEX INDEX i" : "ALTER TABLE t ALTER id TYPE bigint USING id + 0")
+                            (round == 3 ? "REINDEX TABLE t" : "ALTER TABLE t ALTER id TYPE bigint USING id + 0")
                                     + online);
                 }
-                boolean finishes = round % 3 == 2 || round == 7;
+                boolean finishes = Set.of(2, 5, 7, 9).contains(round);
                 for (int step = 0; step < 12 || (finishes && isBuilding()); step++) {
                     assertTrue(step < 500);
                     write(random.ints(10, 0, ROWS + 100).distinct());
@@ -549,9 +591,9 @@ class VectorIndexTest {
                     scheduler.advance(Duration.ofMillis(100).toNanos());
                     scheduler.runUntilIdle();
                 }
-                assertTrue(round > 0 || isBuilding());
-                assertEquals(50, lists().get(0));
-                assertTrue(!finishes || usesIndex(db, search("ORDER BY %s LIMIT 5")));
+                assertTrue(round % 8 > 0 || isBuilding());
+                assertEquals(round < 9 ? 50 : 0, lists().get(0));
+                assertTrue(round < 2 || usesIndex(db, search("ORDER BY %s LIMIT 5")));
                 assertRecall(db, 20);
                 assertEquals(
                         Set.of("OK"),

@@ -23,9 +23,14 @@ final class IndexTraining {
 
     private IndexTraining() {}
 
+    /** Returns whether an index can have centroids. */
+    static boolean appliesTo(TableDef table, IndexShape shape) {
+        return !shape.method().isBuiltIn() && shape.fill() == null && !table.isPartitioned();
+    }
+
     /** Returns a definition with centroids for the table's current rows, or the same one for other kinds of index. */
     static IndexSpec train(TableDef table, IndexSpec spec, Supplier<ReadView> view, Cancellation cancellation) {
-        if (spec.shape().method().isBuiltIn() || spec.shape().fill() != null || table.isPartitioned()) {
+        if (!appliesTo(table, spec.shape())) {
             return spec;
         }
         IndexEntries entries = table.entries(spec.shape().withCentroids(""));

@@ -26,6 +26,9 @@ import org.tarndb.txn.lock.LockMode;
  *
  * <p>Without ONLINE, the rebuild runs inside the session's transaction and blocks writes to the table. With ONLINE, the
  * replacements are built concurrently in the background while the old indexes remain in use.
+ *
+ * <p>REINDEX INDEX also computes new centroids for a vector index. Since these never change for an index ID, it drops
+ * and creates the index, and its ONLINE form is a job with a cut-over.
  */
 public final class ReindexPlan extends DdlCommand {
     /** The indexes to rebuild in one table. */
@@ -100,12 +103,31 @@ public final class ReindexPlan extends DdlCommand {
 
     @Override
     Form form(SessionControl session) {
-        return node.online() != null ? Form.BUILD : super.form(session);
+        return node.online() != null && retrained(DdlContext.names(session)) == null ? Form.BUILD : super.form(session);
     }
 
     @Override
     void apply(DdlContext ddl) {
-        targets(ddl.names()).forEach(target -> target.rebuild(ddl));
+        if (retrained(ddl.names()) != null) {
+            ddl.schema().indexes().lockToDrop(ddl.names().resolveIndex(node.name()), false);
+        }
+        IndexDef index = retrained(ddl.names()); // Another transaction may have replaced it during the wait.
+        if (index == null) {
+            targets(ddl.names()).forEach(target -> target.rebuild(ddl));
+        } else {
+            CreateIndexPlan.recreate(ddl, ddl.catalog().requireTable(index.tableId()), index);
+        }
+    }
+
+    /** Returns the vector index that gets new centroids, or null. A partitioned index must keep its copies. */
+    private @Nullable IndexDef retrained(NameResolver names) {
+        IndexDef index = node.target() == Reindex.Target.INDEX ? ObjectCommands.index(names, node.name()) : null;
+        return index != null
+                        && index.isActive()
+                        && IndexTraining.appliesTo(names.catalog().requireTable(index.tableId()), index.shape())
+                        && names.catalog().inheritedFrom(ObjectAddress.index(index)) == null
+                ? index
+                : null;
     }
 
     /** Resolves the indexes to rebuild. REINDEX TABLE skips indexes that are still being built. */
@@ -125,6 +147,9 @@ public final class ReindexPlan extends DdlCommand {
 
     @Override
     List<Job> start(SessionControl session) {
+        if (form(session) != Form.BUILD) {
+            return super.start(session);
+        }
         List<Job> builds = new ArrayList<>();
         try {
             for (IndexDef index : targets(DdlContext.names(session)).stream()
