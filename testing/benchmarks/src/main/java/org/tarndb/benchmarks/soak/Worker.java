@@ -154,6 +154,7 @@ record Worker(Bank bank, String properties) {
                         "vector-lists",
                         "CREATE INDEX payment_route ON payment"
                                 + " USING hnsw ((ARRAY[source, target]::vector(2)) vector_l2_ops) ONLINE"),
+                sql(connection, "vector-reindex", "REINDEX INDEX payment_route ONLINE"),
                 new Step("vector-search", () -> findNearest(connection)),
                 sql(
                         connection,
