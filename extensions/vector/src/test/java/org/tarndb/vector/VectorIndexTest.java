@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
@@ -340,6 +341,29 @@ class VectorIndexTest {
         assertEquals("OK OK", run(db, "CHECK TABLE t"));
         run(db, "BEGIN", "REINDEX INDEX i", "ROLLBACK");
         assertEquals(List.of(50), lists());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"REINDEX INDEX i", "REINDEX INDEX i ONLINE"})
+    void reindexWaitsForAnotherOne(String reindex) throws Exception {
+        createInMemory();
+        run(db, "CREATE INDEX i ON t USING hnsw (v vector_l2_ops)", "COMMENT ON INDEX i IS 'kept'");
+        write(IntStream.range(0, 100));
+        String url = db.getMetaData().getURL();
+        try (Connection first = DriverManager.getConnection(url);
+                Connection second = DriverManager.getConnection(url)) {
+            run(first, "BEGIN", "REINDEX INDEX i");
+            FutureTask<String> waiting = new FutureTask<>(() -> run(second, reindex));
+            new Thread(waiting).start();
+            while (!waiting.isDone()
+                    && run(db, "SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty()) {
+                Thread.yield();
+            }
+            run(first, "COMMIT");
+            waiting.get();
+        }
+        assertEquals("kept", run(db, "SELECT obj_description('i'::regclass)"));
+        assertEquals("OK OK", run(db, "CHECK TABLE t"));
     }
 
     @Test

@@ -103,31 +103,35 @@ public final class ReindexPlan extends DdlCommand {
 
     @Override
     Form form(SessionControl session) {
-        return node.online() != null && retrained(DdlContext.names(session)) == null ? Form.BUILD : super.form(session);
+        return node.online() != null && !retrains(DdlContext.names(session)) ? Form.BUILD : super.form(session);
     }
 
     @Override
     void apply(DdlContext ddl) {
-        if (retrained(ddl.names()) != null) {
-            ddl.schema().indexes().lockToDrop(ddl.names().resolveIndex(node.name()), false);
-        }
-        IndexDef index = retrained(ddl.names()); // Another transaction may have replaced it during the wait.
-        if (index == null) {
+        if (!retrains(ddl.names())) {
             targets(ddl.names()).forEach(target -> target.rebuild(ddl));
+            return;
+        }
+        // Another transaction may replace the index while this one waits for the lock.
+        IndexDef index = ddl.schema().indexes().lockToDrop(ddl.names().resolveIndex(node.name()), false);
+        TableDef table = ddl.catalog().requireTable(index.tableId());
+        if (canRetrain(ddl.catalog(), index)) {
+            CreateIndexPlan.recreate(ddl, table, index);
         } else {
-            CreateIndexPlan.recreate(ddl, ddl.catalog().requireTable(index.tableId()), index);
+            new Target(table, List.of(index)).rebuild(ddl);
         }
     }
 
-    /** Returns the vector index that gets new centroids, or null. A partitioned index must keep its copies. */
-    private @Nullable IndexDef retrained(NameResolver names) {
-        IndexDef index = node.target() == Reindex.Target.INDEX ? ObjectCommands.index(names, node.name()) : null;
-        return index != null
-                        && index.isActive()
-                        && IndexTraining.appliesTo(names.catalog().requireTable(index.tableId()), index.shape())
-                        && names.catalog().inheritedFrom(ObjectAddress.index(index)) == null
-                ? index
-                : null;
+    private boolean retrains(NameResolver names) {
+        return node.target() == Reindex.Target.INDEX
+                && canRetrain(names.catalog(), ObjectCommands.index(names, node.name()));
+    }
+
+    /** Returns whether an index can get new centroids. A partition's copy of an index cannot be dropped. */
+    private static boolean canRetrain(Catalog catalog, IndexDef index) {
+        return index.isActive()
+                && IndexTraining.appliesTo(catalog.requireTable(index.tableId()), index.shape())
+                && catalog.inheritedFrom(ObjectAddress.index(index)) == null;
     }
 
     /** Resolves the indexes to rebuild. REINDEX TABLE skips indexes that are still being built. */
