@@ -875,19 +875,19 @@ class ClusterTest {
                 INSERT INTO t SELECT i, ARRAY[sin(i), cos(3 * i), sin(7 * i)] FROM generate_series(1, 20000) i""");
         // The first index has lists. The second one gets them from the REINDEX.
         String slowly = " ONLINE NOWAIT WITH (max_rows_per_second = 1)";
-        finishOnNewLeader("CREATE INDEX i ON t USING ivfflat (v)" + slowly, "i");
+        finishOnNewLeader("CREATE INDEX i ON t USING ivfflat (v)" + slowly);
         cluster.run(cluster.leader(), """
                 BEGIN; DROP INDEX i; ALTER TABLE t RENAME TO old; CREATE TABLE t (LIKE old INCLUDING ALL);
                 CREATE INDEX i ON t USING ivfflat (v); INSERT INTO t TABLE old; DROP TABLE old; COMMIT""");
-        finishOnNewLeader("REINDEX INDEX i" + slowly, "t");
+        finishOnNewLeader("REINDEX INDEX i" + slowly);
     }
 
-    private void finishOnNewLeader(String build, String job) throws Exception {
+    private void finishOnNewLeader(String build) throws Exception {
         String leader = cluster.leader();
         cluster.run(leader, build);
         cluster.stop(leader);
         cluster.write("UPDATE t SET v = CASE id WHEN 7 THEN '[2,2,2]' ELSE v * v END WHERE id < 100");
-        cluster.write("ALTER JOB " + job + " SET (max_rows_per_second = DEFAULT)");
+        cluster.write("ALTER JOB i SET (max_rows_per_second = DEFAULT)");
         cluster.start(leader, "abc", PATIENT);
         String search = "SELECT id FROM t ORDER BY v <-> '[2,2,2.1]' LIMIT 1";
         for (String node : List.of("a", "b", "c")) {
