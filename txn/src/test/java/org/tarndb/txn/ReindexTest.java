@@ -115,6 +115,7 @@ class ReindexTest {
                         .startReindex(
                                 db.table(),
                                 index(db.database.pipeline().tip()),
+                                "",
                                 new TreeMap<>(),
                                 Cancellation.never()));
         return build[0];
@@ -292,6 +293,7 @@ class ReindexTest {
                         .startReindex(
                                 db.table(),
                                 index(db.database.pipeline().tip()),
+                                "",
                                 new TreeMap<>(),
                                 Cancellation.never()));
         assertEquals(ErrorCode.OBJECT_IN_USE, e.code());
@@ -331,7 +333,7 @@ class ReindexTest {
         Call<?> commit = db.scheduler.actor("REINDEX").call(() -> {
             db.insert(transaction, 3, 30L);
             transaction.execute("REINDEX", Cancellation.never(), statement -> {
-                statement.schema().indexes().reindex(db.table(), "I");
+                statement.schema().indexes().reindex(db.table(), "I", (table, shape) -> "");
                 return 0;
             });
             db.update(transaction, 1, 11L);

@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.FutureTask;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32;
@@ -42,6 +41,7 @@ import org.tarndb.storage.env.Entropy;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.SimulatedFileSystem;
 import org.tarndb.storage.journal.ControlledJournal;
+import org.tarndb.storage.testkit.Actor;
 import org.tarndb.storage.testkit.DeterministicScheduler;
 import org.tarndb.storage.testkit.YieldingFileSystem;
 import org.tarndb.txn.Database;
@@ -140,10 +140,10 @@ class VectorIndexTest {
     private void withManyRows(String sql) throws SQLException {
         run(
                 db,
-                "INSERT INTO t SELECT id + n * %d, v FROM t, generate_series(1, %d) n"
-                        .formatted(ROWS, TRAINING_ROWS / ROWS - 1));
+                "INSERT INTO t SELECT -row_number() OVER (), v FROM generate_series(1, 10), t LIMIT "
+                        + (TRAINING_ROWS - model.size()));
         run(db, sql.split(";\n"));
-        run(db, "DELETE FROM t WHERE id >= " + ROWS);
+        run(db, "DELETE FROM t WHERE id < 0");
     }
 
     /** Returns the number of lists of each index, in creation order. */
@@ -284,7 +284,7 @@ class VectorIndexTest {
     @Tag("slow")
     void keepsCentroidsOnlyForSameIndex() throws SQLException {
         createIndexed();
-        run(db, "REINDEX TABLE t", "REINDEX TABLE t ONLINE", "ALTER INDEX i SET (m = 8)");
+        run(db, "ALTER INDEX i SET (m = 8)");
         run(db, "CREATE TABLE copy (LIKE t INCLUDING ALL)");
         assertEquals(List.of(50, 0), lists());
         run(db, "DROP TABLE copy");
@@ -315,15 +315,16 @@ class VectorIndexTest {
             strings = {
                 "REINDEX INDEX i",
                 "REINDEX INDEX CONCURRENTLY i",
-                "BEGIN; SET LOCAL online_ddl = require; REINDEX INDEX i; COMMIT",
-                "BEGIN READ ONLY; REINDEX INDEX i; COMMIT"
+                "REINDEX TABLE t",
+                "REINDEX TABLE t ONLINE",
+                "BEGIN READ ONLY; REINDEX INDEX i; REINDEX INDEX i; COMMIT"
             })
     void reindexComputesCentroids(String reindex) throws SQLException {
         createInMemory();
         run(db, "CREATE INDEX i ON t USING hnsw (v vector_l2_ops) WITH (m = 8)", "COMMENT ON INDEX i IS 'kept'");
-        run(db, "CREATE ROLE ann", "GRANT MAINTAIN ON t TO ann");
+        run(db, "CREATE ROLE ann", "GRANT MAINTAIN ON t TO ann", "CREATE VIEW dependent AS SELECT 'i'::regclass AS i");
         write(IntStream.range(0, ROWS));
-        String definition = "SELECT pg_get_indexdef('i'::regclass) || obj_description('i'::regclass)";
+        String definition = "SELECT i::oid || pg_get_indexdef(i) || obj_description(i) FROM dependent";
         String before = run(db, definition);
         try (Connection reader = DriverManager.getConnection(db.getMetaData().getURL())) {
             run(reader, "BEGIN ISOLATION LEVEL REPEATABLE READ", "SELECT 1");
@@ -343,27 +344,74 @@ class VectorIndexTest {
         assertEquals(List.of(50), lists());
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"REINDEX INDEX i", "REINDEX INDEX i ONLINE"})
-    void reindexWaitsForAnotherOne(String reindex) throws Exception {
-        createInMemory();
-        run(db, "CREATE INDEX i ON t USING hnsw (v vector_l2_ops)", "COMMENT ON INDEX i IS 'kept'");
-        write(IntStream.range(0, 100));
-        String url = db.getMetaData().getURL();
-        try (Connection first = DriverManager.getConnection(url);
-                Connection second = DriverManager.getConnection(url)) {
-            run(first, "BEGIN", "REINDEX INDEX i");
-            FutureTask<String> waiting = new FutureTask<>(() -> run(second, reindex));
-            new Thread(waiting).start();
-            while (!waiting.isDone()
-                    && run(db, "SELECT 1 FROM pg_locks WHERE NOT granted").isEmpty()) {
-                Thread.yield();
-            }
-            run(first, "COMMIT");
-            waiting.get();
+    @Test
+    @Tag("slow")
+    void writerFindsItsRowsAfterCentroidsChange() throws SQLException {
+        createIndexed();
+        try (Connection writer = DriverManager.getConnection(db.getMetaData().getURL())) {
+            run(writer, "BEGIN");
+            write(writer, IntStream.range(0, ROWS));
+            assertRecall(writer, 10);
+            run(db, "REINDEX INDEX i ONLINE");
+            assertEquals(List.of(0), lists());
+            assertTrue(usesIndex(writer, search("ORDER BY %s LIMIT 1")));
+            assertRecall(writer, 10);
+            run(writer, "COMMIT");
         }
-        assertEquals("kept", run(db, "SELECT obj_description('i'::regclass)"));
         assertEquals("OK OK", run(db, "CHECK TABLE t"));
+    }
+
+    @Test
+    @Tag("slow")
+    void reindexComputesCentroidsOfPartitions() throws SQLException {
+        createInMemory();
+        write(IntStream.range(0, ROWS));
+        run(db, "CREATE TABLE parent (LIKE t) PARTITION BY HASH (id)");
+        run(db, "ALTER TABLE parent ATTACH PARTITION t FOR VALUES WITH (MODULUS 1, REMAINDER 0)");
+        run(db, "CREATE INDEX i ON parent USING hnsw (v vector_l2_ops)");
+        withManyRows("REINDEX INDEX i ONLINE");
+        assertEquals(List.of(0, 50), lists());
+        assertRecall(db, 10);
+        assertEquals("OK OK OK", run(db, "CHECK TABLE t"));
+    }
+
+    /** A large commit writes its index entries to a run before it takes the commit latch. */
+    @Test
+    @Tag("slow")
+    void largeCommitOverlapsChangeOfCentroids() throws SQLException {
+        dimensions = 2;
+        try (DeterministicScheduler scheduler = new DeterministicScheduler(1)) {
+            String url = register(new SimulatedFileSystem(), scheduler) + "lsm;memtable_size=64KB";
+            create(url);
+            write(IntStream.range(0, TRAINING_ROWS));
+            run(db, "CREATE INDEX i ON t USING hnsw (v vector_l2_ops)");
+            try (Connection writer = DriverManager.getConnection(url)) {
+                for (int turns : new int[] {1, 4, 16}) {
+                    run(writer, "BEGIN", "UPDATE t SET v = v + '[1,2]' WHERE id < 5000");
+                    Actor commit = scheduler.actor("writer", () -> run(writer, "COMMIT"));
+                    for (int turn = 0; turn < turns; turn++) {
+                        commit.proceedOnce();
+                    }
+                    commit.hold();
+                    run(db, "REINDEX INDEX i ONLINE");
+                    commit.release();
+                    scheduler.runUntilIdle();
+                    assertEquals("", commit.result());
+                    assertEquals("OK OK", run(db, "CHECK TABLE t"));
+                }
+            }
+            db.close();
+        }
+    }
+
+    /** Registers a database with simulated files. Returns its URL, to which the caller appends the storage engine. */
+    private String register(SimulatedFileSystem files, DeterministicScheduler scheduler) {
+        Env env = new Env(new YieldingFileSystem(files, scheduler), scheduler, scheduler, scheduler, Entropy.system());
+        String name = UUID.randomUUID().toString();
+        DatabaseRegistry.registerInMemory(
+                name,
+                (address, options) -> database = Database.open(Path.of("/db").toAbsolutePath(), env, options));
+        return "jdbc:tarn:mem:" + name + ";keep_open=false;default_engine=";
     }
 
     @Test
@@ -581,14 +629,7 @@ class VectorIndexTest {
         for (int round = 0; round < 10; round++) {
             SimulatedFileSystem current = files;
             try (DeterministicScheduler scheduler = new DeterministicScheduler(round)) {
-                Env env = new Env(
-                        new YieldingFileSystem(current, scheduler), scheduler, scheduler, scheduler, Entropy.system());
-                String name = UUID.randomUUID().toString();
-                DatabaseRegistry.registerInMemory(
-                        name,
-                        (address, options) ->
-                                database = Database.open(Path.of("/db").toAbsolutePath(), env, options));
-                String url = "jdbc:tarn:mem:" + name + ";keep_open=false;default_engine=" + engine;
+                String url = register(current, scheduler) + engine;
                 String online = " ONLINE NOWAIT WITH (max_rows_per_second = 1000)";
                 if (round == 0) {
                     create(url);
@@ -597,15 +638,14 @@ class VectorIndexTest {
                 } else {
                     db = DriverManager.getConnection(url);
                 }
-                if (round == 8) {
-                    run(db, "REINDEX INDEX i" + online);
-                } else if (round == 3 || round == 6) {
-                    run(
-                            db,
-                            (round == 3 ? "REINDEX TABLE t" : "ALTER TABLE t ALTER id TYPE bigint USING id + 0")
-                                    + online);
+                if (round == 3) {
+                    withManyRows("REINDEX INDEX i" + online);
+                } else if (round == 6) {
+                    run(db, "ALTER TABLE t ALTER id TYPE bigint USING id + 0" + online);
+                } else if (round == 8) {
+                    withManyRows("REINDEX INDEX i");
                 }
-                boolean finishes = Set.of(2, 5, 7, 9).contains(round);
+                boolean finishes = round % 3 == 2 || round == 7;
                 for (int step = 0; step < 12 || (finishes && isBuilding()); step++) {
                     assertTrue(step < 500);
                     write(random.ints(10, 0, ROWS + 100).distinct());
@@ -615,8 +655,8 @@ class VectorIndexTest {
                     scheduler.advance(Duration.ofMillis(100).toNanos());
                     scheduler.runUntilIdle();
                 }
-                assertTrue(round % 8 > 0 || isBuilding());
-                assertEquals(round < 9 ? 50 : 0, lists().get(0));
+                assertTrue(!Set.of(0, 3).contains(round) || isBuilding());
+                assertEquals(50, lists().get(0));
                 assertTrue(round < 2 || usesIndex(db, search("ORDER BY %s LIMIT 5")));
                 assertRecall(db, 20);
                 assertEquals(

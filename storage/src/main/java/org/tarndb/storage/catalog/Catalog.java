@@ -833,15 +833,18 @@ public final class Catalog implements NameSource {
 
     /**
      * Returns a copy in which a fully built index is active. A replacement index is removed instead, because the
-     * original index takes over its entries.
+     * original index takes over its entries, together with their fill or centroids.
      */
     public Catalog withActivatedIndex(IndexDef index) {
         TableDef table = requireTable(index.tableId());
-        IndexFill fill = index.shape().fill();
-        if (index.isReplacement() && fill != null) {
-            table = table.withIndexFill(index.replaces(), fill.id(), false);
+        if (!index.isReplacement()) {
+            return withTable(table.withIndex(index.asActive()));
         }
-        return withTable(index.isReplacement() ? table.withoutIndex(index.id()) : table.withIndex(index.asActive()));
+        IndexFill fill = index.shape().fill();
+        table = fill == null
+                ? table.withCentroids(index.replaces(), index.shape().centroids())
+                : table.withIndexFill(index.replaces(), fill.id(), false);
+        return withTable(table.withoutIndex(index.id()));
     }
 
     public Catalog withoutIndex(IndexDef index) {

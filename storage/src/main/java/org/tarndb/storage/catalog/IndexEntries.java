@@ -88,6 +88,16 @@ public sealed class IndexEntries permits TaskEntries {
         return plain != null ? plain : computed().codec();
     }
 
+    /**
+     * Returns whether another version of the same index derives the same keys. A REINDEX can change the fill or the
+     * centroids, so entries that are kept outside a database version are valid only while this holds.
+     */
+    public boolean hasSameKeys(IndexEntries other) {
+        return this == other
+                || (fillId == other.fillId
+                        && index.shape().centroids().equals(other.index.shape().centroids()));
+    }
+
     /** Returns the layout of the table's rows. */
     public RowLayout layout() {
         return table.layout();

@@ -55,7 +55,7 @@ public record IndexShape(
      * @param parameters the storage parameters as {@code name=value}, which have no effect
      * @param operators the operators of an exclusion constraint as declared, or none. The operand of {@link #OVERLAPS}
      *     is always the last key part.
-     * @param centroids a result of {@link DistanceClass#train}, or empty. It never changes for an index ID.
+     * @param centroids a result of {@link DistanceClass#train}, or empty. Only a REINDEX changes it.
      */
     public record Using(
             @Stored(1) IndexMethod method,

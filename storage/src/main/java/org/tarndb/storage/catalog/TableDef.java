@@ -1048,6 +1048,14 @@ public final class TableDef implements SchemaObject {
         return withIndex(index.withShape(index.shape().withFill(fillId, pending)));
     }
 
+    /** Returns a copy in which an index has other centroids, or this table if they are the same. */
+    public TableDef withCentroids(long indexId, String centroids) {
+        IndexDef index = Objects.requireNonNull(index(indexId));
+        return index.shape().centroids().equals(centroids)
+                ? this
+                : withIndex(index.withShape(index.shape().withCentroids(centroids)));
+    }
+
     /** Returns a copy without the index and without its replacement, if it has one. */
     TableDef withoutIndex(long indexId) {
         return toBuilder()

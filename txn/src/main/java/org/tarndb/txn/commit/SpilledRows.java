@@ -55,7 +55,7 @@ final class SpilledRows {
     private final Runnable cancellationCheck;
     private final Map<Long, IndexLayer> indexLayers = new HashMap<>();
     private final Map<Long, UnaryOperator<SortedStore>> writtenKeyLayers = new HashMap<>();
-    private final Map<Long, Long> fillIds = new HashMap<>();
+    private final Map<Long, IndexEntries> definitions = new HashMap<>();
     private @Nullable UnaryOperator<SortedStore> rowLayer;
     private UnaryOperator<LargeValues> valueLayers = UnaryOperator.identity();
 
@@ -167,10 +167,10 @@ final class SpilledRows {
         if (table == null) {
             throw ChangeApplier.tableDroppedError();
         }
-        for (IndexEntries index : table.filledIndexes()) {
-            Long earlier = fillIds.put(index.index().id(), index.fillId());
-            if (earlier != null && earlier != index.fillId()) {
-                indexLayers.remove(index.index().id()); // A REINDEX has swapped in entries with other values.
+        for (IndexEntries index : table.entries()) {
+            IndexEntries earlier = definitions.put(index.index().id(), index);
+            if (earlier != null && !earlier.hasSameKeys(index)) {
+                indexLayers.remove(index.index().id());
             }
         }
         return table;

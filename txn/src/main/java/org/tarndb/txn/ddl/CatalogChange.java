@@ -296,16 +296,20 @@ public sealed interface CatalogChange extends Catalog.Change {
         }
     }
 
-    /** Rebuilds an index within a transaction. */
+    /** Rebuilds an index within a transaction, and sets the centroids that its new entries use. */
     @Stored(15)
-    record Reindex(@Stored(1) long tableId, @Stored(2) long indexId) implements CatalogChange {
+    record Reindex(
+            @Stored(1) long tableId,
+            @Stored(2) long indexId,
+            @Stored(3) String centroids) implements CatalogChange {
         @Override
         public Catalog applyTo(Catalog catalog) {
             TableDef table = catalog.table(tableId);
             if (table == null || table.index(indexId) == null) {
                 throw new TarnException(ErrorCode.SCHEMA_CHANGED, "cannot rebuild a dropped index");
             }
-            return catalog;
+            TableDef trained = table.withCentroids(indexId, centroids);
+            return trained == table ? catalog : catalog.withTable(trained);
         }
     }
 

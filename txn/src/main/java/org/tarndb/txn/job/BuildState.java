@@ -43,6 +43,11 @@ record BuildState(DatabaseVersion version, TableDef table, TableVersion tableVer
         return def;
     }
 
+    /** Returns whether a step that has scanned an earlier state can be installed in this one. */
+    boolean continues(BuildState earlier) {
+        return index.cursor() == earlier.index.cursor() && entries().hasSameKeys(earlier.entries());
+    }
+
     boolean isActive() {
         IndexDef def = table.index(index.indexId());
         return def != null && def.isActive();

@@ -235,14 +235,14 @@ final class IndexBuilder {
      */
     private StepOutcome install(BuildState from, StepTree tree, BuildCursor end, long scanStartNanos) {
         IndexDef index = from.definition();
-        StepCommit install = new StepCommit(index, tree, from.index().cursor(), end, options, clock, progress);
+        StepCommit install = new StepCommit(from, tree, end, options, clock, progress);
         progress.setPhase(JobPhase.CATCHING_UP);
         throttle.startStep(scanStartNanos);
         boolean tooFarBehind = false;
         while (throttle.nextRound()) {
             pacer.check(1); // Sleeping here would only increase the backlog.
             BuildState state = BuildState.find(pipeline.tip(), index);
-            if (state == null || state.index().cursor() != from.index().cursor()) {
+            if (state == null || !state.continues(from)) {
                 return new StepOutcome.Retry();
             }
             long installThreshold = installThreshold();

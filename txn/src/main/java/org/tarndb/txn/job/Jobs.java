@@ -250,14 +250,19 @@ public final class Jobs implements AutoCloseable {
      * Starts rebuilding an active index in the background. Queries use the old entries until a single commit replaces
      * them.
      *
+     * @param centroids the new centroids of a vector index, or an empty string
      * @param options the job settings as index options
      * @throws TarnException {@code OBJECT_IN_USE} if the index is already being rebuilt; {@code OBJECT_NOT_IN_STATE} if
      *     it is not public yet; {@code UNDEFINED_OBJECT}, or an error of {@link #start(TableDef, IndexSpec,
      *     Cancellation)}
      */
     public Job startReindex(
-            TableDef table, IndexDef index, SortedMap<String, String> options, Cancellation cancellation) {
-        return start(new Registration.OfReindex(table, index, objectIds.getAsLong(), options), cancellation);
+            TableDef table,
+            IndexDef index,
+            String centroids,
+            SortedMap<String, String> options,
+            Cancellation cancellation) {
+        return start(new Registration.OfReindex(table, index, centroids, objectIds.getAsLong(), options), cancellation);
     }
 
     /**

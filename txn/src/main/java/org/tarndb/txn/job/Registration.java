@@ -224,13 +224,20 @@ abstract class Registration {
     static final class OfReindex extends Registration {
         private final long id;
         private final long replacedId;
+        private final String centroids;
         private final SortedMap<String, String> options;
         private IndexDef index;
 
-        OfReindex(TableDef plannedTable, IndexDef replaced, long id, SortedMap<String, String> options) {
+        OfReindex(
+                TableDef plannedTable,
+                IndexDef replaced,
+                String centroids,
+                long id,
+                SortedMap<String, String> options) {
             super(plannedTable);
             this.id = id;
             this.replacedId = replaced.id();
+            this.centroids = centroids;
             this.options = options;
             this.index = copyOf(replaced);
         }
@@ -240,7 +247,7 @@ abstract class Registration {
                     id,
                     replaced.name(),
                     replaced.tableId(),
-                    replaced.shape().withFill(id, true),
+                    replaced.shape().withFill(id, true).withCentroids(centroids),
                     replaced.constraint(),
                     IndexState.BUILDING,
                     options,

@@ -32,7 +32,7 @@ final class StepCommit implements Preparation {
         /** Too many rows have changed; another catch-up round is needed. */
         record TooFarBehind() implements Cause {}
 
-        /** The build cursor was rolled back, or the object being built was dropped. */
+        /** The build cursor was rolled back, or the index was dropped or rebuilt. */
         record Stale() implements Cause {}
 
         record Conflicting(BuildState state, StepTree.Conflict conflict) implements Cause {}
@@ -47,9 +47,8 @@ final class StepCommit implements Preparation {
     /** The number of rows between clock reads, which amounts to a few microseconds of work. */
     private static final int CLOCK_INTERVAL = 4;
 
-    private final IndexDef index;
+    private final BuildState from;
     private final StepTree tree;
-    private final BuildCursor begin;
     private final BuildCursor end;
     private final JobOptions options;
     private final Clock clock;
@@ -57,17 +56,9 @@ final class StepCommit implements Preparation {
     /** Doubles whenever it is exceeded, so that the step is installed in the end. */
     private long maxSlices = FIRST_MAX_SLICES;
 
-    StepCommit(
-            IndexDef index,
-            StepTree tree,
-            BuildCursor begin,
-            BuildCursor end,
-            JobOptions options,
-            Clock clock,
-            JobProgress progress) {
-        this.index = index;
+    StepCommit(BuildState from, StepTree tree, BuildCursor end, JobOptions options, Clock clock, JobProgress progress) {
+        this.from = from;
         this.tree = tree;
-        this.begin = begin;
         this.end = end;
         this.options = options;
         this.clock = clock;
@@ -90,8 +81,9 @@ final class StepCommit implements Preparation {
     }
 
     private DatabaseVersion install(DatabaseVersion tip, long startNanos) {
+        IndexDef index = from.definition();
         BuildState state = BuildState.find(tip, index);
-        if (state == null || state.index().cursor() != begin) {
+        if (state == null || !state.continues(from)) {
             throw new AbandonedException(new Cause.Stale());
         }
         if (!tree.isNear(state.rows())) {

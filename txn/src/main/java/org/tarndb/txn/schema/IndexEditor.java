@@ -3,6 +3,7 @@ package org.tarndb.txn.schema;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -81,10 +82,11 @@ public final class IndexEditor {
     /**
      * Rebuilds an index within the transaction, blocking writers.
      *
+     * @param training returns the index's new {@linkplain IndexShape#centroids centroids}, once the table is locked
      * @throws TarnException UNDEFINED_OBJECT, INDEX_CORRUPTED if the rows violate a unique index, or
      *     OBJECT_NOT_IN_STATE if the index is being built
      */
-    public void reindex(TableDef planned, String name) {
+    public void reindex(TableDef planned, String name, BiFunction<TableDef, IndexShape, String> training) {
         schema.lockToScan(planned);
         DatabaseVersion tip = statement.tip();
         TableDef table = statement.currentTable(planned);
@@ -105,7 +107,9 @@ public final class IndexEditor {
             renewFill(table, index);
             table = statement.currentTable(table);
         }
-        CatalogChange reindex = new CatalogChange.Reindex(table.id(), index.id());
+        String centroids = training.apply(table, index.shape());
+        CatalogChange reindex = new CatalogChange.Reindex(table.id(), index.id(), centroids);
+        table = table.withCentroids(index.id(), centroids);
         new BlockingIndexBuild(statement, tip, table, SortSpace.defaultBytes())
                 .build(reindex, table.entries(index), IndexLoader::corruptionError);
     }

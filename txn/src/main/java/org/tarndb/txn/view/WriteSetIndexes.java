@@ -7,7 +7,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.IndexEvaluator;
-import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.store.DeadRanges;
 import org.tarndb.storage.store.SortedStore;
@@ -28,13 +27,12 @@ public final class WriteSetIndexes {
     /**
      * The entries of one index for one state of the write set.
      *
-     * @param layout the layout used to decode the rows; the entries are recomputed if it changes
+     * @param index the source of the entries, which are recomputed if its row layout or its keys change
      * @param uncomputable the rows for which an index expression fails, by row key
      * @param late the rows that were written without the index's fill, with the fill that their entries have
      */
     private record Cached(
-            RowLayout layout,
-            long fillId,
+            IndexEntries index,
             SortedStore changes,
             LargeValues values,
             SortedStore entries,
@@ -103,11 +101,11 @@ public final class WriteSetIndexes {
         try (IndexEvaluator evaluator = index.fillId() == 0 || evaluators == null ? null : evaluators.get()) {
             Cached cached = cache.get(index.index().id());
             if (cached == null
-                    || cached.layout != index.layout()
-                    || cached.fillId != index.fillId()
+                    || cached.index.layout() != index.layout()
+                    || !cached.index.hasSameKeys(index)
                     || changes.size() < cached.changes.size() / 2) {
                 SortedStore none = SortedStore.empty();
-                cached = new Cached(index.layout(), index.fillId(), none, values, none, none, none);
+                cached = new Cached(index, none, values, none, none, none);
             }
             if (cached.changes == changes) {
                 return cached;
@@ -152,8 +150,7 @@ public final class WriteSetIndexes {
                 entries = sorts.spillIfLarge(entries, space, cancellationCheck);
             }
             Cached current = new Cached(
-                    index.layout(),
-                    index.fillId(),
+                    index,
                     changes,
                     values,
                     entries.build(),

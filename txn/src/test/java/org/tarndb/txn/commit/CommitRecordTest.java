@@ -103,7 +103,7 @@ class CommitRecordTest {
             case 12 -> new CatalogChange.DropForeignKey(id, 1_000 + id);
             case 13 -> new CatalogChange.SetIndexOptions(id, 1_000 + id, new TreeMap<>(Map.of("O", "1")));
             case 14 -> new CatalogChange.ActivateForeignKey(id, 1_000 + id);
-            case 15 -> new CatalogChange.Reindex(id, 1_000 + id);
+            case 15 -> new CatalogChange.Reindex(id, 1_000 + id, "centroids");
             case 16 -> new CatalogChange.AlterTable(id, new TableChange.RenameIndex(1_000 + id, "j"));
             case 17 -> new CatalogChange.AlterTable(id, new TableChange.RenameConstraint("a", "b"));
             case 18 ->

@@ -162,7 +162,7 @@ class ReadSetTest {
         ReadSet reads = rangeReadOf(index, 10, 20);
         ReadSet others = rangeReadOf(index, 1500, 1600);
         run(scope -> {
-            scope.schema().indexes().reindex(table(), "i");
+            scope.schema().indexes().reindex(table(), "i", (table, shape) -> "");
             return 0;
         });
         DatabaseVersion tip = insert(1000, 2000);

@@ -23,6 +23,7 @@ import org.tarndb.storage.check.TableCheck;
 import org.tarndb.storage.env.Clock;
 import org.tarndb.storage.env.ManualClock;
 import org.tarndb.storage.error.Cancellation;
+import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.journal.ControlledJournal;
 import org.tarndb.storage.journal.Durability;
 import org.tarndb.storage.store.SortedStore;
@@ -97,7 +98,7 @@ class StepCommitTest {
                 : BuildCursor.at(TABLE.keyCodec().encode(state.rowsCovered() + rows));
         StepTree tree = new StepTree(
                 StoreSpace.HEAP, true, BuildState.upTo(end), state.rows(), load(state, BuildState.upTo(end)));
-        return new StepCommit(INDEX, tree, state.index().cursor(), end, options, clock, new JobProgress());
+        return new StepCommit(state, tree, end, options, clock, new JobProgress());
     }
 
     private static SortedStore load(BuildState state, KeyRange range) {
@@ -232,15 +233,7 @@ class StepCommitTest {
                 .build();
         pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
         pipeline.prepare(
-                new StepCommit(
-                        covering,
-                        tree,
-                        state.index().cursor(),
-                        BuildCursor.END,
-                        OPTIONS,
-                        new ManualClock(),
-                        new JobProgress()),
-                null);
+                new StepCommit(state, tree, BuildCursor.END, OPTIONS, new ManualClock(), new JobProgress()), null);
         assertIndexMatchesRows();
     }
 
@@ -253,6 +246,20 @@ class StepCommitTest {
                 .build();
         pipeline.prepare(Changes.ofRows(writeSet), Durability.DEFAULT, null);
         assertInstanceOf(StepCommit.Cause.Conflicting.class, assertAbandoned(step));
+    }
+
+    /** A follower restarts its build for each REINDEX, so the cursor alone does not reveal one. */
+    @Test
+    void abandonsStepWhenCentroidsChange() {
+        IndexDef index = INDEX.withShape(INDEX.shape().withMethod(IndexMethod.BTREE, false, List.of("fillfactor=90")));
+        pipeline.prepare(Changes.ofCatalog(new CatalogChange.DropIndex(INDEX)), Durability.DEFAULT, null);
+        pipeline.prepare(Changes.ofCatalog(new CatalogChange.CreateIndex(index)), Durability.DEFAULT, null);
+        StepCommit step = step(100);
+        DatabaseVersion tip = pipeline.tip();
+        DatabaseVersion retrained =
+                tip.withCatalog(tip.catalog().after(new CatalogChange.Reindex(TABLE.id(), INDEX.id(), "other")));
+        assertThrows(StepCommit.AbandonedException.class, () -> step.applyTo(retrained));
+        step.applyTo(tip);
     }
 
     @Test

@@ -185,7 +185,7 @@ public final class CreateIndexPlan extends DdlCommand {
         };
     }
 
-    /** Replaces an index with an equal one that has a new ID. This can run as a migration's job. */
+    /** Replaces an index on expressions with an equal one. Unlike REINDEX, this can run as a migration's job. */
     static void recreate(DdlContext ddl, TableDef table, IndexDef index) {
         if (table.parentPart(index.id()) == null) { // Otherwise the parent's index replaces it.
             Set<Long> oldIndexIds = PartitionParts.indexIds(table);

@@ -17,23 +17,26 @@ import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
 
-/** Computes the centroids of a new vector index. They affect only its speed, so any sample of the rows will do. */
+/** Computes the centroids of a vector index. They affect only its speed, so any sample of the rows will do. */
 final class IndexTraining {
     private static final int KEY_RANGES = 256;
 
     private IndexTraining() {}
 
-    /** Returns whether an index can have centroids. */
-    static boolean appliesTo(TableDef table, IndexShape shape) {
-        return !shape.method().isBuiltIn() && shape.fill() == null && !table.isPartitioned();
-    }
-
     /** Returns a definition with centroids for the table's current rows, or the same one for other kinds of index. */
     static IndexSpec train(TableDef table, IndexSpec spec, Supplier<ReadView> view, Cancellation cancellation) {
-        if (!appliesTo(table, spec.shape())) {
-            return spec;
+        String centroids = centroids(table, spec.shape(), view, cancellation);
+        return centroids.equals(spec.shape().centroids())
+                ? spec
+                : new IndexSpec(spec.name(), spec.shape().withCentroids(centroids), spec.constraint(), spec.options());
+    }
+
+    /** Returns centroids for the table's current rows, or an empty string if the index can have none. */
+    static String centroids(TableDef table, IndexShape shape, Supplier<ReadView> view, Cancellation cancellation) {
+        if (shape.method().isBuiltIn() || shape.fill() != null || table.isPartitioned()) {
+            return "";
         }
-        IndexEntries entries = table.entries(spec.shape().withCentroids(""));
+        IndexEntries entries = table.entries(shape.withCentroids(""));
         DistanceClass distances = (DistanceClass) entries.operatorClass(0);
         TableView rows = view.get().statistics(table);
         int size = distances.sampleSize(rows.estimate());
@@ -50,7 +53,6 @@ final class IndexTraining {
                         .forEach(key -> sample.add(InvertedKeys.sketchOf(key)));
             }
         }
-        IndexShape trained = spec.shape().withCentroids(distances.train(sample, cancellation::throwIfCancelled));
-        return new IndexSpec(spec.name(), trained, spec.constraint(), spec.options());
+        return distances.train(sample, cancellation::throwIfCancelled);
     }
 }

@@ -18,6 +18,7 @@ import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.run.Pin;
 import org.tarndb.txn.job.Job;
 import org.tarndb.txn.lock.LockMode;
 
@@ -25,10 +26,8 @@ import org.tarndb.txn.lock.LockMode;
  * The plan for REINDEX, which rebuilds one index or all secondary indexes of a table.
  *
  * <p>Without ONLINE, the rebuild runs inside the session's transaction and blocks writes to the table. With ONLINE, the
- * replacements are built concurrently in the background while the old indexes remain in use.
- *
- * <p>REINDEX INDEX also computes new centroids for a vector index. Since these never change for an index ID, it drops
- * and creates the index, and its ONLINE form is a job with a cut-over.
+ * replacements are built concurrently in the background while the old indexes remain in use. Either form
+ * computes new centroids for a vector index.
  */
 public final class ReindexPlan extends DdlCommand {
     /** The indexes to rebuild in one table. */
@@ -42,7 +41,18 @@ public final class ReindexPlan extends DdlCommand {
             if (indexes.isEmpty()) {
                 ddl.schema().lock(table, LockMode.SHARE_ROW_EXCLUSIVE); // Invariant M1
             }
-            indexes.forEach(index -> ddl.schema().indexes().reindex(table, index.name()));
+            for (IndexDef index : indexes) {
+                ddl.schema()
+                        .indexes()
+                        .reindex(
+                                table,
+                                index.name(),
+                                (locked, shape) -> IndexTraining.centroids(
+                                        locked,
+                                        shape,
+                                        ddl.scope()::view,
+                                        ddl.session().cancellation()));
+            }
         }
     }
 
@@ -103,35 +113,12 @@ public final class ReindexPlan extends DdlCommand {
 
     @Override
     Form form(SessionControl session) {
-        return node.online() != null && !retrains(DdlContext.names(session)) ? Form.BUILD : super.form(session);
+        return node.online() != null ? Form.BUILD : super.form(session);
     }
 
     @Override
     void apply(DdlContext ddl) {
-        if (!retrains(ddl.names())) {
-            targets(ddl.names()).forEach(target -> target.rebuild(ddl));
-            return;
-        }
-        // Another transaction may replace the index while this one waits for the lock.
-        IndexDef index = ddl.schema().indexes().lockToDrop(ddl.names().resolveIndex(node.name()), false);
-        TableDef table = ddl.catalog().requireTable(index.tableId());
-        if (canRetrain(ddl.catalog(), index)) {
-            CreateIndexPlan.recreate(ddl, table, index);
-        } else {
-            new Target(table, List.of(index)).rebuild(ddl);
-        }
-    }
-
-    private boolean retrains(NameResolver names) {
-        return node.target() == Reindex.Target.INDEX
-                && canRetrain(names.catalog(), ObjectCommands.index(names, node.name()));
-    }
-
-    /** Returns whether an index can get new centroids. A partition's copy of an index cannot be dropped. */
-    private static boolean canRetrain(Catalog catalog, IndexDef index) {
-        return index.isActive()
-                && IndexTraining.appliesTo(catalog.requireTable(index.tableId()), index.shape())
-                && catalog.inheritedFrom(ObjectAddress.index(index)) == null;
+        targets(ddl.names()).forEach(target -> target.rebuild(ddl));
     }
 
     /** Resolves the indexes to rebuild. REINDEX TABLE skips indexes that are still being built. */
@@ -151,9 +138,6 @@ public final class ReindexPlan extends DdlCommand {
 
     @Override
     List<Job> start(SessionControl session) {
-        if (form(session) != Form.BUILD) {
-            return super.start(session);
-        }
         List<Job> builds = new ArrayList<>();
         try {
             for (IndexDef index : targets(DdlContext.names(session)).stream()
@@ -174,6 +158,15 @@ public final class ReindexPlan extends DdlCommand {
             throw new TarnException(
                     ErrorCode.UNDEFINED_TABLE, "table of index \"" + index.name() + "\" was dropped concurrently");
         }
-        return session.database().jobs().startReindex(table, index, settings.toOptions(), session.cancellation());
+        IndexDef current = table.index(index.id());
+        String centroids;
+        try (Pin pin = session.database().stores().pin()) {
+            centroids = current == null
+                    ? ""
+                    : IndexTraining.centroids(table, current.shape(), session::view, session.cancellation());
+        }
+        return session.database()
+                .jobs()
+                .startReindex(table, index, centroids, settings.toOptions(), session.cancellation());
     }
 }

@@ -121,7 +121,7 @@ public final class RoutineHandler extends ObjectHandler<RoutineDef> {
                     } else if (current != null && allowsJob && ddl.schema().isOnline()) {
                         CreateIndexPlan.recreate(ddl, ddl.current(table), current);
                     } else if (current != null) {
-                        ddl.schema().indexes().reindex(ddl.current(table), current.name());
+                        ddl.schema().indexes().reindex(ddl.current(table), current.name(), (locked, shape) -> "");
                     }
                 }
             }
