@@ -361,6 +361,30 @@ class VectorIndexTest {
         assertEquals("OK OK", run(db, "CHECK TABLE t"));
     }
 
+    @ParameterizedTest
+    @Tag("slow")
+    @ValueSource(
+            strings = {
+                "ALTER TABLE t ALTER s TYPE varchar(20)",
+                "SET LOCAL online_ddl = require; ALTER TABLE t ALTER s TYPE text",
+                "ALTER TABLE t RENAME s TO r",
+                "ALTER TABLE t DROP s",
+                "ALTER TABLE t ADD n int DEFAULT 1",
+                "ALTER INDEX i SET (m = 8)",
+                "ALTER INDEX i RENAME TO j"
+            })
+    void uncommittedDdlKeepsNewCentroids(String ddl) throws SQLException {
+        createIndexed();
+        run(db, "ALTER TABLE t ADD s varchar(10)");
+        try (Connection other = DriverManager.getConnection(db.getMetaData().getURL())) {
+            run(other, "BEGIN", ddl);
+            run(db, "REINDEX INDEX i ONLINE");
+            run(other, "COMMIT");
+        }
+        assertEquals(List.of(0), lists());
+        assertEquals("OK OK", run(db, "CHECK TABLE t"));
+    }
+
     @Test
     @Tag("slow")
     void reindexComputesCentroidsOfPartitions() throws SQLException {

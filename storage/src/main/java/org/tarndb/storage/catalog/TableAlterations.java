@@ -144,8 +144,8 @@ public final class TableAlterations {
     }
 
     /**
-     * Replaces index shapes. The new shapes must produce the same entries. Fills are kept, because a build may have
-     * changed them meanwhile.
+     * Replaces index shapes. The new shapes must produce the same entries. Fills and centroids are kept, because a
+     * build may have changed them meanwhile.
      *
      * @param shapes the new shapes by index ID
      */
@@ -153,7 +153,8 @@ public final class TableAlterations {
         return table.toBuilder()
                 .indexes(table.indexes().stream()
                         .map(index -> index.withShape(shapes.getOrDefault(index.id(), index.shape())
-                                .withFill(index.shape().fill())))
+                                .withFill(index.shape().fill())
+                                .withCentroids(index.shape().centroids())))
                         .toList())
                 .build();
     }

@@ -157,7 +157,28 @@ public final class ChangeApplier {
             version = separateRows(version, apply(version, change), change.tableId());
         }
         changes.requireUnreferenced(version.catalog(), 0);
+        for (long tableId : changes.tableIds()) {
+            requireEntriesForCentroids(base, version, tableId);
+        }
         return version;
+    }
+
+    /** Rejects a commit that gives an index other centroids but keeps its entries, as an outdated definition would. */
+    private static void requireEntriesForCentroids(DatabaseVersion before, DatabaseVersion after, long tableId) {
+        TableDef old = before.catalog().table(tableId);
+        TableDef table = after.catalog().table(tableId);
+        if (old == null || table == null || !old.hasInvertedIndex()) {
+            return;
+        }
+        for (IndexDef index : old.indexes()) {
+            IndexDef now = table.index(index.id());
+            if (now != null
+                    && !now.shape().centroids().equals(index.shape().centroids())
+                    && requireTable(before, tableId).index(index.id())
+                            == requireTable(after, tableId).index(index.id())) {
+                throw TarnException.internal("index \"" + index.name() + "\" would not match its centroids");
+            }
+        }
     }
 
     /** Gives a table that may have lost a column its own store, so that trimming its rows affects no older version. */

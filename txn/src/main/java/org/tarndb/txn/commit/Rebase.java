@@ -41,8 +41,8 @@ final class Rebase {
      *
      * @param changes the changes that turned {@code base} into {@code applied}
      * @param budget the maximum number of tree entries to copy
-     * @return null if the budget is exceeded, an index was added or dropped, a build cursor moved, or both sides
-     *     changed the catalog or wrote the same unique key
+     * @return null if the budget is exceeded, an index was added, dropped or given other keys, a build cursor moved,
+     *     or both sides changed the catalog or wrote the same unique key
      */
     static @Nullable DatabaseVersion onto(
             DatabaseVersion base, DatabaseVersion applied, DatabaseVersion tip, Changes changes, long budget) {
@@ -61,6 +61,9 @@ final class Rebase {
             TableVersion from = base.table(tableId);
             TableVersion own = applied.table(tableId);
             TableVersion to = tip.table(tableId);
+            if (hasOtherKeys(tableId)) {
+                return null;
+            }
             if (from != to
                     && (from == null
                             || own == null
@@ -77,6 +80,17 @@ final class Rebase {
             result = merged == null ? result.withoutTable(tableId) : result.withTable(tableId, merged);
         }
         return result;
+    }
+
+    /** Returns whether a REINDEX has changed the keys of an index since the base. */
+    private boolean hasOtherKeys(long tableId) {
+        TableDef before = base.catalog().table(tableId);
+        TableDef now = tip.catalog().table(tableId);
+        if (before == null || now == null || before == now) {
+            return false;
+        }
+        return before.entries().stream()
+                .anyMatch(old -> now.index(old.index().id()) != null && !old.hasSameKeys(now.entries(old.index())));
     }
 
     private @Nullable TableVersion mergeTable(

@@ -44,7 +44,7 @@ final class TableValidation {
         this.reads = reads;
         this.from = from;
         this.to = to;
-        this.wholeTable = !hasSameKeys(before, now) || !hasAllIndexes(now, reads.indexes());
+        this.wholeTable = !hasSameKeyEncoding(before, now) || !hasAllIndexes(now, reads.indexes());
         this.entries = wholeTable
                 ? List.of()
                 : reads.indexes().stream()
@@ -71,7 +71,7 @@ final class TableValidation {
     }
 
     /** Returns whether the key encoding is unchanged. Appended columns do not affect it. */
-    private static boolean hasSameKeys(TableDef before, TableDef now) {
+    private static boolean hasSameKeyEncoding(TableDef before, TableDef now) {
         if (before == now) {
             return true;
         }

@@ -26,6 +26,7 @@ import org.tarndb.storage.codec.RowLayout;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.index.IndexMethod;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.testkit.Sweep;
 import org.tarndb.storage.tree.Cursor;
@@ -169,6 +170,16 @@ class RebaseTest {
         assertNotNull(table);
         DatabaseVersion stepped = registered.withTable(1, table.withIndex(IndexVersion.empty(9)));
         assertNull(Rebase.onto(registered, apply(registered, own), stepped, Changes.ofRows(own), 1_000));
+    }
+
+    @Test
+    void givesUpWhenCentroidsChange() {
+        IndexDef index = index(9, "trainable", false);
+        index = index.withShape(index.shape().withMethod(IndexMethod.BTREE, false, List.of("fillfactor=90")));
+        DatabaseVersion base = ChangeApplier.apply(empty(), Changes.ofCatalog(new CatalogChange.CreateIndex(index)));
+        DatabaseVersion tip = ChangeApplier.apply(base, Changes.ofCatalog(new CatalogChange.Reindex(1, 9, "other")));
+        WriteSet own = put(WriteSet.EMPTY, 1, 7L);
+        assertNull(Rebase.onto(base, apply(base, own), tip, Changes.ofRows(own), 1_000));
     }
 
     /** The old and new trees share no nodes, so the budget would not bound the cost of comparing them. */
