@@ -14,7 +14,7 @@ import org.tarndb.storage.type.SqlType;
  * without a sketch must have a distance that sorts last, which is NULL or NaN.
  *
  * <p>An index can group similar sketches into <em>lists</em>, so that a search reads only the nearest lists. Their
- * <em>centroids</em> are computed when the index is created, and never change. Without centroids, there is one list.
+ * <em>centroids</em> are computed when the index is created or rebuilt. Without centroids, there is one list.
  */
 public interface DistanceClass extends OperatorClass {
 
