@@ -26,7 +26,7 @@ import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
 import org.tarndb.parser.grammar.PlParser;
 import org.tarndb.parser.grammar.PlTokens;
 import org.tarndb.parser.grammar.QueryParentheses;
-import org.tarndb.parser.grammar.ShortcutPredictor;
+import org.tarndb.parser.grammar.LookaheadPredictor;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
 
@@ -127,7 +127,7 @@ public final class SqlParser {
 
     /** Uses ANTLR's two-stage strategy: fast SLL prediction first, and full LL prediction only if that fails. */
     private static <T> T parseTwoStage(Parser parser, Supplier<T> production) {
-        parser.setInterpreter(new ShortcutPredictor(parser));
+        parser.setInterpreter(new LookaheadPredictor(parser));
         parser.removeErrorListeners();
         parser.setErrorHandler(new BailErrorStrategy());
         parser.getInterpreter().setPredictionMode(PredictionMode.SLL);

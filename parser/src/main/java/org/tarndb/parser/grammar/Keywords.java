@@ -1,5 +1,6 @@
 package org.tarndb.parser.grammar;
 
+import java.nio.charset.StandardCharsets;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.antlr.v4.runtime.CharStreams;
@@ -16,6 +17,8 @@ public final class Keywords {
     /** The text of each keyword, by token type. The grammar declares the keywords consecutively. */
     private static final String[] TEXTS = new String[TarnLexer.LPAREN];
 
+    private static final byte[][] BYTES = new byte[TEXTS.length][];
+
     /** The token types of the keywords, in a hash table with linear probing. */
     private static final int[] TYPES = new int[2048];
 
@@ -23,6 +26,7 @@ public final class Keywords {
         for (int type = TarnLexer.ALL; type < TEXTS.length; type++) {
             String name = TarnLexer.VOCABULARY.getSymbolicName(type);
             TEXTS[type] = name.endsWith("_") ? name.substring(0, name.length() - 1) : name;
+            BYTES[type] = TEXTS[type].getBytes(StandardCharsets.ISO_8859_1);
             int hash = TEXTS[type].hashCode();
             while (TYPES[hash & (TYPES.length - 1)] != 0) {
                 hash++;
@@ -79,33 +83,29 @@ public final class Keywords {
 
     /** Returns the token type of a word in any case, which is IDENTIFIER unless the word is a keyword. */
     public static int type(String word) {
-        IntStream input = CharStreams.fromString(word);
-        input.seek(input.size());
-        return typeOfLast(input, input.size());
+        byte[] latin1 = word.getBytes(StandardCharsets.ISO_8859_1);
+        return type(latin1, 0, latin1.length);
     }
 
-    /** Returns the token type of the word that ends at the position of a stream. */
-    static int typeOfLast(IntStream input, int length) {
+    /** Returns the token type of a word in a Latin-1 text. The end is exclusive. */
+    static int type(byte[] text, int start, int end) {
         int hash = 0;
-        for (int i = -length; i < 0; i++) {
-            hash = 31 * hash + toUpperCase(input.LA(i));
+        for (int i = start; i < end; i++) {
+            hash = 31 * hash + (text[i] >= 'a' && text[i] <= 'z' ? text[i] - 'a' + 'A' : text[i]);
         }
         for (int type; (type = TYPES[hash & (TYPES.length - 1)]) != 0; hash++) {
-            int equal = 0;
-            while (equal < length
-                    && TEXTS[type].length() == length
-                    && TEXTS[type].charAt(equal) == toUpperCase(input.LA(equal - length))) {
-                equal++;
+            byte[] keyword = BYTES[type];
+            int i = start;
+            while (i < end
+                    && keyword.length == end - start
+                    && keyword[i - start] == (text[i] >= 'a' && text[i] <= 'z' ? text[i] - 'a' + 'A' : text[i])) {
+                i++;
             }
-            if (equal == length) {
+            if (i - start == keyword.length) {
                 return type;
             }
         }
         return TarnLexer.IDENTIFIER;
-    }
-
-    private static int toUpperCase(int c) {
-        return c >= 'a' && c <= 'z' ? c - 'a' + 'A' : c;
     }
 
     private static SortedSet<String> words(boolean reserved) {

@@ -1,5 +1,8 @@
 package org.tarndb.parser.grammar;
 
+import org.antlr.v4.runtime.dfa.DFAState;
+import org.antlr.v4.runtime.atn.ATNSimulator;
+import org.antlr.v4.runtime.CommonToken;
 import org.antlr.v4.runtime.CharStream;
 import org.antlr.v4.runtime.IntStream;
 import org.antlr.v4.runtime.Lexer;
@@ -13,8 +16,12 @@ public abstract class SqlLexer extends Lexer {
     private static final String OTHER_OPERATOR_CHARACTERS = "~!@#%^&|";
     private static final int MAX_OPERATOR_LENGTH = 63;
 
-    /** The hidden token that {@link #nextVisibleToken} uses for all white space and comments. */
-    private @Nullable Token ignored;
+    private byte @Nullable [] latin1;
+
+    // The position at which nextVisibleToken continues.
+    private int offset;
+    private int line = 1;
+    private int column;
 
     protected SqlLexer(CharStream input) {
         super(input);
@@ -55,27 +62,103 @@ public abstract class SqlLexer extends Lexer {
         setType(TarnLexer.STRING);
     }
 
+    /** Provides the input as one byte for each character, which makes {@link #nextVisibleToken} faster. */
+    public void setLatin1(byte[] input) {
+        latin1 = input;
+    }
+
     /** Returns the next token that is not white space or a comment. The lexer must not be read in any other way. */
     public Token nextVisibleToken() {
-        Token token = nextToken();
-        while (token.getChannel() != Token.DEFAULT_CHANNEL) {
-            ignored = token;
+        while (true) {
+            Token token = latin1 == null ? null : nextKnownToken(latin1);
+            if (token != null) {
+                return token;
+            }
+            _input.seek(offset);
+            setLine(line);
+            setCharPositionInLine(column);
             token = nextToken();
+            offset = _input.index();
+            line = getLine();
+            column = getCharPositionInLine();
+            if (token.getChannel() == Token.DEFAULT_CHANNEL) {
+                return token;
+            }
         }
-        return token;
+    }
+
+    /**
+     * Skips white space and scans a token with the transitions that ANTLR has cached. Its own loop makes ten calls for
+     * each character. Returns null if a transition is missing or the token needs an action.
+     */
+    private @Nullable Token nextKnownToken(byte[] text) {
+        DFAState initial = _interp.decisionToDFA[DEFAULT_MODE].s0;
+        while (offset < text.length) {
+            DFAState accepted = null;
+            int end = offset;
+            DFAState state = initial;
+            for (int i = offset; i < text.length && state != ATNSimulator.ERROR; ) {
+                state = state == null || state.edges == null || text[i] < 0 ? null : state.edges[text[i++]];
+                if (state == null) {
+                    return null;
+                }
+                if (state.isAcceptState) {
+                    accepted = state;
+                    end = i;
+                }
+            }
+            int type = accepted == null ? Token.INVALID_TYPE : accepted.prediction;
+            if (accepted == null
+                    || (accepted.lexerActionExecutor != null && type != TarnLexer.WHITESPACE)
+                    || (isOperator(type) && end < text.length && mayExtendOperator(text, end))) {
+                return null;
+            }
+            Token token = type == TarnLexer.WHITESPACE
+                    ? null
+                    : new KnownToken(this, type == TarnLexer.IDENTIFIER ? Keywords.type(text, offset, end) : type, end);
+            for (; offset < end; offset++) {
+                line += text[offset] == '\n' ? 1 : 0;
+                column = text[offset] == '\n' ? 0 : column + 1;
+            }
+            if (token != null) {
+                return token;
+            }
+        }
+        return new KnownToken(this, Token.EOF, offset);
+    }
+
+    private static final class KnownToken extends CommonToken {
+        private static final long serialVersionUID = 1L;
+
+        KnownToken(SqlLexer lexer, int type, int end) {
+            super(type);
+            this.source = lexer._tokenFactorySourcePair;
+            this.start = lexer.offset;
+            this.stop = end - 1;
+            this.line = lexer.line;
+            this.charPositionInLine = lexer.column;
+        }
+    }
+
+    /** The grammar declares the operator tokens consecutively. */
+    private static boolean isOperator(int type) {
+        return type >= TarnLexer.EQUAL && type <= TarnLexer.OTHER_OPERATOR;
+    }
+
+    private static boolean mayExtendOperator(byte[] text, int end) {
+        int next = text[end];
+        return next != ' '
+                && ((next == '?' && end + 1 < text.length && text[end + 1] == '?')
+                        || STANDARD_OPERATOR_CHARACTERS.indexOf(next) >= 0
+                        || OTHER_OPERATOR_CHARACTERS.indexOf(next) >= 0);
     }
 
     @Override
     public Token emit() {
-        if (ignored != null && getChannel() != Token.DEFAULT_CHANNEL) {
-            emit(ignored);
-            return ignored;
-        }
-        // The grammar declares the operator tokens consecutively.
-        if (getType() >= TarnLexer.EQUAL && getType() <= TarnLexer.OTHER_OPERATOR) {
+        if (isOperator(getType())) {
             extendOperator();
         } else if (getType() == TarnLexer.IDENTIFIER) {
-            setType(Keywords.typeOfLast(_input, _input.index() - _tokenStartCharIndex));
+            setType(Keywords.type(getText()));
         }
         return super.emit();
     }

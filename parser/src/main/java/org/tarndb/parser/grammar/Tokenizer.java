@@ -24,10 +24,13 @@ public final class Tokenizer {
         // For Latin-1 text, this saves two copies.
 
         byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
-        TarnLexer lexer = new TarnLexer(
-                text.equals(new String(bytes, StandardCharsets.ISO_8859_1))
-                        ? CodePointCharStream.fromBuffer(CodePointBuffer.withBytes(ByteBuffer.wrap(bytes)))
-                        : CharStreams.fromString(text));
+        TarnLexer lexer;
+        if (text.equals(new String(bytes, StandardCharsets.ISO_8859_1))) {
+            lexer = new TarnLexer(CodePointCharStream.fromBuffer(CodePointBuffer.withBytes(ByteBuffer.wrap(bytes))));
+            lexer.setLatin1(bytes);
+        } else {
+            lexer = new TarnLexer(CharStreams.fromString(text));
+        }
         lexer.removeErrorListeners();
         return lexer;
     }
