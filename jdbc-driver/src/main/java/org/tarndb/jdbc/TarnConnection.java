@@ -88,7 +88,9 @@ final class TarnConnection
         this.settings = settings;
 
         this.session = session;
-        session.startupWarnings().forEach(message -> warnings.add(message, GENERAL_WARNING));
+        for (String message : session.startupWarnings()) {
+            warnings.add(message, GENERAL_WARNING);
+        }
     }
 
     // Session access for statements and result sets

@@ -122,7 +122,9 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
         try {
             requireOpen();
             closeResultSet();
-            moreResults.forEachRemaining(Result::discard);
+            while (moreResults.hasNext()) {
+                moreResults.next().discard();
+            }
             moreResults = Collections.emptyIterator();
             Cancellation current = cancellation;
             warnings.clear();
@@ -476,7 +478,9 @@ class TarnStatement implements Statement, JdbcWrapper, JobWatcher, CopyStreams {
         try {
             closeResultSet();
             closeRetainedResultSets();
-            moreResults.forEachRemaining(Result::discard);
+            while (moreResults.hasNext()) {
+                moreResults.next().discard();
+            }
             moreResults = Collections.emptyIterator();
             releaseKeys();
         } catch (RuntimeException e) {

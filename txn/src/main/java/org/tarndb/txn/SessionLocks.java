@@ -164,7 +164,10 @@ public final class SessionLocks {
     }
 
     public void releaseSessionLocks() {
-        sessionLocks.forEach(this::release);
+        if (!sessionLocks.isEmpty()) {
+            sessionLocks.forEach(this::release);
+        }
+
         sessionLocks.clear();
     }
 

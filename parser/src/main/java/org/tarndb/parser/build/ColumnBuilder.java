@@ -56,7 +56,9 @@ final class ColumnBuilder extends TarnParserBaseVisitor<@Nullable Void> {
             List<TarnParser.ColumnOptionContext> options,
             ParserRuleContext context) {
         ColumnBuilder column = new ColumnBuilder(builders, name);
-        options.forEach(column::visit);
+        for (var option : options) {
+            column.visit(option);
+        }
         return new ColumnDefinition(
                 column.name,
                 builders.types.type(type, column.collation),

@@ -159,17 +159,19 @@ final class OperatorChain {
             prefix = schema == null || schema.text().equals("pg_catalog") ? "" : schema.text() + ".";
             text = text.substring(Math.max(text.lastIndexOf('('), text.lastIndexOf('.')) + 1, text.length() - 1);
         }
-        String symbol = text.equals("!=") ? "<>" : text.replace("??", "?");
+        String symbol = text.length() == 1 ? text : text.equals("!=") ? "<>" : text.replace("??", "?");
         return prefix.isEmpty() ? symbol : prefix + symbol;
     }
 
     /** Rejects chains of non-associative operators, such as {@code a < b < c}. */
     private void checkAssociativity(ParserRuleContext operation) {
-        int level = level(operation);
         ParserRuleContext following = peek();
+        if (following == null) {
+            return;
+        }
+        int level = level(operation);
         if (level >= Precedence.TRUTH_TEST
                 && level <= Precedence.RANGE
-                && following != null
                 && level(following) == level
                 && operation.getChild(OperandContext.class, 0) != null) {
             throw syntaxError(following, "Comparisons cannot be chained. Combine them with AND.");

@@ -20,7 +20,7 @@ public final class BoundedTokenStream implements TokenStream {
     private long remainingReads;
     private int index;
 
-    /** Creates a stream of visible tokens, the last of which is EOF. It calls {@code poll} before each read. */
+    /** Creates a stream of visible tokens, the last of which is EOF. It calls {@code poll} every few reads. */
     public BoundedTokenStream(List<Token> tokens, Runnable poll) {
         this.tokens = tokens.toArray(new Token[0]);
         this.types = new int[this.tokens.length];
@@ -34,7 +34,9 @@ public final class BoundedTokenStream implements TokenStream {
 
     @Override
     public void consume() {
-        poll.run();
+        if (remainingReads % READS_PER_TOKEN == 0) {
+            poll.run();
+        }
         if (--remainingReads < 0) {
             throw new NestingException(get(index));
         }

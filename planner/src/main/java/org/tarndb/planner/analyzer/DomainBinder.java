@@ -19,7 +19,6 @@ import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.ExprCompiler;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.FieldChecks;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.expr.ParameterRef;
@@ -92,7 +91,11 @@ public final class DomainBinder {
      */
     public static void requireSameArrays(
             String operator, List<Expr> values, List<DomainDef.@Nullable Use> domains, BindContext context) {
-        if (Lists.noneMatch(values, value -> value.type().kind() == TypeKind.ARRAY)) {
+        boolean hasArray = false;
+        for (Expr value : values) {
+            hasArray |= value.type().kind() == TypeKind.ARRAY;
+        }
+        if (!hasArray) {
             return;
         }
         Map<Long, String> types = new LinkedHashMap<>();

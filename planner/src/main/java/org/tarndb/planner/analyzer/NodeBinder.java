@@ -349,7 +349,10 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
         if (kind != null) {
             tree.nonScalarCalls++;
             List<Expression> arguments = new ArrayList<>(node.arguments());
-            node.withinGroup().forEach(key -> arguments.add(key.expression()));
+            for (var key : node.withinGroup()) {
+                arguments.add(key.expression());
+            }
+
             return withDomain(node, context.functionName(node), arguments, binder.nonScalarCall(node, kind));
         }
         String name = context.functionName(node);

@@ -16,7 +16,12 @@ public final class Projection {
 
     /** Adds an expression if it is absent, and returns its column index. */
     public int add(Expr expr) {
-        return indexes.computeIfAbsent(expr, this::append);
+        Integer index = indexes.get(expr);
+        if (index == null) {
+            index = append(expr);
+            indexes.put(expr, index);
+        }
+        return index;
     }
 
     private int append(Expr expr) {

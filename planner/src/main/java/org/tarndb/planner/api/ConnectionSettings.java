@@ -148,8 +148,13 @@ public final class ConnectionSettings {
 
     /** Returns the {@code manifest_store.name} and {@code object_store.name.option} properties, which may be secret. */
     public Map<String, String> storeProperties() {
-        Map<String, String> stores = new HashMap<>(properties);
-        stores.keySet().removeIf(key -> !ExternalAccess.isStoreProperty(key));
+        Map<String, String> stores = new HashMap<>();
+        for (Map.Entry<String, String> property : properties.entrySet()) {
+            if (ExternalAccess.isStoreProperty(property.getKey())) {
+                stores.put(property.getKey(), property.getValue());
+            }
+        }
+
         return stores;
     }
 }

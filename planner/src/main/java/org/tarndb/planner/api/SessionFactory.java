@@ -10,10 +10,11 @@ import org.tarndb.storage.metrics.Metrics;
 public interface SessionFactory {
     /** Loads the engine's implementation. All instances from one class loader share their open databases. */
     static SessionFactory load() {
-        return ServiceLoader.load(SessionFactory.class, SessionFactory.class.getClassLoader())
-                .findFirst()
-                .orElseThrow(() -> new IllegalStateException(
-                        "META-INF/services/" + SessionFactory.class.getName() + " is missing from the class path"));
+        for (SessionFactory factory : ServiceLoader.load(SessionFactory.class, SessionFactory.class.getClassLoader())) {
+            return factory;
+        }
+        throw new IllegalStateException(
+                "META-INF/services/" + SessionFactory.class.getName() + " is missing from the class path");
     }
 
     /**

@@ -1,6 +1,5 @@
 package org.tarndb.planner.exec;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -27,8 +26,9 @@ public final class KeyTable {
     /** Creates a table that adds its growth to a reservation, which the caller releases. */
     public KeyTable(List<SqlType> types, Reservation memory) {
         this.types = new SqlType[types.size()];
-        Arrays.setAll(
-                this.types, i -> ComparisonType.of(types.get(i), types.get(i)).target());
+        for (int i = 0; i < this.types.length; i++) {
+            this.types[i] = ComparisonType.of(types.get(i), types.get(i)).target();
+        }
         this.keys = new BatchBuilder(types);
         this.memory = memory;
     }

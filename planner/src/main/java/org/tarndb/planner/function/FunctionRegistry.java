@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.api.FunctionInfo;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.Declarations.Declaration;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.ErrorCode;
@@ -53,9 +54,7 @@ public final class FunctionRegistry {
 
     /** Creates a registry of the application's functions and of built-in libraries, the first with the core operators. */
     public FunctionRegistry(List<FunctionLibrary> libraries) {
-        this(
-                libraries.stream().map(library -> new Index(library, null)).toList(),
-                new Index(new ApplicationFunctions(), null));
+        this(Lists.map(libraries, library -> new Index(library, null)), new Index(new ApplicationFunctions(), null));
     }
 
     private FunctionRegistry(List<Index> builtIn, Index application) {

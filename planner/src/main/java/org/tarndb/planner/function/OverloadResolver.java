@@ -6,10 +6,12 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.DeclaredType.Concrete;
 import org.tarndb.planner.function.DeclaredType.Pseudo;
 import org.tarndb.storage.error.ErrorCode;
@@ -59,8 +61,8 @@ final class OverloadResolver {
     }
 
     <T> @Nullable T choose(List<T> overloads, java.util.function.Function<T, Signature> signatures) {
-        List<Signature> all = overloads.stream().map(signatures).toList();
-        List<Signature> candidates = all.stream().filter(this::accepts).toList();
+        List<Signature> all = Lists.map(overloads, signatures);
+        List<Signature> candidates = Lists.filter(all, this::accepts);
         candidates = best(candidates, signature -> count(i -> isSame(signature.typeOf(i), types.get(i))));
         candidates = best(
                 candidates,
@@ -103,7 +105,7 @@ final class OverloadResolver {
             }
         }
         SqlType common = Coercions.findCommonType(polymorphicInputs(signature, true));
-        return identical.stream().distinct().count() <= 1
+        return Set.copyOf(identical).size() <= 1
                 && (identical.size() < 2
                         || rangeInputs(signature, false).stream()
                                         .map(RangeType::rangeType)
@@ -112,8 +114,8 @@ final class OverloadResolver {
                                 <= 1)
                 && common != null
                 && !common.equals(SystemType.ANYELEMENT)
-                && rangeInputs(signature, true).stream()
-                        .allMatch(range -> range.subtype().equals(common));
+                && Lists.allMatch(
+                        rangeInputs(signature, true), range -> range.subtype().equals(common));
     }
 
     /** Returns whether an argument converts implicitly. A {@code reg*} parameter can stand for an overload on text. */
@@ -289,14 +291,17 @@ final class OverloadResolver {
      */
     private List<SqlType> comparedTypes() {
         SqlType common = Coercions.findCommonType(types);
-        if (count(i -> ExtensionType.isString(types.get(i))) == 1
-                && count(i -> types.get(i).kind().isCharacter()) == 1) {
+        SqlType left = types.get(0);
+        SqlType right = types.get(1);
+        if (ExtensionType.isString(left) != ExtensionType.isString(right)
+                && left.kind().isCharacter() != right.kind().isCharacter()) {
             common = SqlType.TEXT;
         }
         if (common == null && count(i -> converts(i, SqlType.TEXT)) == 2) {
             return List.of(SqlType.TEXT, SqlType.TEXT);
         }
-        if (count(i -> types.get(i).kind() == TypeKind.ARRAY
+        if (left.kind() == TypeKind.ARRAY
+                && count(i -> types.get(i).kind() == TypeKind.ARRAY
                                 && types.get(i).element().kind() != TypeKind.ROW)
                         == 2
                 && !types.get(0).unconstrained().equals(types.get(1).unconstrained())) {
@@ -325,12 +330,12 @@ final class OverloadResolver {
         if (common == null || !common.isComparable() || (unordered && name.matches("[<>]=?"))) {
             throw undefined();
         }
-        if (count(i -> types.get(i).kind().isNamedOid()) > 0
-                && !types.get(0).equals(types.get(1))
+        if ((left.kind().isNamedOid() || right.kind().isNamedOid())
+                && !left.equals(right)
                 && count(this::isUnknown) == 0) {
             return List.of(SqlType.BIGINT, SqlType.BIGINT);
         }
-        if (count(i -> types.get(i).kind() == TypeKind.EXTENSION) > 0) {
+        if (left.kind() == TypeKind.EXTENSION || right.kind() == TypeKind.EXTENSION) {
             return List.of(common.unconstrained(), common.unconstrained()); // A string type has its own order.
         }
         boolean nested = common.kind() == TypeKind.ARRAY || common.kind() == TypeKind.ROW;

@@ -81,8 +81,14 @@ final class AggregatePlanner {
         boolean max = !calls.isEmpty() && calls.get(0).function() == AggregateFunction.MAX;
         List<Integer> columns = aggregate.getGroupSet().toList();
         List<SortKey> order = new ArrayList<>();
-        columns.forEach(column -> order.add(new SortKey(column, max, max)));
-        calls.forEach(call -> order.add(new SortKey(call.arguments().get(0), max, false)));
+        for (int column : columns) {
+            order.add(new SortKey(column, max, max));
+        }
+
+        for (AggregateCall call : calls) {
+            order.add(new SortKey(call.arguments().get(0), max, false));
+        }
+
         Candidate input = planner.plan(aggregate.getInput(), new RequiredProperties(order, 1));
         return input.ordered() ? planner.scans().firstOfEachGroup(input.plan(), columns) : null;
     }

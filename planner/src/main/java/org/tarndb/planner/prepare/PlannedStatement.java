@@ -3,6 +3,7 @@ package org.tarndb.planner.prepare;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -91,8 +92,13 @@ public record PlannedStatement(
             planned.targets.add(dml.table());
         }
         planned.collectAssumptions(plan.operators(), view);
-        planned.targets.forEach(table -> planned.written.add(table.name()));
-        planned.targets.removeIf(table -> view.catalog().object(table.id()) instanceof ViewDef); // It is a source.
+        for (Iterator<TableDef> targets = planned.targets.iterator(); targets.hasNext(); ) {
+            TableDef table = targets.next();
+            planned.written.add(table.name());
+            if (view.catalog().object(table.id()) instanceof ViewDef) {
+                targets.remove(); // It is a source.
+            }
+        }
         planned.sources.removeAll(planned.targets);
         return planned;
     }

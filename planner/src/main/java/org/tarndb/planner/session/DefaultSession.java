@@ -511,17 +511,17 @@ public final class DefaultSession implements Session {
         Map<String, String> ofBoth = user.settingsIn(definition().oid());
         defaults.putAll(ofUser);
         defaults.putAll(ofBoth);
-        defaults.forEach((name, value) -> {
+        for (String name : defaults.keySet()) {
             try {
                 applyTrustedDefault(
                         name,
-                        value,
+                        defaults.get(name),
                         ofBoth.containsKey(name) ? "database user" : ofUser.containsKey(name) ? "user" : "database");
             } catch (TarnException e) {
                 services.warn(
                         e.primaryMessage()); // An error would keep everyone from connecting to correct the setting.
             }
-        });
+        }
     }
 
     @Override

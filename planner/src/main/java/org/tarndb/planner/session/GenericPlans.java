@@ -71,10 +71,11 @@ final class GenericPlans {
         if (shape == null) {
             return session.preparer().prepareCustom(tokens, cancellation);
         }
-        Key key = new Key(
-                session.searchPath(),
-                shape.text(),
-                shape.values().stream().map(GenericPlans::typeOf).toList());
+        List<@Nullable SqlType> types = new ArrayList<>();
+        for (Object value : shape.values()) {
+            types.add(typeOf(value));
+        }
+        Key key = new Key(session.searchPath(), shape.text(), types);
         Candidate candidate = candidates.get(key);
         DefaultPreparedSql instance = candidate == null ? null : instantiate(candidate, session, sql, shape.values());
         if (instance != null) {

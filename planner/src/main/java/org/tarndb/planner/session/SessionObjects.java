@@ -135,9 +135,11 @@ final class SessionObjects {
     }
 
     void closeNamedStatements() {
-        List.copyOf(statements.keySet()).stream()
-                .filter(name -> !name.isEmpty())
-                .forEach(this::closeStatement);
+        for (String name : List.copyOf(statements.keySet())) {
+            if (!name.isEmpty()) {
+                closeStatement(name);
+            }
+        }
     }
 
     void add(String name, DefaultPortal portal, String sql, boolean fromSql) {
@@ -238,12 +240,12 @@ final class SessionObjects {
     }
 
     void closePortalsAfter(long number) {
-        Map.copyOf(portals).forEach((name, portal) -> {
-            Origin origin = origins.get(portal); // Closing one portal can close another.
+        for (var portal : Map.copyOf(portals).entrySet()) {
+            Origin origin = origins.get(portal.getValue()); // Closing one portal can close another.
             if (origin != null && origin.number > number) {
-                closePortal(name);
+                closePortal(portal.getKey());
             }
-        });
+        }
     }
 
     /** Computes the remaining rows of the new cursors WITH HOLD, and returns whether there were any. */

@@ -8,7 +8,6 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
@@ -182,7 +181,9 @@ final class SessionSettings {
         for (String name : COMPUTED) {
             defineReadOnly(name, "");
         }
-        session.engine().server().parameters.forEach(this::defineReadOnly);
+        for (var parameter : session.engine().server().parameters.entrySet()) {
+            defineReadOnly(parameter.getKey(), parameter.getValue());
+        }
     }
 
     void setCurrentUser(String name) {
@@ -394,13 +395,14 @@ final class SessionSettings {
 
     /** Applies the connection properties that are also parameters. */
     void setDefaults(Map<String, String> properties, String source) {
-        properties.forEach((name, value) -> {
+        for (String name : properties.keySet()) {
             String before = get(name);
-            setDefault(name, value, source);
-            if (Objects.equals(before, get(name))) {
-                resets.computeIfPresent(name, (key, reset) -> new Reset(reset.value, "default"));
+            setDefault(name, properties.get(name), source);
+            Reset reset = resets.get(name);
+            if (reset != null && Objects.equals(before, get(name))) {
+                resets.put(name, new Reset(reset.value, "default"));
             }
-        });
+        }
     }
 
     /** Restores all defaults, including those that RESET ALL keeps. */
@@ -675,7 +677,8 @@ final class SessionSettings {
     }
 
     private static boolean isTransactionMode(String name) {
-        return name.matches("autocommit|transaction_(isolation|read_only|durability)");
+        return List.of("autocommit", "transaction_isolation", "transaction_read_only", "transaction_durability")
+                .contains(name);
     }
 
     /** Returns the values for the session of a background job. They exclude its users and its transaction control. */
@@ -932,7 +935,11 @@ final class SessionSettings {
     }
 
     private static <E extends Enum<E>> E parse(String name, String text, E[] values) {
-        List<String> choices = Arrays.stream(values).map(SessionSettings::print).toList();
+        List<String> choices = new ArrayList<>();
+        for (E value : values) {
+            choices.add(print(value));
+        }
+
         int index = choices.indexOf(text.toLowerCase(Locale.ROOT).replace('_', ' '));
         if (index < 0) {
             throw invalidValue(name, text).withHint("Available values: " + String.join(", ", choices) + ".");

@@ -69,7 +69,10 @@ record StatementPlanner(
     /** Returns the declared types with their current enum labels and composite fields. */
     private List<@Nullable ColumnDef> parameterTypes() {
         List<@Nullable ColumnDef> types = new ArrayList<>(parsed.parameterTypes());
-        types.replaceAll(type -> type == null ? null : type.refresh(view.catalog()));
+        for (int i = 0; i < types.size(); i++) {
+            ColumnDef type = types.get(i);
+            types.set(i, type == null ? null : type.refresh(view.catalog()));
+        }
         return types;
     }
 

@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.tree.IdMap;
@@ -39,19 +38,26 @@ record AddressMap<V>(IdMap<Map<ObjectAddress, V>> byId) {
 
     /** Returns a copy with an entry set, or removed if the value is null. */
     AddressMap<V> with(ObjectAddress address, @Nullable V value) {
-        return update(address.id(), entries -> entries.compute(address, (unused, old) -> value));
+        Map<ObjectAddress, V> entries = new LinkedHashMap<>(entriesOf(address.id()));
+        if (value == null) {
+            entries.remove(address);
+        } else {
+            entries.put(address, value);
+        }
+        return with(address.id(), entries);
     }
 
     /** Returns a copy without the entries of one ID that fail a test. */
     AddressMap<V> retaining(long id, Predicate<ObjectAddress> test) {
-        return byId.get(id) == null
-                ? this
-                : update(id, entries -> entries.keySet().removeIf(test.negate()));
+        if (byId.get(id) == null) {
+            return this;
+        }
+        Map<ObjectAddress, V> entries = new LinkedHashMap<>(entriesOf(id));
+        entries.keySet().removeIf(test.negate());
+        return with(id, entries);
     }
 
-    private AddressMap<V> update(long id, Consumer<Map<ObjectAddress, V>> change) {
-        Map<ObjectAddress, V> entries = new LinkedHashMap<>(entriesOf(id));
-        change.accept(entries);
+    private AddressMap<V> with(long id, Map<ObjectAddress, V> entries) {
         return new AddressMap<>(byId.with(id, entries.isEmpty() ? null : entries));
     }
 }

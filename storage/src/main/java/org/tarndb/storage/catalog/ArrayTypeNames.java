@@ -1,5 +1,6 @@
 package org.tarndb.storage.catalog;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.Utf8;
@@ -25,9 +26,11 @@ final class ArrayTypeNames {
 
     /** Returns unused names for the array types of an object. */
     static List<String> choose(SchemaObject object, ObjectGraph graph) {
-        return elementsOf(object).stream()
-                .map(element -> choose(object.name().schema(), element, graph))
-                .toList();
+        List<String> names = new ArrayList<>();
+        for (String element : elementsOf(object)) {
+            names.add(choose(object.name().schema(), element, graph));
+        }
+        return List.copyOf(names);
     }
 
     static String choose(String schema, String base, ObjectGraph graph) {

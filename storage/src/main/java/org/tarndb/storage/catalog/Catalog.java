@@ -210,9 +210,11 @@ public final class Catalog implements NameSource {
     public List<SchemaObject> objects() {
         List<SchemaObject> all = objects;
         if (all == null) {
-            all = graph.outlines().values().stream()
-                    .map(outline -> outline.object)
-                    .toList();
+            List<SchemaObject> found = new ArrayList<>();
+            for (Outline outline : graph.outlines().values()) {
+                found.add(outline.object);
+            }
+            all = List.copyOf(found);
             objects = all;
         }
         return all;
@@ -220,7 +222,13 @@ public final class Catalog implements NameSource {
 
     /** Returns the objects of one class in creation order. */
     public <T extends SchemaObject> List<T> objects(Class<T> type) {
-        return objects().stream().filter(type::isInstance).map(type::cast).toList();
+        List<T> found = new ArrayList<>();
+        for (SchemaObject object : objects()) {
+            if (type.isInstance(object)) {
+                found.add(type.cast(object));
+            }
+        }
+        return List.copyOf(found);
     }
 
     @Override
@@ -382,7 +390,10 @@ public final class Catalog implements NameSource {
     /** Returns the dependencies on an object or part. Those on an object do not include those on its parts. */
     public List<Dependency> dependentsOf(ObjectAddress address) {
         List<Dependency> found = new ArrayList<>();
-        graph.dependents().get(address).forEach(found::addAll);
+        for (List<Dependency> dependencies : graph.dependents().get(address)) {
+            found.addAll(dependencies);
+        }
+
         if (address.kind() == ObjectKind.SCHEMA
                 && schemasAt(schemaLiteral(address.name())).equals(List.of(address.name()))) {
             graph.dependents().get(schemaLiteral(address.name())).forEach(found::addAll);
@@ -760,7 +771,10 @@ public final class Catalog implements NameSource {
     /** Returns a table and its partitions at all levels, each before its own partitions. */
     public List<TableDef> withPartitions(TableDef table) {
         List<TableDef> found = new ArrayList<>(List.of(table));
-        partitionsOf(table).forEach(partition -> found.addAll(withPartitions(partition)));
+        for (TableDef partition : partitionsOf(table)) {
+            found.addAll(withPartitions(partition));
+        }
+
         return found;
     }
 

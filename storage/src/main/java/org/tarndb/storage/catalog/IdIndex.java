@@ -58,8 +58,11 @@ final class IdIndex<K, V> {
             return new IdIndex<>(buckets.with(hash(key), values.isEmpty() ? null : Map.of(key, values)));
         }
         Map<K, IdMap<V>> changed = new HashMap<>(bucket);
-        changed.put(key, values);
-        changed.values().removeIf(IdMap::isEmpty);
+        if (values.isEmpty()) {
+            changed.remove(key);
+        } else {
+            changed.put(key, values);
+        }
         return new IdIndex<>(buckets.with(hash(key), Map.copyOf(changed)));
     }
 }

@@ -124,7 +124,12 @@ public final class StoredSql {
     }
 
     public boolean callsRoutines() {
-        return uses().stream().anyMatch(used -> used.kind().isRoutine());
+        for (ObjectAddress used : uses()) {
+            if (used.kind().isRoutine()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns the SQL with the current names, which is this instance if none has changed. */

@@ -31,6 +31,7 @@ import org.tarndb.storage.format.Stored;
 import org.tarndb.storage.format.StoredAs;
 import org.tarndb.storage.store.StoreSpace;
 import org.tarndb.storage.type.Collation;
+import org.tarndb.storage.type.SqlType;
 
 /**
  * A table definition: columns, keys, indexes and constraints. Immutable, so callers can detect changes by comparing
@@ -131,9 +132,7 @@ public final class TableDef implements SchemaObject {
         this.rowSecurity = builder.rowSecurity;
         this.droppedColumnNumbers = List.copyOf(builder.droppedColumnNumbers);
         this.declaredColumns = rowChecks.isEmpty() ? columns : List.copyOf(requireValues(rowChecks));
-        this.schemas = builder.schemas != null
-                ? builder.schemas
-                : RowSchemas.initial(columns.stream().map(ColumnDef::type).toList());
+        this.schemas = builder.schemas != null ? builder.schemas : RowSchemas.initial(columnTypes());
         this.keyCodec = primaryKey.isEmpty() ? KeyCodec.ROW_ID : primaryKeyCodec();
         this.jobs = List.copyOf(builder.jobs);
         this.completedJobId = builder.completedJobId;
@@ -153,10 +152,18 @@ public final class TableDef implements SchemaObject {
             job.tasks().forEach(task -> mappings.add(new TaskEntries(this, job, task)));
         }
         this.entries = List.copyOf(mappings);
-        this.deferrableKeys = without(
-                entries,
-                index -> !index.index().unique() || !index.index().deferral().isDeferrable());
-        this.filledIndexes = without(entries, index -> index.fillId() == 0);
+        List<IndexEntries> deferrable = new ArrayList<>();
+        List<IndexEntries> filled = new ArrayList<>();
+        for (IndexEntries index : entries) {
+            if (index.index().unique() && index.index().deferral().isDeferrable()) {
+                deferrable.add(index);
+            }
+            if (index.fillId() != 0) {
+                filled.add(index);
+            }
+        }
+        this.deferrableKeys = List.copyOf(deferrable);
+        this.filledIndexes = List.copyOf(filled);
         this.hasComputedUniqueIndex = computedUnique;
     }
 
@@ -174,6 +181,14 @@ public final class TableDef implements SchemaObject {
             derived.put(key, result);
         }
         return (T) result;
+    }
+
+    public List<SqlType> columnTypes() {
+        List<SqlType> types = new ArrayList<>();
+        for (ColumnDef column : columns) {
+            types.add(column.type());
+        }
+        return List.copyOf(types);
     }
 
     public boolean hasComputedUniqueIndex() {
@@ -786,9 +801,11 @@ public final class TableDef implements SchemaObject {
 
     /** Returns the active unique indexes that are older than the primary key and have its columns. */
     public List<IndexDef> indexesBeforeKey() {
-        return without(
-                uniqueIndexesOn(primaryKey),
-                index -> !index.isActive() || !index.isAlwaysUnique() || index.id() > lastIndexBeforeKey);
+        return indexes.isEmpty()
+                ? indexes
+                : without(
+                        uniqueIndexesOn(primaryKey),
+                        index -> !index.isActive() || !index.isAlwaysUnique() || index.id() > lastIndexBeforeKey);
     }
 
     /** Returns the primary key in the form of an index, whose ID is {@link ForeignKeyDef#PRIMARY_KEY}. */

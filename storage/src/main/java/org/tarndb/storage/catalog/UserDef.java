@@ -48,9 +48,11 @@ public record UserDef(
     /** Returns the settings for one database or, for 0, those that apply to all databases. */
     public SortedMap<String, String> settingsIn(long database) {
         SortedMap<String, String> found = new TreeMap<>();
-        settings.stream()
-                .filter(setting -> setting.database == database)
-                .forEach(setting -> found.put(setting.name, setting.value));
+        for (Setting setting : settings) {
+            if (setting.database == database) {
+                found.put(setting.name, setting.value);
+            }
+        }
         return found;
     }
 

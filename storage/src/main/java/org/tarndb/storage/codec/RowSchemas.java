@@ -1,7 +1,6 @@
 package org.tarndb.storage.codec;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -128,9 +127,14 @@ public final class RowSchemas {
     private OldSchemaReader reader(OldSchema from, @Nullable Object[] missingValues) {
         List<StoredColumn> stored = from.columns();
         int[] sources = new int[columns.size()];
-        Arrays.setAll(sources, i -> indexOf(stored, columns.get(i).id()));
-        return new OldSchemaReader(
-                new RowFormat(stored.stream().map(StoredColumn::type).toList()), sources, missingValues);
+        for (int i = 0; i < sources.length; i++) {
+            sources[i] = indexOf(stored, columns.get(i).id());
+        }
+        List<SqlType> types = new ArrayList<>();
+        for (StoredColumn column : stored) {
+            types.add(column.type());
+        }
+        return new OldSchemaReader(new RowFormat(types), sources, missingValues);
     }
 
     private static int indexOf(List<StoredColumn> columns, int id) {
@@ -225,9 +229,11 @@ public final class RowSchemas {
     }
 
     private List<StoredColumn> storedColumns() {
-        return columns.stream()
-                .map(column -> new StoredColumn(column.id(), column.type()))
-                .toList();
+        List<StoredColumn> stored = new ArrayList<>();
+        for (var column : columns) {
+            stored.add(new StoredColumn(column.id(), column.type()));
+        }
+        return List.copyOf(stored);
     }
 
     private RowSchemas next(int lastId, List<Column> changed) {

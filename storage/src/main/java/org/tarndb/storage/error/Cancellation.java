@@ -71,7 +71,9 @@ public final class Cancellation {
             toRun = List.copyOf(listeners);
             listeners.clear();
         }
-        toRun.forEach(Runnable::run);
+        for (Runnable action : toRun) {
+            action.run();
+        }
     }
 
     /** Returns whether this token or an ancestor is canceled. Costs one volatile read per nesting level. */

@@ -97,7 +97,7 @@ public final class BuiltinTypes {
         define(TypeKind.BYTEA, "binary", "varbinary", "binary varying", "longvarbinary", "blob", "binary large object");
         define(TypeKind.TIME_WITH_TIME_ZONE, "time_with_timezone");
         define(TypeKind.TIMESTAMP_WITH_TIME_ZONE, "timestamp_with_timezone");
-        define(TypeKind.INTERVAL, INTERVAL_NAMES.toArray(String[]::new));
+        define(TypeKind.INTERVAL, INTERVAL_NAMES.toArray(new String[0]));
     }
 
     private BuiltinTypes() {}

@@ -181,7 +181,7 @@ public record Collation(
     }
 
     public boolean sortsByCodePoint() {
-        return !isIcu() && !isIndeterminate();
+        return this == DEFAULT || (!isIcu() && !isIndeterminate());
     }
 
     /** Returns whether only identical strings are equal. */
@@ -233,6 +233,9 @@ public record Collation(
 
     /** Returns the collation of an operation on two values, following section 23.2.1 of the PostgreSQL manual. */
     public Collation combine(Collation other) {
+        if (other == this) {
+            return this;
+        }
         return other.strength() > strength()
                 ? other
                 : other.strength() < strength() || oid == other.oid ? this : INDETERMINATE;

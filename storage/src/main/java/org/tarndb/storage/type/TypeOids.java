@@ -68,7 +68,10 @@ public final class TypeOids {
             add(19, 1003, 64, SqlType.NAME);
             add(26, 1028, 4, SqlType.OID);
             add(30, 0, -1, SqlType.OIDVECTOR);
-            SystemType.NAMED.forEach(type -> add(type.oid, type.arrayOid, type.length, type));
+            for (SystemType type : SystemType.NAMED) {
+                add(type.oid, type.arrayOid, type.length, type);
+            }
+
             SystemType any = SystemType.ANYELEMENT;
             BY_TYPE.put(any, new Entry(any.oid, any.arrayOid, any.shortName(), any.length, any));
         }

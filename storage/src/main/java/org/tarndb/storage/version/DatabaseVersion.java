@@ -235,7 +235,9 @@ public final class DatabaseVersion {
     /** Returns a new map of every {@link #sequencePosition}, by counter ID. */
     public SortedMap<Long, SequencePosition> sequencePositions() {
         SortedMap<Long, SequencePosition> all = new TreeMap<>();
-        positions.ids().forEach(id -> all.put(id, positions.get(id)));
+        for (long id : positions.ids()) {
+            all.put(id, positions.get(id));
+        }
         return all;
     }
 

@@ -116,7 +116,12 @@ public final class TableVersion {
 
     /** Returns whether every index has all of its entries. */
     boolean isComplete() {
-        return Arrays.stream(indexes).allMatch(IndexVersion::isComplete);
+        for (IndexVersion index : indexes) {
+            if (!index.isComplete()) {
+                return false;
+            }
+        }
+        return true;
     }
 
     /** Returns a copy with only the indexes that a definition has. */

@@ -1,7 +1,6 @@
 package org.tarndb.txn.activity;
 
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
@@ -18,7 +17,9 @@ public final class Counters {
         this.tableId = tableId;
         this.createdNanos = createdNanos;
         this.values = new LongAdder[count];
-        Arrays.setAll(values, i -> new LongAdder());
+        for (int i = 0; i < values.length; i++) {
+            values[i] = new LongAdder();
+        }
     }
 
     public long get(Counter counter) {

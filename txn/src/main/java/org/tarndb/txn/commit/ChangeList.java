@@ -26,7 +26,7 @@ public final class ChangeList extends AbstractList<CatalogChange> implements Ran
         CatalogChange[] elements =
                 changes instanceof ChangeList list && size < list.elements.length && list.elements[size] == null
                         ? list.elements
-                        : Arrays.copyOf(changes.toArray(CatalogChange[]::new), 2 * size + 1);
+                        : changes.toArray(new CatalogChange[2 * size + 1]);
         elements[size] = change;
         return new ChangeList(elements, size + 1);
     }

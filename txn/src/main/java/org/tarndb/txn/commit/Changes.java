@@ -180,6 +180,11 @@ public record Changes(
     }
 
     public boolean affectsSharedCatalog() {
-        return !catalogChanges().isEmpty() && catalogChanges().stream().anyMatch(CatalogChange::isShared);
+        for (CatalogChange change : catalogChanges) {
+            if (change.isShared()) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -79,6 +79,10 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns,
 
     /** Returns the definition of a validated foreign key to this key. */
     public ForeignKeyDef define(long id, ForeignKeySpec spec, long supportingIndexId) {
+        List<Integer> onDelete = new ArrayList<>();
+        for (int column : spec.onDeleteColumns()) {
+            onDelete.add(columns.indexOf(column));
+        }
         return new ForeignKeyDef(
                 id,
                 spec.name(),
@@ -93,7 +97,7 @@ public record ReferencedKey(TableDef table, long indexId, List<Integer> columns,
                 ForeignKeyState.ACTIVE,
                 spec.matchFull(),
                 declaredOrder,
-                spec.onDeleteColumns().stream().map(columns::indexOf).toList());
+                onDelete);
     }
 
     private static List<Integer> primaryKey(TableDef table) {

@@ -1,5 +1,6 @@
 package org.tarndb.txn.constraint;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
@@ -58,9 +59,11 @@ public final class SupportingIndex {
 
     /** Returns the specification of a new supporting index, named after its foreign key. */
     public static IndexSpec spec(String name, List<Integer> columns) {
-        List<IndexColumn> parts = columns.stream()
-                .map(ordinal -> new IndexColumn(ordinal, false, false))
-                .toList();
+        List<IndexColumn> parts = new ArrayList<>();
+        for (int ordinal : columns) {
+            parts.add(new IndexColumn(ordinal, false, false));
+        }
+
         return new IndexSpec(name, parts, false, true);
     }
 

@@ -46,7 +46,9 @@ public final class RunningJobs {
         DatabaseVersion before = previous;
         previous = version;
         if (version.usableCatalog() != before.usableCatalog()) {
-            jobs.forEach(job -> job.onCatalogChanged(before, version));
+            for (Job job : jobs) {
+                job.onCatalogChanged(before, version);
+            }
             signalChange();
         }
     }

@@ -44,7 +44,9 @@ public final class SessionMemory implements AutoCloseable {
     /** Releases the memory and files of all statements. */
     @Override
     public void close() {
-        List.copyOf(active).forEach(Usage::release);
+        for (Usage usage : List.copyOf(active)) {
+            usage.release();
+        }
     }
     /** The resources of one statement. */
     final class Usage extends WeakReference<QueryMemory> {

@@ -203,7 +203,9 @@ public final class NotificationQueue {
             channelCount = channels.size();
             if (channels.isEmpty()) {
                 subscribers.remove(this);
-                deliveries.forEach(delivery -> delivery.batch.release());
+                for (Delivery delivery : deliveries) {
+                    delivery.batch.release();
+                }
                 deliveries.clear();
                 backlog = 0;
             } else {

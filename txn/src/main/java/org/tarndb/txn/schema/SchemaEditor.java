@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.CheckDef;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.DatabaseProperty;
 import org.tarndb.storage.catalog.DomainDef;
@@ -49,6 +50,8 @@ import org.tarndb.txn.constraint.ForeignKeyEnforcer;
 import org.tarndb.txn.ddl.CatalogChange;
 import org.tarndb.txn.ddl.CatalogLocks;
 import org.tarndb.txn.ddl.DdlPlan;
+import org.tarndb.txn.ddl.ForeignKeySpec;
+import org.tarndb.txn.ddl.IndexSpec;
 import org.tarndb.txn.ddl.JobConflicts;
 import org.tarndb.txn.ddl.TableAlteration;
 import org.tarndb.txn.ddl.TableChange;
@@ -183,7 +186,9 @@ public final class SchemaEditor {
     public TableDef createTable(TableSpec spec) {
         reserveName(spec.name());
         TableDef table = defineTable(spec, null);
-        spec.foreignKeys().forEach(key -> constraints().addForeignKey(table, key));
+        for (ForeignKeySpec key : spec.foreignKeys()) {
+            constraints().addForeignKey(table, key);
+        }
         return statement.currentTable(table);
     }
 
@@ -249,21 +254,27 @@ public final class SchemaEditor {
 
     /** Creates the table without its foreign keys. The caller has reserved its name. */
     private TableDef defineTable(TableSpec spec, TableDef.@Nullable Materialization materialization) {
-        spec.columns().forEach(column -> ColumnDef.rejectSystemName(column.name()));
+        for (ColumnDef column : spec.columns()) {
+            ColumnDef.rejectSystemName(column.name());
+        }
         ObjectName name = spec.name();
         long tableId = nextId();
 
+        List<IndexDef> keys = new ArrayList<>();
+        for (IndexSpec unique : spec.uniqueConstraints()) {
+            keys.add(indexes().newIndex(tableId, unique));
+        }
+        List<CheckDef> checks = new ArrayList<>();
+        for (CheckDef check : spec.checks()) {
+            checks.add(check.withId(nextId()));
+        }
         TableDef table = TableDef.builder(tableId, name)
                 .columns(spec.columns())
                 .materialization(materialization)
                 .icuLocale(statement.catalog().property(DatabaseProperty.ICU_LOCALE))
                 .primaryKey(spec.primaryKey(), spec.primaryKeyName())
-                .indexes(spec.uniqueConstraints().stream()
-                        .map(unique -> indexes().newIndex(tableId, unique))
-                        .toList())
-                .checks(spec.checks().stream()
-                        .map(check -> check.withId(nextId()))
-                        .toList())
+                .indexes(keys)
+                .checks(checks)
                 .options(transaction.context().stores.withDefaultEngine(spec.options()))
                 .build();
         reserveKeyNames(table, name.schema());
@@ -482,11 +493,9 @@ public final class SchemaEditor {
                 table.entries().forEach(IndexEntries::compile); // Otherwise the commit would, under its latch.
             }
         }
-        users.forEach(user -> statement
-                .catalog()
-                .containerOf(ObjectAddress.of(user))
-                .columns()
-                .forEach(ColumnDef::checkTypeSize));
+        for (SchemaObject user : users) {
+            statement.catalog().containerOf(ObjectAddress.of(user)).columns().forEach(ColumnDef::checkTypeSize);
+        }
     }
 
     private void putObject(SchemaObject object) {
@@ -731,7 +740,9 @@ public final class SchemaEditor {
         if (tip.table(table.id()) != null) {
             statement.awaitDecided(tip);
         }
-        statement.catalog().partitionsOf(table).forEach(this::lockToScan);
+        for (TableDef partition : statement.catalog().partitionsOf(table)) {
+            lockToScan(partition);
+        }
     }
 
     /** Blocks writers and foreign key checks. Unlike {@link #lock}, it accepts an object that has been altered. */

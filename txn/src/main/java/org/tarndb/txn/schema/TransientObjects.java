@@ -42,7 +42,9 @@ public final class TransientObjects {
                 }
             }
         }
-        shadows.forEach(shadow -> changes.add(new CatalogChange.DropTable(shadow.id())));
+        for (TableDef shadow : shadows) {
+            changes.add(new CatalogChange.DropTable(shadow.id()));
+        }
         prepare(pipeline, changes);
         dropSchemas(pipeline, SearchPath::isTemporary);
     }

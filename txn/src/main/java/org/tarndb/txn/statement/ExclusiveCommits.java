@@ -36,7 +36,9 @@ public final class ExclusiveCommits {
     public synchronized void add(Set<Long> tableIds, long csn) {
         long confirmedCsn = pipeline.confirmed().csn();
         csns.values().removeIf(earlier -> earlier <= confirmedCsn);
-        tableIds.forEach(id -> csns.put(id, csn));
+        for (long id : tableIds) {
+            csns.put(id, csn);
+        }
         highestCsn = Math.max(highestCsn, csn);
     }
 

@@ -244,7 +244,7 @@ public final class MigrationGuard implements VersionReadView.Guard {
 
     /** Reports that changes have been undone. Their jobs and locks must still be in force. */
     public void onUndo() {
-        if (ddlState != null) {
+        if (ddlState != null && !ddl().scans.isEmpty()) {
             long csn = transaction.context().pipeline.tip().csn();
             ddl().scans
                     .replaceAll(scan -> scan.change == null || hasChange(change -> change == scan.change)

@@ -3,6 +3,7 @@ package org.tarndb.txn.statement;
 import java.lang.ref.SoftReference;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.concurrent.TimeUnit;
@@ -801,12 +802,14 @@ public final class RunningStatement {
      */
     public void changeCatalog(CatalogChange change) {
         transaction.migration().beforeChange(change, this);
-        DdlLocks.of(change, catalog(), dropsConcurrently).forEach((id, mode) -> {
-            if (tip().catalog().object(id) != null) {
-                despiteOuterUse(() -> lock(LockKey.table(id), mode));
+        for (Map.Entry<Long, LockMode> needed :
+                DdlLocks.of(change, catalog(), dropsConcurrently).entrySet()) {
+            if (tip().catalog().object(needed.getKey()) != null) {
+                despiteOuterUse(() -> lock(LockKey.table(needed.getKey()), needed.getValue()));
                 transaction.advanceReadVersion(tip());
             }
-        });
+        }
+
         transaction.setChanges(transaction.changes().with(change));
     }
 

@@ -1,5 +1,6 @@
 package org.tarndb.parser.ast.query;
 
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
@@ -36,9 +37,11 @@ public record Select(
     /** Creates {@code SELECT values FROM from WHERE where}. */
     public static Select of(
             List<Expression> values, List<TableReference> from, @Nullable Expression where, Position position) {
-        List<SelectItem> items = values.stream()
-                .<SelectItem>map(value -> new SelectItem.SelectExpression(value, null, position))
-                .toList();
+        List<SelectItem> items = new ArrayList<>();
+        for (Expression value : values) {
+            items.add(new SelectItem.SelectExpression(value, null, position));
+        }
+
         return ofItems(items, from, where, position);
     }
 

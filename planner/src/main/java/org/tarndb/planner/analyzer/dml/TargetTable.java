@@ -132,7 +132,10 @@ public final class TargetTable {
     }
 
     private DomainConversion conversionTo(int ordinal) {
-        return conversions.computeIfAbsent(ordinal, unused -> new DomainConversion(column(ordinal)));
+        if (!conversions.containsKey(ordinal)) {
+            conversions.put(ordinal, new DomainConversion(column(ordinal)));
+        }
+        return conversions.get(ordinal);
     }
 
     private ColumnDef column(int ordinal) {

@@ -107,7 +107,10 @@ final class CallBinder {
         for (SortItem item : node.withinGroup()) {
             order.add(sortKey(typed.get(directArgumentCount + order.size()), item));
         }
-        node.orderBy().forEach(item -> order.add(sortKey(binder.bind(item.expression()), item)));
+        for (SortItem item : node.orderBy()) {
+            order.add(sortKey(binder.bind(item.expression()), item));
+        }
+
         if (node.distinct()) {
             checkDistinct(node, arguments, order);
         }

@@ -112,7 +112,13 @@ record Grouping(List<Expr> keys, List<ImmutableBitSet> sets) {
 
     private static List<ImmutableBitSet> product(List<ImmutableBitSet> left, List<ImmutableBitSet> right) {
         BindContext.checkLimit((long) left.size() * right.size(), MAX_SETS, "grouping sets");
-        return left.stream().flatMap(first -> right.stream().map(first::union)).toList();
+        List<ImmutableBitSet> product = new ArrayList<>();
+        for (ImmutableBitSet first : left) {
+            for (ImmutableBitSet second : right) {
+                product.add(first.union(second));
+            }
+        }
+        return product;
     }
 
     /**

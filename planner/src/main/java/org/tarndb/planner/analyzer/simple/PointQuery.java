@@ -53,17 +53,18 @@ public final class PointQuery implements QueryPlan {
     /** Returns a point query if a plan is a primary key lookup of plain columns, and otherwise the plan itself. */
     public static QueryPlan ifPossible(RowsPlan plan) {
         KeyLookup lookup = lookupOf(plan.operators());
-        if (lookup == null || Lists.anyMatch(lookup.columns(), column -> column < 0)) {
+        if (lookup == null) {
             return plan;
         }
+        int[] ordinals = new int[lookup.columns().size()];
+        for (int i = 0; i < ordinals.length; i++) {
+            ordinals[i] = lookup.columns().get(i);
+            if (ordinals[i] < 0) {
+                return plan;
+            }
+        }
         KeyTemplate key = KeyTemplate.of(lookup.table().keyCodec(), Lists.map(lookup.key(), CompiledExpr::source));
-        return key == null
-                ? plan
-                : new PointQuery(
-                        plan,
-                        lookup.table(),
-                        key,
-                        lookup.columns().stream().mapToInt(Integer::intValue).toArray());
+        return key == null ? plan : new PointQuery(plan, lookup.table(), key, ordinals);
     }
 
     private static @Nullable KeyLookup lookupOf(Plan plan) {

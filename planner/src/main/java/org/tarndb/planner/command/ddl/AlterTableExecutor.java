@@ -527,7 +527,9 @@ final class AlterTableExecutor {
 
         List<TableConstraint> keys = Lists.filter(node.constraints(), TableConstraint.ForeignKey.class::isInstance);
         addConstraints(Lists.filter(node.constraints(), other -> !keys.contains(other)), false);
-        keys.forEach(key -> pending.add(new AlterTableAction.AddConstraint(key, false, key.position())));
+        for (TableConstraint key : keys) {
+            pending.add(new AlterTableAction.AddConstraint(key, false, key.position()));
+        }
     }
 
     private void addColumn(ColumnDef column) {

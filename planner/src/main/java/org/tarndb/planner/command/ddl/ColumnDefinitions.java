@@ -190,6 +190,10 @@ final class ColumnDefinitions {
 
     /** Makes the columns the owners of the sequences that were created for them. */
     void assignSequences(TableDef owner) {
+        if (sequences.isEmpty()) {
+            return;
+        }
+
         sequences.forEach((column, sequence) -> ddl.schema()
                 .replaceObject(sequence.withOwner(ObjectAddress.column(ddl.current(owner), column))
                         .withUnlogged(ownPersistence.contains(column) ? sequence.unlogged() : owner.isUnlogged())));

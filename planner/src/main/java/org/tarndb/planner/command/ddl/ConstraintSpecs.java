@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -167,7 +168,7 @@ final class ConstraintSpecs {
             throw errorAt(
                     node, ErrorCode.INVALID_FOREIGN_KEY, "the referenced columns of a foreign key must be distinct");
         }
-        List<Integer> columns = Lists.map(node.columns(), column -> NameResolver.requireColumn(table, column));
+        List<Integer> columns = included(node.columns());
         for (Identifier column : node.onDeleteColumns()) {
             if (!columns.contains(NameResolver.requireColumn(table, column))) {
                 throw errorAt(
@@ -193,10 +194,7 @@ final class ConstraintSpecs {
                 node.deferrability() != Deferrability.NOT_DEFERRABLE,
                 node.deferrability() == Deferrability.INITIALLY_DEFERRED,
                 node.match() == MatchType.FULL,
-                node.onDeleteColumns().stream()
-                        .map(column -> NameResolver.requireColumn(table, column))
-                        .distinct()
-                        .toList());
+                List.copyOf(new LinkedHashSet<>(included(node.onDeleteColumns()))));
     }
 
     private void requireAssignable(TableConstraint.ForeignKey node, List<Integer> columns) {
@@ -244,6 +242,6 @@ final class ConstraintSpecs {
 
     List<Integer> ordinals(List<Identifier> identifiers, String clause) {
         requireDistinct(identifiers, clause);
-        return Lists.map(identifiers, column -> NameResolver.requireColumn(table, column));
+        return included(identifiers);
     }
 }

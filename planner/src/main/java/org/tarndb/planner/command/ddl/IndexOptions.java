@@ -3,6 +3,7 @@ package org.tarndb.planner.command.ddl;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -113,9 +114,11 @@ final class IndexOptions {
 
     /** Validates parameters and returns them as {@code name=value}. */
     static List<String> parameters(String owner, List<Option> options) {
-        return Lists.map(
-                List.copyOf(validate(owner, options).entrySet()),
-                parameter -> parameter.getKey() + "=" + parameter.getValue());
+        List<String> parameters = new ArrayList<>();
+        for (Map.Entry<String, String> parameter : validate(owner, options).entrySet()) {
+            parameters.add(parameter.getKey() + "=" + parameter.getValue());
+        }
+        return parameters;
     }
 
     /**

@@ -25,7 +25,7 @@ abstract class ObjectHandler<T extends SchemaObject> {
 
     /** Returns the handler of the schema objects that a keyword denotes. */
     static ObjectHandler<?> of(ObjectType type) {
-        return Objects.requireNonNull(find(type), type::name);
+        return Objects.requireNonNull(find(type), type.name());
     }
 
     @SuppressWarnings("unchecked") // The filter checks the class.

@@ -99,15 +99,18 @@ public final class TableCommands {
         ColumnDefinitions definitions = new ColumnDefinitions(ddl, name);
         ColumnDefinitions copies = new ColumnDefinitions(ddl.forStoredSql(), name);
         List<TableConstraint.NotNull> notNulls = ofType(TableConstraint.NotNull.class, constraints);
-        List<Identifier> required = Lists.concat(
-                key == null ? List.of() : key.columns(), Lists.map(notNulls, TableConstraint.NotNull::column));
+        Set<String> required = new HashSet<>(key == null ? List.of() : ConstraintSpecs.texts(key.columns()));
+        for (TableConstraint.NotNull notNull : notNulls) {
+            required.add(notNull.column().text());
+        }
+
         List<ColumnDef> columns = new ArrayList<>();
         for (ColumnDefinition written : nodes) {
             ColumnDef column = (copied.contains(written) ? copies : definitions)
-                    .define(written, Lists.anyMatch(required, written.name()::sameName));
+                    .define(written, required.contains(written.name().text()));
             // As in PostgreSQL, LIKE does not copy the declared dimensions of an array.
-            boolean isCopy =
-                    Lists.anyMatch(templates, template -> template.source().ordinalOf(column.name()) >= 0);
+            boolean isCopy = !templates.isEmpty()
+                    && Lists.anyMatch(templates, template -> template.source().ordinalOf(column.name()) >= 0);
             columns.add(isCopy ? column.withDimensions(0) : column);
         }
         SortedMap<String, String> options = validateOptions(node.options());
@@ -133,13 +136,15 @@ public final class TableCommands {
         }
         List<Integer> rowKey = key != null && keysRows ? specs.ordinals(key.columns(), "primary key") : List.of();
         String rowKeyName = specs.primaryKeyName(keysRows ? keys.get(0).name() : null);
-        indexes.addAll(Lists.map(keys.subList(key == null ? 0 : 1, keys.size()), specs::unique));
+        for (int i = key == null ? 0 : 1; i < keys.size(); i++) {
+            indexes.add(specs.unique(keys.get(i)));
+        }
         List<CheckDef> named = specs.notNulls(notNulls);
-        List<CheckDef> checks = Lists.concat(
-                Lists.map(
-                        ofType(TableConstraint.Check.class, constraints),
-                        check -> specs.check(check, copied.contains(check) ? ddl.forStoredSql() : ddl)),
-                named);
+        List<CheckDef> checks = new ArrayList<>();
+        for (TableConstraint.Check check : ofType(TableConstraint.Check.class, constraints)) {
+            checks.add(specs.check(check, copied.contains(check) ? ddl.forStoredSql() : ddl));
+        }
+        checks.addAll(named);
         TableDef table = ddl.schema()
                 .createTable(new TableSpec(name, columns, rowKey, rowKeyName, indexes, checks, List.of(), options));
         if (key != null && keysRows) {
@@ -154,7 +159,9 @@ public final class TableCommands {
             CreateIndexPlan.build(
                     ddl, current, new ConstraintSpecs(current, ddl.catalog()).exclusion(exclusion, ddl.session()));
         }
-        templates.forEach(template -> template.complete(table));
+        for (TableTemplate template : templates) {
+            template.complete(table);
+        }
         for (TableConstraint.ForeignKey foreignKey : ofType(TableConstraint.ForeignKey.class, constraints)) {
             NameResolver names = ddl.latestNames();
             List<String> referenced = ConstraintSpecs.texts(foreignKey.referencedColumns());
@@ -170,7 +177,13 @@ public final class TableCommands {
     }
 
     private static <T> List<T> ofType(Class<T> type, List<TableConstraint> constraints) {
-        return Lists.map(Lists.filter(constraints, type::isInstance), type::cast);
+        List<T> found = new ArrayList<>();
+        for (TableConstraint constraint : constraints) {
+            if (type.isInstance(constraint)) {
+                found.add(type.cast(constraint));
+            }
+        }
+        return found;
     }
 
     private static TableConstraint.@Nullable PrimaryKey primaryKey(
@@ -194,6 +207,9 @@ public final class TableCommands {
                     0,
                     new TableConstraint.Unique(
                             key.name(), key.columns(), key.included(), true, key.deferrability(), key.position()));
+        }
+        if (keys.size() < 2) {
+            return keys;
         }
         Map<List<?>, TableConstraint.Unique> distinct = new LinkedHashMap<>();
         for (TableConstraint.Unique unique : keys) {
@@ -365,11 +381,12 @@ public final class TableCommands {
 
     static SortedMap<String, String> validateOptions(List<Option> nodes) {
         SortedMap<String, String> options = new TreeMap<>();
-        parseOptions(nodes, List.of()).forEach((option, value) -> {
-            if (value != null) {
-                options.put(option.name(), option.validate(value));
+        for (var option : parseOptions(nodes, List.of()).entrySet()) {
+            if (option.getValue() != null) {
+                options.put(option.getKey().name(), option.getKey().validate(option.getValue()));
             }
-        });
+        }
+
         return options;
     }
 

@@ -134,7 +134,10 @@ public record Aggregate(
         @Override
         public void close() {
             input.close();
-            tables.forEach(GroupTable::close);
+            for (GroupTable table : tables) {
+                table.close();
+            }
+
             tables.clear();
         }
     }

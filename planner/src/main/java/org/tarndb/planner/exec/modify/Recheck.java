@@ -75,7 +75,10 @@ public final class Recheck {
         this.width = width;
         this.tables = List.copyOf(tables);
         BitSet locked = new BitSet();
-        tables.forEach(table -> locked.set(table.firstColumn, table.endColumn()));
+        for (var table : tables) {
+            locked.set(table.firstColumn, table.endColumn());
+        }
+
         BitSet changeable = (BitSet) locked.clone();
         for (Condition condition : allConditions) {
             for (Expr conjunct : Exprs.conjuncts(condition.test)) {

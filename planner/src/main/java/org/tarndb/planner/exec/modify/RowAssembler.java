@@ -63,7 +63,9 @@ public final class RowAssembler {
             @Nullable PartitionTargets partitions) {
         this.partitions = partitions;
         this.checks = new RowExpr[table.columns().size()];
-        domainChecks.forEach((ordinal, check) -> checks[ordinal] = check);
+        for (Map.Entry<Integer, RowExpr> check : domainChecks.entrySet()) {
+            checks[check.getKey()] = check.getValue();
+        }
         this.generated = List.copyOf(generated);
         this.table = table;
         this.layout = new ModifyLayout(table.columns().size());

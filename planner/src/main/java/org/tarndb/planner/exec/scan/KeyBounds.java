@@ -142,7 +142,9 @@ public record KeyBounds(
 
     /** Returns whether a comparison with a value has the collation of a key part. */
     public static boolean hasOrderOf(SqlType part, SqlType value) {
-        return Collation.of(part).combine(Collation.of(value)).hasOrderOf(Collation.of(part));
+        Collation own = Collation.of(part);
+        Collation common = own.combine(Collation.of(value));
+        return common == own || common.hasOrderOf(own);
     }
 
     /** Returns whether the values are {@code ctid}s, which contain whole row keys. */

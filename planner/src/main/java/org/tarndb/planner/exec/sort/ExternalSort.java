@@ -140,7 +140,9 @@ public final class ExternalSort implements Operator {
         emitted += count;
         ColumnVector[] columns = new ColumnVector[types.size()];
         Batch batch = Batch.of(columns, count);
-        Arrays.setAll(columns, i -> rows.columns()[i].gather(sources, batch));
+        for (int i = 0; i < columns.length; i++) {
+            columns[i] = rows.columns()[i].gather(sources, batch);
+        }
         return batch;
     }
     /** Releases all rows and files. The sort can then be used again. */

@@ -20,10 +20,10 @@ public final class RowComparator {
     public RowComparator(List<SortKey> keys, List<SqlType> types) {
         this.keys = keys.toArray(new SortKey[0]);
         this.commonTypes = new ComparisonType[keys.size()];
-        Arrays.setAll(
-                commonTypes,
-                i -> ComparisonType.of(
-                        types.get(keys.get(i).column()), types.get(keys.get(i).column())));
+        for (int i = 0; i < commonTypes.length; i++) {
+            SqlType type = types.get(keys.get(i).column());
+            commonTypes[i] = ComparisonType.of(type, type);
+        }
     }
 
     public int compare(ColumnVector[] a, int positionA, ColumnVector[] b, int positionB) {

@@ -35,7 +35,12 @@ public record KeyAccess(
         List<Expr> unused) {
     /** Returns whether the bounds fix a whole unique key, so that at most one row matches. */
     public boolean isUniqueLookup() {
-        return listsUniqueKeys() && Lists.allMatch(bounds, Sargable::isPoint);
+        for (int i = 0; i < bounds.size(); i++) {
+            if (!bounds.get(i).isPoint()) {
+                return false;
+            }
+        }
+        return listsUniqueKeys();
     }
 
     /** Returns whether at most one row matches each combination of the values in the bounds. */
@@ -63,10 +68,23 @@ public record KeyAccess(
 
     /** Returns whether a test holds for any value in the bounds, the exclusions or the alternatives. */
     public boolean anyValue(Predicate<Expr> test) {
-        Predicate<Sargable> passes = bound -> bound.anyValue(test);
-        return Lists.anyMatch(bounds, passes)
-                || Lists.anyMatch(excluded, prefix -> Lists.anyMatch(prefix, passes))
-                || Lists.anyMatch(alternatives, alternative -> alternative.anyValue(test));
+        boolean found = anyValue(bounds, test);
+        for (int i = 0; !found && i < excluded.size(); i++) {
+            found = anyValue(excluded.get(i), test);
+        }
+        for (int i = 0; !found && i < alternatives.size(); i++) {
+            found = alternatives.get(i).anyValue(test);
+        }
+        return found;
+    }
+
+    private static boolean anyValue(List<Sargable> bounds, Predicate<Expr> test) {
+        for (int i = 0; i < bounds.size(); i++) {
+            if (bounds.get(i).anyValue(test)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     public boolean isSkipScan() {
@@ -113,11 +131,13 @@ public record KeyAccess(
 
     public KeyBounds keyBounds() {
         KeyBounds included = Sargable.keyBounds(bounds);
-        return new KeyBounds(
-                included.points(),
-                included.intervals(),
-                Lists.map(excluded, Sargable::keyBounds),
-                Lists.map(alternatives, KeyAccess::keyBounds));
+        return excluded.isEmpty() && alternatives.isEmpty()
+                ? included
+                : new KeyBounds(
+                        included.points(),
+                        included.intervals(),
+                        Lists.map(excluded, Sargable::keyBounds),
+                        Lists.map(alternatives, KeyAccess::keyBounds));
     }
 
     /** Creates a scan, which reads either table rows or only the entries of the index. */

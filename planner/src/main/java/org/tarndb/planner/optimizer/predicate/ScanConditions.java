@@ -43,15 +43,18 @@ public final class ScanConditions {
     private final List<Expr> conjuncts;
     private final TableTerms terms;
 
-    private ScanConditions(List<Condition> conditions, TableTerms terms) {
-        this.conditions = conditions.toArray(new Condition[conditions.size()]);
-        this.conjuncts = Lists.map(conditions, Condition::expr);
+    private ScanConditions(Condition[] conditions, List<Expr> conjuncts, TableTerms terms) {
+        this.conditions = conditions;
+        this.conjuncts = conjuncts;
         this.terms = terms;
     }
 
     public static ScanConditions of(List<Expr> conjuncts, TableTerms terms) {
-        return new ScanConditions(
-                Lists.map(conjuncts, conjunct -> new Condition(conjunct, Sargable.of(conjunct, terms))), terms);
+        Condition[] conditions = new Condition[conjuncts.size()];
+        for (int i = 0; i < conditions.length; i++) {
+            conditions[i] = new Condition(conjuncts.get(i), Sargable.of(conjuncts.get(i), terms));
+        }
+        return new ScanConditions(conditions, List.copyOf(conjuncts), terms);
     }
 
     public List<Expr> conjuncts() {
@@ -174,7 +177,9 @@ public final class ScanConditions {
         long seeks = 0;
         for (Expr operand : operands) {
             ScanConditions own = of(Exprs.conjuncts(operand), terms);
-            KeyAccess alternative = new ScanConditions(Lists.concat(others, List.of(own.conditions)), terms)
+            List<Condition> all = Lists.concat(others, List.of(own.conditions));
+            KeyAccess alternative = new ScanConditions(
+                            all.toArray(new Condition[0]), Lists.map(all, Condition::expr), terms)
                     .access(plain.table(), plain.index(), own.conditions);
             seeks += alternative.bounds().stream()
                     .mapToLong(ScanConditions::seeks)

@@ -19,7 +19,6 @@ import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.expr.NormalForm;
 import org.tarndb.planner.function.SessionInfo;
-import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexColumn;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexEntries;
@@ -67,7 +66,7 @@ public final class TableTerms {
 
     /** Returns the terms of a table, ignoring expression indexes and partial indexes. */
     public static TableTerms ofColumns(TableDef table) {
-        return new TableTerms(Lists.map(table.columns(), ColumnDef::type));
+        return new TableTerms(table.columnTypes());
     }
 
     /** Returns the terms of a table. {@code binder} binds index expressions and predicates. */
