@@ -118,6 +118,18 @@ class MaterializedViewTest {
     }
 
     @Test
+    void maintainerControlsReindex() throws SQLException {
+        String job = "SELECT kind || ' ' || phase FROM information_schema.tarn_jobs";
+        run(first, GROW, "REFRESH MATERIALIZED VIEW m", "CREATE USER keeper", "CREATE USER reader");
+        run(first, "GRANT MAINTAIN ON m TO keeper", "GRANT SELECT ON m TO reader", "SET ROLE keeper");
+        run(first, "REINDEX INDEX i ONLINE NOWAIT WITH (max_rows_per_second = 1)");
+        assertFails("42501", second, "SET ROLE reader", "ALTER JOB i CANCEL");
+        assertEquals(List.of(), run(second, job));
+        assertFails("42501", first, "DROP INDEX i");
+        assertEquals(List.of("REINDEX CANCELED"), run(first, "ALTER JOB i PAUSE", "ALTER JOB i CANCEL", job));
+    }
+
+    @Test
     void failedBackgroundRefreshChangesNothing() throws SQLException {
         run(first, GROW, SLOW, "ALTER JOB m CANCEL");
         assertFails("57014", first, "ALTER JOB m WAIT");

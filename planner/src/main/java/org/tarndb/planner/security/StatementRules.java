@@ -28,7 +28,6 @@ import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.CollationDef;
 import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.ObjectKind;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.PredefinedRole;
 import org.tarndb.storage.catalog.Privilege;
@@ -71,7 +70,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
             return find(name);
         }
         ObjectName resolved = names.resolveIndex(name);
-        requireOwnerOfBuild(resolved);
+        requireControlOfJob(resolved);
         IndexDef index = names.catalog().index(resolved);
         return Stream.concat(
                 Stream.ofNullable(index == null ? null : names.catalog().table(index.tableId())),
@@ -160,23 +159,23 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
             requireCreateBeside(table);
             // IF NOT EXISTS would wait for a running build and report its error.
             if (node.ifNotExists() && node.name() != null) {
-                requireOwnerOfBuild(
+                requireControlOfJob(
                         new ObjectName(table.name().schema(), node.name().last().text()));
             }
         });
     }
 
-    private void requireOwnerOfBuild(ObjectName name) {
+    private void requireControlOfJob(ObjectName name) {
         Job build = database.jobs().find(name);
-        if (build != null) {
+        if (build != null && !build.kind().isControlledBy(user, build.tableId())) {
             user.requireOwner(user.catalog().addressOfTable(build.tableId()));
         }
     }
 
-    /** The job of a refresh has the name of its view. */
+    /** Rejects a user who could control no job of this name. A job is checked again when the statement finds it. */
     public void alterJob(AlterJob node) {
-        if (find(node.name())
-                .noneMatch(view -> view.kind() == ObjectKind.MATERIALIZED_VIEW && user.has(view, Privilege.MAINTAIN))) {
+        if (Stream.concat(find(node.name()), find(ObjectType.INDEX, node.name()))
+                .noneMatch(table -> user.has(table, Privilege.MAINTAIN))) {
             requireOwner(ObjectType.INDEX, node.name());
         }
     }

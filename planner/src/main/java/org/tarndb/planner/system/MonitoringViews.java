@@ -15,12 +15,9 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexEntries;
-import org.tarndb.storage.catalog.ObjectAddress;
-import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.PublicationDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
@@ -286,15 +283,11 @@ final class MonitoringViews {
                 .column("tuples_done", JobStatus::rowsDone);
     }
 
-    /** Returns the jobs on the tables that the user owns. */
+    /** Returns the jobs that the user may control. */
     private Stream<JobStatus> listJobs(ViewBuilder.Scan scan) {
         return Stream.ofNullable(database)
                 .flatMap(db -> db.jobs().statuses().stream())
-                .filter(job -> {
-                    Authorizer user = scan.services().authorizer();
-                    ObjectAddress table = user.catalog().addressOfTable(job.tableId());
-                    return user.owns(table) || (job.kind() == JobKind.REFRESH && user.has(table, Privilege.MAINTAIN));
-                });
+                .filter(job -> job.kind().isControlledBy(scan.services().authorizer(), job.tableId()));
     }
 
     /** Creates the view of each node's progress with the jobs that this node knows. */

@@ -1,5 +1,9 @@
 package org.tarndb.txn.job;
 
+import org.tarndb.storage.catalog.Authorizer;
+import org.tarndb.storage.catalog.ObjectAddress;
+import org.tarndb.storage.catalog.Privilege;
+
 /** The kind of change that a job makes. */
 public enum JobKind {
     INDEX,
@@ -19,6 +23,12 @@ public enum JobKind {
     /** Returns whether the job's work is one SQL statement, which a session executes. */
     boolean runsStatement() {
         return this == REFRESH || this == UPDATE || this == DELETE || this == PARTITIONED;
+    }
+
+    /** Returns whether a user may see and control a job of this kind on a table. */
+    public boolean isControlledBy(Authorizer user, long tableId) {
+        ObjectAddress table = user.catalog().addressOfTable(tableId);
+        return user.owns(table) || ((this == REINDEX || this == REFRESH) && user.has(table, Privilege.MAINTAIN));
     }
 
     /** Returns the type and name of a job's object for messages, for example {@code foreign key "f"}. */

@@ -12,9 +12,7 @@ import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.exec.statement.SessionControl;
 import org.tarndb.storage.catalog.Authorizer;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
-import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.job.Job;
@@ -67,9 +65,8 @@ final class OnlineJobs {
                             .withHint("The view information_schema.tarn_jobs lists the jobs.");
         }
         Authorizer user = session.authorizer();
-        ObjectAddress table = user.catalog().addressOfTable(job.tableId());
-        if (job.kind() != JobKind.REFRESH || !user.has(table, Privilege.MAINTAIN)) {
-            user.requireOwner(table);
+        if (!job.kind().isControlledBy(user, job.tableId())) {
+            user.requireOwner(user.catalog().addressOfTable(job.tableId()));
         }
         return job;
     }
