@@ -167,7 +167,6 @@ public final class SessionLocks {
         if (!sessionLocks.isEmpty()) {
             sessionLocks.forEach(this::release);
         }
-
         sessionLocks.clear();
     }
 

@@ -56,9 +56,6 @@ public final class TypeMapping {
     /** Calcite compares types by identity. An entry lasts as long as its value, which refers to the key. */
     private static final Map<Object, WeakReference<OpaqueType>> OPAQUE = new WeakHashMap<>();
 
-    /** The latest entry for each kind of type, which is read without the lock. */
-    private static final @Nullable OpaqueType[] LATEST = new OpaqueType[TypeKind.values().length];
-
     /** The number of leading positions whose fields and references are shared by all relations. */
     private static final int SHARED_POSITIONS = 1024;
 
@@ -80,10 +77,6 @@ public final class TypeMapping {
         if (type.kind() == TypeKind.BOOLEAN) {
             return BOOLEAN;
         }
-        OpaqueType latest = LATEST[type.kind().ordinal()];
-        if (latest != null && latest.type == type) {
-            return latest;
-        }
         Object version = type.version();
         synchronized (OPAQUE) {
             WeakReference<OpaqueType> known = OPAQUE.get(version);
@@ -92,9 +85,6 @@ public final class TypeMapping {
                 opaque = new OpaqueType(type, version);
                 OPAQUE.remove(version); // The entry must have the key to which the new value refers.
                 OPAQUE.put(version, new WeakReference<>(opaque));
-            }
-            if (version == type) { // Other types belong to a database, which the array must not retain.
-                LATEST[type.kind().ordinal()] = opaque;
             }
             return opaque;
         }

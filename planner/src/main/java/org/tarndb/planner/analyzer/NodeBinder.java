@@ -352,7 +352,6 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
             for (var key : node.withinGroup()) {
                 arguments.add(key.expression());
             }
-
             return withDomain(node, context.functionName(node), arguments, binder.nonScalarCall(node, kind));
         }
         String name = context.functionName(node);

@@ -154,7 +154,6 @@ public final class ConnectionSettings {
                 stores.put(property.getKey(), property.getValue());
             }
         }
-
         return stores;
     }
 }

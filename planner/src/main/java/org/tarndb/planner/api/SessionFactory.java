@@ -1,5 +1,6 @@
 package org.tarndb.planner.api;
 
+import java.util.Iterator;
 import java.util.ServiceLoader;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -10,8 +11,11 @@ import org.tarndb.storage.metrics.Metrics;
 public interface SessionFactory {
     /** Loads the engine's implementation. All instances from one class loader share their open databases. */
     static SessionFactory load() {
-        for (SessionFactory factory : ServiceLoader.load(SessionFactory.class, SessionFactory.class.getClassLoader())) {
-            return factory;
+        Iterator<SessionFactory> factories = ServiceLoader.load(
+                        SessionFactory.class, SessionFactory.class.getClassLoader())
+                .iterator();
+        if (factories.hasNext()) {
+            return factories.next();
         }
         throw new IllegalStateException(
                 "META-INF/services/" + SessionFactory.class.getName() + " is missing from the class path");

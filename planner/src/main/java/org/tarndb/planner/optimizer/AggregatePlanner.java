@@ -84,11 +84,9 @@ final class AggregatePlanner {
         for (int column : columns) {
             order.add(new SortKey(column, max, max));
         }
-
         for (AggregateCall call : calls) {
             order.add(new SortKey(call.arguments().get(0), max, false));
         }
-
         Candidate input = planner.plan(aggregate.getInput(), new RequiredProperties(order, 1));
         return input.ordered() ? planner.scans().firstOfEachGroup(input.plan(), columns) : null;
     }

@@ -939,7 +939,6 @@ final class SessionSettings {
         for (E value : values) {
             choices.add(print(value));
         }
-
         int index = choices.indexOf(text.toLowerCase(Locale.ROOT).replace('_', ' '));
         if (index < 0) {
             throw invalidValue(name, text).withHint("Available values: " + String.join(", ", choices) + ".");

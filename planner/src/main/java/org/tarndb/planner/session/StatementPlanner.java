@@ -70,8 +70,8 @@ record StatementPlanner(
     private List<@Nullable ColumnDef> parameterTypes() {
         List<@Nullable ColumnDef> types = new ArrayList<>(parsed.parameterTypes());
         for (int i = 0; i < types.size(); i++) {
-            ColumnDef type = types.get(i);
-            types.set(i, type == null ? null : type.refresh(view.catalog()));
+            ColumnDef declared = types.get(i);
+            types.set(i, declared == null ? null : declared.refresh(view.catalog()));
         }
         return types;
     }

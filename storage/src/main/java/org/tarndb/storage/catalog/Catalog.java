@@ -393,7 +393,6 @@ public final class Catalog implements NameSource {
         for (List<Dependency> dependencies : graph.dependents().get(address)) {
             found.addAll(dependencies);
         }
-
         if (address.kind() == ObjectKind.SCHEMA
                 && schemasAt(schemaLiteral(address.name())).equals(List.of(address.name()))) {
             graph.dependents().get(schemaLiteral(address.name())).forEach(found::addAll);
@@ -774,7 +773,6 @@ public final class Catalog implements NameSource {
         for (TableDef partition : partitionsOf(table)) {
             found.addAll(withPartitions(partition));
         }
-
         return found;
     }
 

@@ -71,7 +71,6 @@ public final class TypeOids {
             for (SystemType type : SystemType.NAMED) {
                 add(type.oid, type.arrayOid, type.length, type);
             }
-
             SystemType any = SystemType.ANYELEMENT;
             BY_TYPE.put(any, new Entry(any.oid, any.arrayOid, any.shortName(), any.length, any));
         }

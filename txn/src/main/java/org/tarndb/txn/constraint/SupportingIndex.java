@@ -63,7 +63,6 @@ public final class SupportingIndex {
         for (int ordinal : columns) {
             parts.add(new IndexColumn(ordinal, false, false));
         }
-
         return new IndexSpec(name, parts, false, true);
     }
 

@@ -809,7 +809,6 @@ public final class RunningStatement {
                 transaction.advanceReadVersion(tip());
             }
         }
-
         transaction.setChanges(transaction.changes().with(change));
     }
 

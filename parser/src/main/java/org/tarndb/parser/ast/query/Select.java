@@ -41,7 +41,6 @@ public record Select(
         for (Expression value : values) {
             items.add(new SelectItem.SelectExpression(value, null, position));
         }
-
         return ofItems(items, from, where, position);
     }
 

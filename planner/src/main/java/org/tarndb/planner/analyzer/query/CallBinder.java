@@ -110,7 +110,6 @@ final class CallBinder {
         for (SortItem item : node.orderBy()) {
             order.add(sortKey(binder.bind(item.expression()), item));
         }
-
         if (node.distinct()) {
             checkDistinct(node, arguments, order);
         }

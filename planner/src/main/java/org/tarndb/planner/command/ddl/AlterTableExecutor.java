@@ -882,7 +882,7 @@ final class AlterTableExecutor {
             } else if (constraint instanceof TableConstraint.PrimaryKey key) {
                 alter(new TableAlteration.ChangePrimaryKey(
                         specs.ordinals(key.columns(), "primary key"), specs.primaryKeyName(key.name())));
-                ddl.schema().constraints().includeInKey(ddl.current(table), specs.included(key.included()));
+                ddl.schema().constraints().includeInKey(ddl.current(table), specs.ordinals(key.included()));
             }
         }
         for (TableConstraint constraint : constraints) {

@@ -193,7 +193,6 @@ final class ColumnDefinitions {
         if (sequences.isEmpty()) {
             return;
         }
-
         sequences.forEach((column, sequence) -> ddl.schema()
                 .replaceObject(sequence.withOwner(ObjectAddress.column(ddl.current(owner), column))
                         .withUnlogged(ownPersistence.contains(column) ? sequence.unlogged() : owner.isUnlogged())));

@@ -67,7 +67,7 @@ final class ConstraintSpecs {
     }
 
     IndexSpec unique(TableConstraint.Unique node) {
-        IndexShape shape = shape(ordinals(node.columns(), "unique constraint")).withIncluded(included(node.included()));
+        IndexShape shape = shape(ordinals(node.columns(), "unique constraint")).withIncluded(ordinals(node.included()));
         return new IndexSpec(
                 name(
                         node.name(),
@@ -90,7 +90,7 @@ final class ConstraintSpecs {
 
     /** Returns the index of a deferrable primary key. */
     IndexSpec deferrableKey(TableConstraint.PrimaryKey node, @Nullable Identifier name) {
-        IndexShape shape = shape(ordinals(node.columns(), "primary key")).withIncluded(included(node.included()));
+        IndexShape shape = shape(ordinals(node.columns(), "primary key")).withIncluded(ordinals(node.included()));
         return new IndexSpec(
                 primaryKeyName(name),
                 shape.withDeferral(deferral(node.deferrability()), true),
@@ -98,7 +98,7 @@ final class ConstraintSpecs {
                 Collections.emptySortedMap());
     }
 
-    List<Integer> included(List<Identifier> columns) {
+    List<Integer> ordinals(List<Identifier> columns) {
         return Lists.map(columns, column -> NameResolver.requireColumn(table, column));
     }
 
@@ -168,7 +168,7 @@ final class ConstraintSpecs {
             throw errorAt(
                     node, ErrorCode.INVALID_FOREIGN_KEY, "the referenced columns of a foreign key must be distinct");
         }
-        List<Integer> columns = included(node.columns());
+        List<Integer> columns = ordinals(node.columns());
         for (Identifier column : node.onDeleteColumns()) {
             if (!columns.contains(NameResolver.requireColumn(table, column))) {
                 throw errorAt(
@@ -194,7 +194,7 @@ final class ConstraintSpecs {
                 node.deferrability() != Deferrability.NOT_DEFERRABLE,
                 node.deferrability() == Deferrability.INITIALLY_DEFERRED,
                 node.match() == MatchType.FULL,
-                List.copyOf(new LinkedHashSet<>(included(node.onDeleteColumns()))));
+                List.copyOf(new LinkedHashSet<>(ordinals(node.onDeleteColumns()))));
     }
 
     private void requireAssignable(TableConstraint.ForeignKey node, List<Integer> columns) {
@@ -242,6 +242,6 @@ final class ConstraintSpecs {
 
     List<Integer> ordinals(List<Identifier> identifiers, String clause) {
         requireDistinct(identifiers, clause);
-        return included(identifiers);
+        return ordinals(identifiers);
     }
 }

@@ -103,7 +103,6 @@ public final class TableCommands {
         for (TableConstraint.NotNull notNull : notNulls) {
             required.add(notNull.column().text());
         }
-
         List<ColumnDef> columns = new ArrayList<>();
         for (ColumnDefinition written : nodes) {
             ColumnDef column = (copied.contains(written) ? copies : definitions)
@@ -148,7 +147,7 @@ public final class TableCommands {
         TableDef table = ddl.schema()
                 .createTable(new TableSpec(name, columns, rowKey, rowKeyName, indexes, checks, List.of(), options));
         if (key != null && keysRows) {
-            ddl.schema().constraints().includeInKey(table, specs.included(key.included()));
+            ddl.schema().constraints().includeInKey(table, specs.ordinals(key.included()));
         }
         ddl.own(table);
         definitions.assignSequences(table);
@@ -386,7 +385,6 @@ public final class TableCommands {
                 options.put(option.getKey().name(), option.getKey().validate(option.getValue()));
             }
         }
-
         return options;
     }
 

@@ -137,7 +137,6 @@ public record Aggregate(
             for (GroupTable table : tables) {
                 table.close();
             }
-
             tables.clear();
         }
     }

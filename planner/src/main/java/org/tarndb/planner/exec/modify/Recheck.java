@@ -78,7 +78,6 @@ public final class Recheck {
         for (var table : tables) {
             locked.set(table.firstColumn, table.endColumn());
         }
-
         BitSet changeable = (BitSet) locked.clone();
         for (Condition condition : allConditions) {
             for (Expr conjunct : Exprs.conjuncts(condition.test)) {
