@@ -30,8 +30,8 @@ public final class LookaheadPredictor extends ParserATNSimulator {
     /** The number of tokens that an alternative must match beyond the end of all others. Fewer cause second stages. */
     private static final int LEAD = 2;
 
-    /** Bounds the memory of the decision trees. PostgreSQL's regression tests need about a quarter of this. */
-    private static final int MAX_BRANCHES = 4096;
+    /** Bounds the memory of the decision trees. PostgreSQL's regression tests need about two thirds of this. */
+    private static final int MAX_BRANCHES = 2048;
 
     private static final int NO_END = -1;
     private static final AtomicInteger BRANCHES = new AtomicInteger();
