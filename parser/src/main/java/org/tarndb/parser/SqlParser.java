@@ -22,11 +22,11 @@ import org.tarndb.parser.build.SourceText;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.BoundedTokenStream;
 import org.tarndb.parser.grammar.Keywords;
+import org.tarndb.parser.grammar.LookaheadPredictor;
 import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
 import org.tarndb.parser.grammar.PlParser;
 import org.tarndb.parser.grammar.PlTokens;
 import org.tarndb.parser.grammar.QueryParentheses;
-import org.tarndb.parser.grammar.LookaheadPredictor;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
 

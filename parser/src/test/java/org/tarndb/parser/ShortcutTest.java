@@ -1,12 +1,16 @@
 package org.tarndb.parser;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.BiFunction;
+import java.util.function.Supplier;
 import org.antlr.v4.runtime.BailErrorStrategy;
+import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.atn.PredictionMode;
@@ -16,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.tarndb.parser.grammar.BoundedTokenStream;
 import org.tarndb.parser.grammar.LookaheadPredictor;
+import org.tarndb.parser.grammar.PlParser;
+import org.tarndb.parser.grammar.PlTokens;
 import org.tarndb.parser.grammar.QueryParentheses;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
@@ -25,10 +31,20 @@ import org.tarndb.parser.testkit.Samples;
 /** Compares the shortcuts of the lexer and the parser with ANTLR's own algorithms. */
 class ShortcutTest {
 
-    private static final String[] FRAGMENTS =
-            ("select|FROM|a|e|n|x|u|U&|uescape|_1|0|12|0x|1e|.|,|(|)|'|''|\"|$|$$|$1|?|??|@|=|<|>|!|+|-|--|*|/|/*|*/|:|&|~"
-                            + "| | | |\n|\r\n|\t|\u00a0|\u00e9|\\")
-                    .split("\\|");
+    private static final String[] FRAGMENTS = String.join(
+                    "|",
+                    "select|FROM|a|e|n|x|u|U&|uescape|_1|0|12|0x|1e|.|,|(|)|'|''|\"|$|$$|$1",
+                    "?|??|@|=|<|>|!|+|-|--|*|/|/*|*/|:|&|~| | | |\n|\r\n|\t|\u00a0|\u00e9|\\")
+            .split("\\|");
+
+    private static final String PROGRAM = """
+            <<outer>> DECLARE n int := 0 ; r record ; a int [ ] ; BEGIN \
+            SELECT count ( * ) INTO STRICT n FROM t WHERE x = CASE WHEN y THEN 1 END ; a [ 1 ] := n ; \
+            FOR r IN SELECT * FROM t LOOP EXIT outer WHEN r . x > n ; END LOOP ; \
+            FOR i IN REVERSE 3 .. 1 BY 1 LOOP PERFORM f ( i ) ; END LOOP ; \
+            IF n > 0 THEN RETURN NEXT n ; ELSIF n < 0 THEN RAISE NOTICE 'n' , n USING HINT = 'h' ; END IF ; \
+            CASE n WHEN 1 , 2 THEN RETURN QUERY SELECT 1 ; ELSE EXECUTE 'q' INTO n USING n ; END CASE ; \
+            EXCEPTION WHEN others THEN RETURN ; END""";
 
     @Test
     void cachedTransitionsProduceTheSameTokens() {
@@ -46,7 +62,10 @@ class ShortcutTest {
                     .filter(token -> token.getChannel() == Token.DEFAULT_CHANNEL)
                     .map(ShortcutTest::describe)
                     .toList();
-            assertEquals(expected, visibleTokens(text).stream().map(ShortcutTest::describe).toList(), text);
+            assertEquals(
+                    expected,
+                    visibleTokens(text).stream().map(ShortcutTest::describe).toList(),
+                    text);
         }
     }
 
@@ -66,27 +85,48 @@ class ShortcutTest {
                 .map(Token::getText)
                 .toList();
         for (String sample : Samples.statements()) {
-            assertAgrees(sample);
+            assertAgrees(sample, ShortcutTest::parse);
             for (int i = 0; i < 5; i++) {
                 String[] parts = sample.split(" ");
                 parts[random.nextInt(parts.length)] = words.get(random.nextInt(words.size()));
-                assertAgrees(String.join(" ", parts));
+                assertAgrees(String.join(" ", parts), ShortcutTest::parse);
             }
         }
     }
 
-    private static void assertAgrees(String sql) {
-        String tree = parse(sql, PredictionMode.SLL);
-        if (tree != null) {
-            assertEquals(parse(sql, PredictionMode.LL), tree, sql);
+    @Test
+    void firstStageFailsOrAgreesForPrograms() {
+        assertNotNull(parseProgram(PROGRAM, PredictionMode.SLL));
+        Random random = new Random(1);
+        String[] words = PROGRAM.split(" ");
+        for (int i = 0; i < 2000; i++) {
+            String[] parts = words.clone();
+            parts[random.nextInt(parts.length)] = words[random.nextInt(words.length)];
+            assertAgrees(String.join(" ", parts), ShortcutTest::parseProgram);
         }
     }
 
-    /** Returns the parse tree, or null after a syntax error. The LL mode uses ANTLR's own predictor. */
+    private static void assertAgrees(String sql, BiFunction<String, PredictionMode, @Nullable String> parser) {
+        String tree = parser.apply(sql, PredictionMode.SLL);
+        if (tree != null) {
+            assertEquals(parser.apply(sql, PredictionMode.LL), tree, sql);
+        }
+    }
+
     private static @Nullable String parse(String sql, PredictionMode mode) {
         List<Token> tokens = visibleTokens(sql);
         QueryParentheses.mark(tokens);
         TarnParser parser = new TarnParser(new BoundedTokenStream(tokens, () -> {}));
+        return run(parser, parser::singleStatement, mode);
+    }
+
+    private static @Nullable String parseProgram(String code, PredictionMode mode) {
+        PlParser parser = new PlParser(new BoundedTokenStream(PlTokens.convert(visibleTokens(code)), () -> {}));
+        return run(parser, parser::program, mode);
+    }
+
+    /** Returns the parse tree, or null after a syntax error. The LL mode uses ANTLR's predictor. */
+    private static @Nullable String run(Parser parser, Supplier<ParseTree> rule, PredictionMode mode) {
         if (mode == PredictionMode.SLL) {
             parser.setInterpreter(new LookaheadPredictor(parser));
         }
@@ -94,7 +134,7 @@ class ShortcutTest {
         parser.removeErrorListeners();
         parser.setErrorHandler(new BailErrorStrategy());
         try {
-            return print(parser.singleStatement(), new StringBuilder()).toString();
+            return print(rule.get(), new StringBuilder()).toString();
         } catch (ParseCancellationException e) {
             return null;
         }

@@ -3,8 +3,6 @@ package org.tarndb.parser.grammar;
 import java.nio.charset.StandardCharsets;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import org.antlr.v4.runtime.CharStreams;
-import org.antlr.v4.runtime.IntStream;
 import org.antlr.v4.runtime.misc.IntervalSet;
 import org.jspecify.annotations.Nullable;
 

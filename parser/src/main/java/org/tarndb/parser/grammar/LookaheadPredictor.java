@@ -1,6 +1,7 @@
 package org.tarndb.parser.grammar;
 
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.antlr.v4.runtime.Parser;
@@ -16,25 +17,26 @@ import org.antlr.v4.runtime.atn.Transition;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A predictor for the first stage of parsing that compares a few tokens with the current rule. ANTLR's own also collects
- * everything that can follow the rule anywhere in the grammar, which dominates the first parse of each construct.
+ * A predictor for the first stage of parsing that compares a few tokens with the current rule. ANTLR's predictor also
+ * collects everything that can follow the rule in the grammar, which dominates the first parse of each construct.
  *
- * <p>It returns an alternative only if the tokens contradict all earlier ones. So if the parse succeeds, it is the one
- * that full LL prediction finds, and otherwise the second stage repeats it. ANTLR's SLL mode relies on the same argument
- * (Parr, Harwell and Fisher, "Adaptive LL(*) Parsing", OOPSLA 2014). The grammars have no left recursion or predicates.
+ * <p>An alternative is returned only if the tokens contradict all earlier ones. A successful parse therefore yields the
+ * same tree as full LL prediction. ANTLR's SLL mode relies on the same argument (Parr, Harwell and Fisher, "Adaptive
+ * LL(*) Parsing", OOPSLA 2014). The grammars must have no left recursion or predicates.
  */
 public final class LookaheadPredictor extends ParserATNSimulator {
 
     private static final int MAX_LOOKAHEAD = 12;
 
-    /** The number of tokens that an alternative must match beyond the end of all others. Fewer cause second stages. */
+    /** The tokens that an alternative must match beyond the end of all others. With fewer, the stage often fails. */
     private static final int LEAD = 2;
 
-    /** Bounds the memory of the decision trees. PostgreSQL's regression tests need about two thirds of this. */
+    /** The limit for inner nodes below the roots, which take 2 KB each. Beyond it, ANTLR decides. */
     private static final int MAX_BRANCHES = 2048;
 
     private static final int NO_END = -1;
     private static final AtomicInteger BRANCHES = new AtomicInteger();
+    private static final Map<Integer, Node> LEAVES = new ConcurrentHashMap<>();
 
     /** The root of each decision's tree, by grammar. Races only repeat work. */
     private static final Map<ATN, @Nullable Node[]> TREES = new ConcurrentHashMap<>();
@@ -55,7 +57,7 @@ public final class LookaheadPredictor extends ParserATNSimulator {
     /** A stack of the states at which invoked rules return. */
     private record Frame(ATNState follow, @Nullable Frame caller) {}
 
-    /** Creates a predictor that shares the automata of a parser's own. It does not intern their contexts, which is slow. */
+    /** Creates a predictor that shares a parser's DFA cache. It omits the slow cache of prediction contexts. */
     public LookaheadPredictor(Parser parser) {
         super(parser, parser.getATN(), parser.getInterpreter().decisionToDFA, null);
         @Nullable Node[] known = TREES.get(atn);
@@ -75,7 +77,7 @@ public final class LookaheadPredictor extends ParserATNSimulator {
     private int lookUp(TokenStream input, int decision) {
         Node node = trees[decision];
         if (node == null) {
-            node = branch();
+            node = newBranch();
             trees[decision] = node;
         }
         for (int length = 1; node.next != null; length++) {
@@ -90,12 +92,20 @@ public final class LookaheadPredictor extends ParserATNSimulator {
         return node.alternative;
     }
 
-    private Node branch() {
-        boolean hasRoom = BRANCHES.get() < MAX_BRANCHES && BRANCHES.incrementAndGet() <= MAX_BRANCHES;
-        return new Node(ATN.INVALID_ALT_NUMBER, hasRoom ? new Node[atn.maxTokenType + 2] : null);
+    private Node newBranch() {
+        return new Node(ATN.INVALID_ALT_NUMBER, new Node[atn.maxTokenType + 2]);
     }
 
-    /** Decides by the first {@code length} tokens. An alternative is possible if it matches them all or ends earlier. */
+    private static boolean reserveBranch() {
+        return BRANCHES.get() < MAX_BRANCHES && BRANCHES.incrementAndGet() <= MAX_BRANCHES;
+    }
+
+    private static Node leaf(int alternative) {
+        Node leaf = new Node(alternative, null);
+        return Objects.requireNonNullElse(LEAVES.putIfAbsent(alternative, leaf), leaf);
+    }
+
+    /** Decides by the first {@code length} tokens. An alternative is possible if it matches them or ends earlier. */
     private Node decide(ATNState decision, TokenStream input, int length) {
         int[] tokens = new int[length];
         for (int i = 0; i < length; i++) {
@@ -113,10 +123,12 @@ public final class LookaheadPredictor extends ParserATNSimulator {
                 first = alternative;
                 firstMatches = matches;
             } else if (matches || !firstMatches || length < end + LEAD) {
-                return firstMatches && length < MAX_LOOKAHEAD ? branch() : new Node(ATN.INVALID_ALT_NUMBER, null);
+                return firstMatches && length < MAX_LOOKAHEAD && reserveBranch()
+                        ? newBranch()
+                        : leaf(ATN.INVALID_ALT_NUMBER);
             }
         }
-        return new Node(first, null);
+        return leaf(first);
     }
 
     /** Returns whether some path from a state matches all remaining tokens, and updates {@link #end}. */

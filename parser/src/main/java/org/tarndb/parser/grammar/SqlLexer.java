@@ -1,12 +1,12 @@
 package org.tarndb.parser.grammar;
 
-import org.antlr.v4.runtime.dfa.DFAState;
-import org.antlr.v4.runtime.atn.ATNSimulator;
-import org.antlr.v4.runtime.CommonToken;
 import org.antlr.v4.runtime.CharStream;
+import org.antlr.v4.runtime.CommonToken;
 import org.antlr.v4.runtime.IntStream;
 import org.antlr.v4.runtime.Lexer;
 import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.atn.ATNSimulator;
+import org.antlr.v4.runtime.dfa.DFAState;
 import org.jspecify.annotations.Nullable;
 
 /** The base class of the generated lexer. It scans the tokens that regular rules cannot describe. */
@@ -88,7 +88,7 @@ public abstract class SqlLexer extends Lexer {
     }
 
     /**
-     * Skips white space and scans a token with the transitions that ANTLR has cached. Its own loop makes ten calls for
+     * Skips white space and scans a token with the cached DFA transitions, because ANTLR's loop makes ten calls for
      * each character. Returns null if a transition is missing or the token needs an action.
      */
     private @Nullable Token nextKnownToken(byte[] text) {
@@ -140,7 +140,7 @@ public abstract class SqlLexer extends Lexer {
         }
     }
 
-    /** The grammar declares the operator tokens consecutively. */
+    /** Returns whether a token type is an operator. The grammar declares the operators consecutively. */
     private static boolean isOperator(int type) {
         return type >= TarnLexer.EQUAL && type <= TarnLexer.OTHER_OPERATOR;
     }
