@@ -2,6 +2,7 @@ package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -127,6 +128,21 @@ class MaterializedViewTest {
         assertEquals(List.of(), run(second, job));
         assertFails("42501", first, "DROP INDEX i");
         assertEquals(List.of("REINDEX CANCELED"), run(first, "ALTER JOB i PAUSE", "ALTER JOB i CANCEL", job));
+    }
+
+    @Test
+    void failedReindexShowsNoValuesToMaintainer() throws SQLException {
+        String error =
+                "SELECT sql_state || ' ' || coalesce(error, '') FROM information_schema.tarn_jobs WHERE name = 'k'";
+        run(first, "CREATE TABLE s (v text PRIMARY KEY)", "INSERT INTO s VALUES ('secret')", "CREATE USER keeper");
+        run(first, "CREATE FUNCTION f(v text) RETURNS int IMMUTABLE RETURN (SELECT (v || x)::int FROM t WHERE x = 0)");
+        run(first, "CREATE INDEX k ON s (f(v))", "INSERT INTO t VALUES (0)", "GRANT SELECT ON t TO keeper");
+        run(first, "GRANT MAINTAIN ON s TO keeper", "SET ROLE keeper", "REINDEX INDEX k ONLINE NOWAIT");
+        SQLException failure = assertThrows(SQLException.class, () -> run(first, "ALTER JOB k WAIT"));
+        assertEquals("22P02", failure.getSQLState());
+        assertFalse(failure.getMessage().contains("secret"), failure::getMessage);
+        assertEquals(List.of("22P02 "), run(first, error));
+        assertTrue(run(second, error).get(0).contains("secret"));
     }
 
     @Test

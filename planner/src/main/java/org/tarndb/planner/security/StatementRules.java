@@ -172,7 +172,7 @@ public record StatementRules(Authorizer user, NameResolver names, Database datab
         }
     }
 
-    /** Rejects a user who could control no job of this name. A job is checked again when the statement finds it. */
+    /** Requires ownership of the table or MAINTAIN. The statement checks the kind of the job once it has found it. */
     public void alterJob(AlterJob node) {
         if (Stream.concat(find(node.name()), find(ObjectType.INDEX, node.name()))
                 .noneMatch(table -> user.has(table, Privilege.MAINTAIN))) {

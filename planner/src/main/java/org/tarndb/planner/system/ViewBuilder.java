@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -263,9 +264,15 @@ final class ViewBuilder<T> {
 
     /** Adds the number, SQLSTATE and message of an error. */
     ViewBuilder<T> error(Function<T, @Nullable TarnException> error) {
+        return error(error, (item, scan) -> true);
+    }
+
+    /** Adds an error whose message is NULL unless the user may see the values that it can quote. */
+    ViewBuilder<T> error(Function<T, @Nullable TarnException> error, BiPredicate<T, Scan> showsMessage) {
+        Property<T> message = optional(error, TarnException::getMessage);
         return bigint("error_code", optional(error, e -> e.code().number()))
                 .text("sql_state", optional(error, e -> e.code().sqlState()))
-                .text("error", optional(error, TarnException::getMessage));
+                .column("error varchar", (item, scan) -> showsMessage.test(item, scan) ? message.of(item) : null);
     }
 
     /** Returns a property of a part of the item, which is NULL if the part is absent. */

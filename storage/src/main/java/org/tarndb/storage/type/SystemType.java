@@ -40,7 +40,8 @@ public final class SystemType extends TextType {
             TID, XID, CID, ACLITEM, NODE_TREE, LSN, CSTRING, GTSVECTOR, NDISTINCT, DEPENDENCIES, MCV_LIST, ANYELEMENT);
 
     /** The types that SQL can name. */
-    static final List<SystemType> NAMED = ALL.subList(0, ALL.indexOf(ANYELEMENT));
+    static final List<SystemType> NAMED =
+            ALL.stream().filter(type -> !type.equals(ANYELEMENT)).toList();
 
     private final String name;
     private final String syntax;

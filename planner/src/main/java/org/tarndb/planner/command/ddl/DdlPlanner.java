@@ -147,7 +147,7 @@ public final class DdlPlanner {
                 case CANCEL -> OnlineJobs.cancelOrThrow(build, "ALTER JOB ... CANCEL", session);
                 case WAIT -> {
                     OnlineJobs.requireNoBlock(session, "ALTER JOB ... WAIT");
-                    session.await(build);
+                    OnlineJobs.awaitNamed(build, session);
                 }
                 case SET -> build.alter(change, session.cancellation());
             }

@@ -71,6 +71,18 @@ final class OnlineJobs {
         return job;
     }
 
+    /** Waits for ALTER JOB. A failure names the table if the user does not own it, so that its values are redacted. */
+    static void awaitNamed(Job job, SessionControl session) {
+        try {
+            session.await(job);
+        } catch (TarnException e) {
+            Authorizer user = session.authorizer();
+            throw user.owns(user.catalog().addressOfTable(job.tableId()))
+                    ? e
+                    : e.withSubject(job.status().table().tableSubject());
+        }
+    }
+
     /** Cancels the job for a dropped object at once if the statement commits itself, and returns whether it has. */
     static boolean cancelDropped(@Nullable Job job, String statement, SessionControl session) {
         return job != null && session.autoCommits() && cancel(job, statement, session);
