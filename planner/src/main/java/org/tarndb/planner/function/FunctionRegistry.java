@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.error.Suggestions;
 import org.tarndb.planner.api.FunctionInfo;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.Declarations.Declaration;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.error.ErrorCode;
@@ -54,7 +53,9 @@ public final class FunctionRegistry {
 
     /** Creates a registry of the application's functions and of built-in libraries, the first with the core operators. */
     public FunctionRegistry(List<FunctionLibrary> libraries) {
-        this(Lists.map(libraries, library -> new Index(library, null)), new Index(new ApplicationFunctions(), null));
+        this(
+                libraries.stream().map(library -> new Index(library, null)).toList(),
+                new Index(new ApplicationFunctions(), null));
     }
 
     private FunctionRegistry(List<Index> builtIn, Index application) {

@@ -11,7 +11,6 @@ import java.util.function.IntPredicate;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.function.DeclaredType.Concrete;
 import org.tarndb.planner.function.DeclaredType.Pseudo;
 import org.tarndb.storage.error.ErrorCode;
@@ -61,8 +60,8 @@ final class OverloadResolver {
     }
 
     <T> @Nullable T choose(List<T> overloads, java.util.function.Function<T, Signature> signatures) {
-        List<Signature> all = Lists.map(overloads, signatures);
-        List<Signature> candidates = Lists.filter(all, this::accepts);
+        List<Signature> all = overloads.stream().map(signatures).toList();
+        List<Signature> candidates = all.stream().filter(this::accepts).toList();
         candidates = best(candidates, signature -> count(i -> isSame(signature.typeOf(i), types.get(i))));
         candidates = best(
                 candidates,
@@ -114,8 +113,8 @@ final class OverloadResolver {
                                 <= 1)
                 && common != null
                 && !common.equals(SystemType.ANYELEMENT)
-                && Lists.allMatch(
-                        rangeInputs(signature, true), range -> range.subtype().equals(common));
+                && rangeInputs(signature, true).stream()
+                        .allMatch(range -> range.subtype().equals(common));
     }
 
     /** Returns whether an argument converts implicitly. A {@code reg*} parameter can stand for an overload on text. */
