@@ -30,6 +30,7 @@
   </scm>
 
   <modules>
+    <module>packaging/desugar</module>
     <module>parser</module>
     <module>storage</module>
     <module>txn</module>
@@ -701,6 +702,20 @@
           </configuration>
         </plugin>
         <plugin>
+          <!-- In the modules that name it, generates the code of lambdas, which the JVM would generate in every run. -->
+          <groupId>org.tarndb</groupId>
+          <artifactId>tarn-desugar</artifactId>
+          <version>${project.version}</version>
+          <executions>
+            <execution>
+              <phase>compile</phase>
+              <goals>
+                <goal>desugar</goal>
+              </goals>
+            </execution>
+          </executions>
+        </plugin>
+        <plugin>
           <artifactId>maven-surefire-plugin</artifactId>
           <version>3.5.4</version>
           <configuration>
@@ -1345,11 +1360,12 @@
             <extensions>true</extensions>
             <configuration>
               <deploymentName>Tarn ${project.version}</deploymentName>
-              <!-- These are built only for the sake of the archive, or as the parent. -->
+              <!-- These are built only for the sake of the archive or the build, or as the parent. -->
               <excludeArtifacts>
                 <artifact>tarn</artifact>
                 <artifact>tarn-archive</artifact>
                 <artifact>tarn-cluster-demo</artifact>
+                <artifact>tarn-desugar</artifact>
               </excludeArtifacts>
             </configuration>
           </plugin>

@@ -69,6 +69,10 @@
     </resources>
     <plugins>
       <plugin>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-desugar</artifactId>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <!-- Otherwise a second build would add the module descriptor to a jar that has one. -->

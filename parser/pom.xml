@@ -25,6 +25,10 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-desugar</artifactId>
+      </plugin>
+      <plugin>
         <groupId>org.antlr</groupId>
         <artifactId>antlr4-maven-plugin</artifactId>
         <executions>

@@ -229,6 +229,10 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-desugar</artifactId>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Keeps the test SnapshotProvider out of the test jar, whose users have a real provider. -->

@@ -32,6 +32,10 @@
   <build>
     <plugins>
       <plugin>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-desugar</artifactId>
+      </plugin>
+      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- Kept out of the test jar, where the stub expression compiler would clash with the planner's. -->

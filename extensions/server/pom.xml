@@ -65,4 +65,12 @@
       <scope>test</scope>
     </dependency>
   </dependencies>
+  <build>
+    <plugins>
+      <plugin>
+        <groupId>org.tarndb</groupId>
+        <artifactId>tarn-desugar</artifactId>
+      </plugin>
+    </plugins>
+  </build>
 </project>

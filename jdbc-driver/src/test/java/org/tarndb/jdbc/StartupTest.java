@@ -80,6 +80,12 @@ class StartupTest {
                 firstRow.stream()
                         .filter(name -> name.startsWith("org.apache.calcite.rel."))
                         .toList());
+        assertEquals(
+                List.of(),
+                classes.stream()
+                        .filter(name -> name.matches("org\\.tarndb\\..*/0x.*"))
+                        .toList(),
+                "The JVM has generated classes for lambdas. Build with Maven, which runs packaging/desugar.");
         assertTrue(
                 firstRow.size() < FIRST_ROW_CLASSES && classes.size() < FIRST_JOIN_CLASSES + fallbackClasses(),
                 firstRow.size() + " classes for the first row, and " + classes.size() + " for the first join");

@@ -34,6 +34,7 @@ class StatementPathTest {
                     .takeWhile(frame -> frame.getClassName().startsWith("org.tarndb."))
                     .dropWhile(frame -> !frame.toString().contains(".Transaction.execute("))
                     .skip(1)
+                    .filter(frame -> !frame.getClassName().contains("$$Lambda"))
                     .toList();
             assertTrue(!frames.isEmpty() && frames.size() <= 6, frames::toString);
         }

@@ -63,16 +63,7 @@ public record Call(Function function, List<Expr> arguments, SqlType type, boolea
         return position < 0 ? null : arguments.get(position);
     }
 
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof Call that
-                && function.equals(that.function)
-                && nullable == that.nullable
-                && type.equals(that.type)
-                && arguments.equals(that.arguments);
-    }
-
+    /** Omits the type, which is expensive to hash. */
     @Override
     public int hashCode() {
         return 31 * function.hashCode() + arguments.hashCode();

@@ -8,15 +8,7 @@ import org.tarndb.storage.type.SqlType;
 
 /** A reference to an input column by its zero-based index. */
 public record ColumnRef(int index, SqlType type, boolean nullable) implements Expr {
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof ColumnRef that
-                && index == that.index
-                && nullable == that.nullable
-                && type.equals(that.type);
-    }
-
+    /** Omits the type, which is expensive to hash. */
     @Override
     public int hashCode() {
         return index;

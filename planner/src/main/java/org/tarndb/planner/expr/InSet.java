@@ -35,17 +35,6 @@ public record InSet(Expr operand, List<Expr> items) implements Expr {
         return operand.nullable() || Lists.anyMatch(items, Expr::nullable);
     }
 
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof InSet that && operand.equals(that.operand) && items.equals(that.items);
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * operand.hashCode() + items.hashCode();
-    }
-
     @Override
     public String toString() {
         return operand + items.stream().map(Expr::toString).collect(Collectors.joining(", ", " IN (", ")"));

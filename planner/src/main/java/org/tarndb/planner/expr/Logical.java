@@ -3,7 +3,6 @@ package org.tarndb.planner.expr;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
 import org.tarndb.planner.vector.Batch;
 import org.tarndb.planner.vector.BooleanVector;
@@ -58,12 +57,7 @@ public record Logical(Kind kind, List<Expr> operands) implements Expr {
         return Lists.anyMatch(operands, Expr::nullable);
     }
 
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof Logical that && kind == that.kind && operands.equals(that.operands);
-    }
-
+    /** Is the same in every JVM, unlike the hash code of an enum. */
     @Override
     public int hashCode() {
         return operands.hashCode();

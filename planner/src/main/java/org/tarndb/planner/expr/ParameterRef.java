@@ -18,12 +18,7 @@ public record ParameterRef(int index, SqlType type) implements Expr {
         return true;
     }
 
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof ParameterRef that && index == that.index && type.equals(that.type);
-    }
-
+    /** Omits the type, which is expensive to hash. */
     @Override
     public int hashCode() {
         return ~index;

@@ -1,7 +1,6 @@
 package org.tarndb.planner.expr;
 
 import java.util.List;
-import java.util.Objects;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.function.EvaluationContext;
@@ -43,16 +42,7 @@ public record Subquery(Body body, List<Expr> children, SqlType type, Volatility 
                         Exprs.contains(operand, part -> part instanceof Subquery query && query.body.canFail()));
     }
 
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof Subquery that
-                && Objects.equals(body, that.body)
-                && children.equals(that.children)
-                && type.equals(that.type)
-                && volatility == that.volatility;
-    }
-
+    /** Omits the type, which is expensive to hash. */
     @Override
     public int hashCode() {
         return 31 * body.hashCode() + children.hashCode();

@@ -1,7 +1,6 @@
 package org.tarndb.planner.optimizer;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.sort.SortKey;
 
 /**
@@ -32,19 +31,5 @@ record RequiredProperties(List<SortKey> order, double rows, boolean approximate)
 
     boolean hasOrder() {
         return !order.isEmpty();
-    }
-
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof RequiredProperties that
-                && Double.compare(rows, that.rows) == 0
-                && approximate == that.approximate
-                && order.equals(that.order);
-    }
-
-    @Override
-    public int hashCode() {
-        return Double.hashCode(rows) + order.size();
     }
 }

@@ -1,7 +1,6 @@
 package org.tarndb.planner.prepare;
 
 import java.util.List;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.expr.LruCache;
 import org.tarndb.planner.function.Variables;
@@ -20,22 +19,7 @@ public final class PlanCache {
             SearchPath path,
             String sql,
             List<@Nullable ColumnDef> parameterTypes,
-            @Nullable Variables variables) {
-        // Written out, because the generated methods are slow to link and to interpret.
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Key that
-                    && sql.equals(that.sql)
-                    && path.equals(that.path)
-                    && parameterTypes.equals(that.parameterTypes)
-                    && Objects.equals(variables, that.variables);
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(sql, path, parameterTypes, variables);
-        }
-    }
+            @Nullable Variables variables) {}
 
     private final LruCache<Key, ParsedStatement> statements;
 

@@ -3,7 +3,6 @@ package org.tarndb.planner.session;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -41,21 +40,7 @@ final class GenericPlans {
     /** The number of statements to skip before a rejected generic plan is considered again. */
     private static final int RETRY_INTERVAL = 100;
 
-    private record Key(SearchPath path, String text, List<@Nullable SqlType> types) {
-        // Written out, because the generated methods are slow to link and to interpret.
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Key that
-                    && text.equals(that.text)
-                    && path.equals(that.path)
-                    && types.equals(that.types);
-        }
-
-        @Override
-        public int hashCode() {
-            return Objects.hash(text, path, types);
-        }
-    }
+    private record Key(SearchPath path, String text, List<@Nullable SqlType> types) {}
 
     /** @param matches the number of custom plans that matched, or the negated number of statements to skip */
     private record Candidate(

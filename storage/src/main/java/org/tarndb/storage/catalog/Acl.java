@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
 /**
@@ -27,16 +26,7 @@ public record Acl(
             @Stored(2) long grantor,
             @Stored(3) Privilege privilege,
             @Stored(4) boolean grantable) {
-        // Written out, because the generated methods are slow to link and to interpret.
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Entry that
-                    && grantee == that.grantee
-                    && grantor == that.grantor
-                    && privilege == that.privilege
-                    && grantable == that.grantable;
-        }
-
+        /** Is the same in every JVM, unlike the hash code of an enum. */
         @Override
         public int hashCode() {
             return Long.hashCode(grantee * 31 + grantor) * 31 + privilege.name().hashCode();

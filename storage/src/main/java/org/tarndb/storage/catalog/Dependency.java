@@ -1,7 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import org.jspecify.annotations.Nullable;
-
 /** An edge of the catalog's dependency graph, which corresponds to a row of PostgreSQL's {@code pg_depend}. */
 public record Dependency(ObjectAddress dependent, ObjectAddress referenced, Type type) {
     /** The effect of dropping the referenced object. */
@@ -19,15 +17,7 @@ public record Dependency(ObjectAddress dependent, ObjectAddress referenced, Type
         EXTENSION
     }
 
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof Dependency that
-                && type == that.type
-                && dependent.equals(that.dependent)
-                && referenced.equals(that.referenced);
-    }
-
+    /** Is the same in every JVM, unlike the hash code of an enum. */
     @Override
     public int hashCode() {
         return (dependent.hashCode() * 31 + referenced.hashCode()) * 31 + type.ordinal();

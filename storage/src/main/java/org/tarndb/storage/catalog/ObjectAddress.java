@@ -3,7 +3,6 @@ package org.tarndb.storage.catalog;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.format.Stored;
 
 /**
@@ -91,16 +90,7 @@ public record ObjectAddress(
         return kind.label() + " " + Objects.requireNonNullElse(catalog.nameOf(this), name);
     }
 
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof ObjectAddress that
-                && kind == that.kind
-                && id == that.id
-                && part == that.part
-                && name.equals(that.name);
-    }
-
+    /** Is the same in every JVM, unlike the hash code of an enum. */
     @Override
     public int hashCode() {
         return ((kind.ordinal() * 31 + Long.hashCode(id)) * 1021 + Long.hashCode(part)) * 31 + name.hashCode();

@@ -1,6 +1,5 @@
 package org.tarndb.storage.catalog;
 
-import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.Stored;
 
@@ -30,16 +29,5 @@ public record ObjectName(
     @Override
     public String toString() {
         return schema.equals(Catalog.DEFAULT_SCHEMA) ? name : schema + "." + name;
-    }
-
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof ObjectName that && name.equals(that.name) && schema.equals(that.schema);
-    }
-
-    @Override
-    public int hashCode() {
-        return schema.hashCode() * 31 + name.hashCode();
     }
 }

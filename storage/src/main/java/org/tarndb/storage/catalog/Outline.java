@@ -13,12 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Outline {
     record Name(Namespace namespace, ObjectName name) {
-        // Written out, because the generated methods are slow to link and to interpret.
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof Name that && namespace == that.namespace && name.equals(that.name);
-        }
-
+        /** Is the same in every JVM, unlike the hash code of an enum. */
         @Override
         public int hashCode() {
             return name.hashCode() * 31 + namespace.ordinal();

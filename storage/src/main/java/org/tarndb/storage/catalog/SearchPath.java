@@ -3,7 +3,6 @@ package org.tarndb.storage.catalog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -115,20 +114,5 @@ public record SearchPath(List<String> schemas, @Nullable String temporarySchema,
             }
         }
         return null;
-    }
-
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return this == other
-                || (other instanceof SearchPath that
-                        && schemas.equals(that.schemas)
-                        && Objects.equals(temporarySchema, that.temporarySchema)
-                        && user.equals(that.user));
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * schemas.hashCode() + user.hashCode();
     }
 }

@@ -70,8 +70,10 @@ abstract class SortedKeys {
             keys = NONE;
             packed = original.packed.slice(from, original.keyCount);
         }
-        prefixes = new long[keyCount];
-        computePrefixes();
+        prefixes = Arrays.copyOfRange(original.prefixes, from, original.keyCount);
+        skip = original.skip;
+        uniformLength = original.uniformLength;
+        refinePrefixes();
     }
 
     /** Returns a key, copying it if the keys are packed. */
@@ -241,10 +243,17 @@ abstract class SortedKeys {
         } else {
             packed = packed.slice(0, count);
         }
-        prefixes = new long[count];
+        prefixes = Arrays.copyOf(prefixes, count);
         shared = false;
         keyCount = count;
-        computePrefixes(); // The remaining keys may share more leading bytes.
+        refinePrefixes();
+    }
+
+    /** After a split, the remaining keys may have one length, or share more leading bytes. */
+    private void refinePrefixes() {
+        if (uniformLength == VARIABLE_LENGTH || computeSkip() != skip) {
+            computePrefixes();
+        }
     }
 
     /** Appends the keys of another node, which must all be greater than this node's keys. */

@@ -279,19 +279,7 @@ public record Collation(
         return of(type).withExplicit(false).applyTo(type);
     }
 
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return this == other
-                || (other instanceof Collation that
-                        && oid == that.oid
-                        && explicit == that.explicit
-                        && nondeterministic == that.nondeterministic
-                        && List.of(schema, name, provider, locale, rules, version)
-                                .equals(List.of(
-                                        that.schema, that.name, that.provider, that.locale, that.rules, that.version)));
-    }
-
+    /** Omits the other components, which the name almost determines. */
     @Override
     public int hashCode() {
         return name.hashCode();

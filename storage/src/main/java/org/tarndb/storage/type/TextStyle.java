@@ -39,10 +39,8 @@ public record TextStyle(
             DEFAULT.withDates(DateFormat.ISO, DateOrder.YMD),
             DEFAULT.withIntervals(IntervalStyle.SQL_STANDARD));
 
-    /** Usually avoids {@link #equals}, whose method handles are slow to link and to compile. */
-    @SuppressWarnings("ReferenceEquality")
     boolean isDefault() {
-        return this == DEFAULT || equals(DEFAULT);
+        return equals(DEFAULT);
     }
 
     /** The output format of dates and timestamps. */

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
@@ -56,10 +57,16 @@ public final class PinnedWaits {
             Pattern.compile("com/(github/benmanes/caffeine|google/common/cache)/.*\\.(get|build)\\(.*");
     private static final Pattern STORES_LAMBDA = Pattern.compile(".*\\.(<init>|execute|submit|add|put|set|of)\\(.*");
 
-    /** A lambda's body, the interface method that it implements, and the method that it is passed to. */
-    private record Lambda(String body, String implemented, String creator, String receiver, boolean pinned) {}
+    /** Part of the names of the classes that the build generates for lambdas. See {@code packaging/desugar}. */
+    private static final String GENERATED = "$$Lambda";
+
+    /** A lambda's body, and the method that it is passed to. */
+    private record Lambda(String body, String creator, String receiver, boolean pinned) {}
 
     private final List<Lambda> lambdas = new ArrayList<>();
+    /** The interface method that each body implements. */
+    private final Map<String, String> implemented = new HashMap<>();
+
     private final Set<String> concurrentMapUsers = new HashSet<>();
 
     /** The methods that each method may call. Methods are named {@code owner.name(descriptor)}. */
@@ -112,8 +119,9 @@ public final class PinnedWaits {
 
     private void link(Lambda lambda) {
         String receiver = lambda.receiver;
+        String method = Objects.requireNonNull(implemented.get(lambda.body), lambda.body);
         boolean called = receiver.startsWith("org/tarndb/")
-                ? mayCall(receiver, lambda.implemented, 3)
+                ? mayCall(receiver, method, 3)
                 : !STORES_LAMBDA.matcher(receiver).matches();
         if (!called) {
             return;
@@ -122,7 +130,7 @@ public final class PinnedWaits {
         if (lambda.pinned
                 || CACHE_CALLBACK.matcher(receiver).matches()
                 || (MAP_CALLBACK.matcher(receiver).matches() && concurrentMapUsers.contains(owner(lambda.creator)))
-                || pinnedCalls.getOrDefault(receiver, Set.of()).contains(lambda.implemented)) {
+                || pinnedCalls.getOrDefault(receiver, Set.of()).contains(method)) {
             pinnedCalls
                     .computeIfAbsent(lambda.creator, unused -> new TreeSet<>())
                     .add(lambda.body);
@@ -169,7 +177,9 @@ public final class PinnedWaits {
         String owner = owner(method);
         String signature = method.substring(owner.length());
         Set<String> found = new TreeSet<>(calls.getOrDefault(method, Set.of()));
-        if (!calls.containsKey(method)) {
+        if (implemented.containsKey(method)) {
+            return found;
+        } else if (!calls.containsKey(method)) {
             related(owner, supertypes).forEach(type -> found.addAll(calls.getOrDefault(type + signature, Set.of())));
         }
         if (supertypes.containsKey(owner) && !signature.startsWith(".<")) {
@@ -191,6 +201,7 @@ public final class PinnedWaits {
 
     private final class TypeScanner extends ClassVisitor {
         private String type = "";
+        private String lambdaInterface = "";
 
         TypeScanner() {
             super(Opcodes.ASM9);
@@ -199,6 +210,10 @@ public final class PinnedWaits {
         @Override
         public void visit(int version, int access, String name, String signature, String parent, String[] interfaces) {
             type = name;
+            if (name.contains(GENERATED)) {
+                lambdaInterface = interfaces[0];
+                return;
+            }
             List<String> parents = new ArrayList<>(List.of(interfaces));
             parents.add(parent);
             supertypes.put(name, parents);
@@ -209,9 +224,39 @@ public final class PinnedWaits {
         @Override
         public MethodVisitor visitMethod(
                 int access, String name, String descriptor, String signature, String[] thrown) {
+            if (type.contains(GENERATED)) {
+                return access == Opcodes.ACC_PUBLIC
+                        ? new BodyScanner(type, lambdaInterface + "." + name + descriptor)
+                        : null;
+            }
             return new MethodScanner(
                     type + "." + name + descriptor,
                     (access & Opcodes.ACC_SYNCHRONIZED) != 0 || name.equals("<clinit>"));
+        }
+    }
+
+    /** Records each case of a generated class's method as a body, named after the lambda's index. */
+    private final class BodyScanner extends MethodVisitor {
+        private final String type;
+        private final String method;
+        private int index;
+
+        BodyScanner(String type, String method) {
+            super(Opcodes.ASM9);
+            this.type = type;
+            this.method = method;
+        }
+
+        @Override
+        public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            String body = type + ".LAMBDA" + index;
+            implemented.put(body, method);
+            calls.computeIfAbsent(body, unused -> new HashSet<>()).add(owner + "." + name + descriptor);
+        }
+
+        @Override
+        public void visitInsn(int opcode) {
+            index += opcode >= Opcodes.IRETURN && opcode <= Opcodes.RETURN ? 1 : 0;
         }
     }
 
@@ -220,14 +265,16 @@ public final class PinnedWaits {
         private final Set<String> pinned = new TreeSet<>();
         private final String method;
         private final boolean alwaysPinned;
-        /** The interface methods of the lambdas that the next call is assumed to receive, by body. */
-        private final Map<String, String> created = new HashMap<>();
+        /** The bodies of the lambdas that the next call is assumed to receive. */
+        private final Set<String> created = new HashSet<>();
         /** The handlers of {@code finally} and {@code synchronized} blocks, by the start of the covered code. */
         private final Map<Label, Label> handlers = new HashMap<>();
         /** The handlers that release the monitors that are held. The compiler places each at the end of its block. */
         private final Set<Label> monitors = new HashSet<>();
 
         private boolean entering;
+        /** The last small constant, which selects the lambda in a call of a generated class. */
+        private int constant;
 
         MethodScanner(String method, boolean alwaysPinned) {
             super(Opcodes.ASM9);
@@ -261,25 +308,37 @@ public final class PinnedWaits {
         @Override
         public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
             if (bootstrap.getOwner().endsWith("LambdaMetafactory") && arguments[1] instanceof Handle body) {
-                created.put(
-                        body.getOwner() + "." + body.getName() + body.getDesc(),
-                        Type.getReturnType(descriptor).getInternalName() + "." + name + arguments[0]);
+                // One method can be the target of several references.
+                String id = owner(method) + ".LAMBDA" + implemented.size();
+                calls.put(id, new HashSet<>(Set.of(body.getOwner() + "." + body.getName() + body.getDesc())));
+                implemented.put(id, Type.getReturnType(descriptor).getInternalName() + "." + name + arguments[0]);
+                created.add(id);
             }
+        }
+
+        @Override
+        public void visitIntInsn(int opcode, int operand) {
+            constant = operand;
         }
 
         @Override
         public void visitFieldInsn(int opcode, String owner, String name, String descriptor) {
             if (opcode == Opcodes.PUTFIELD || opcode == Opcodes.PUTSTATIC) {
                 created.clear();
+            } else if (owner.contains(GENERATED)) {
+                created.add(owner + "." + name);
             }
         }
 
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
+            if (owner.contains(GENERATED)) {
+                created.add(owner + ".LAMBDA" + constant);
+                return;
+            }
             String target = owner + "." + name + descriptor;
             boolean isPinned = alwaysPinned || !monitors.isEmpty();
-            created.forEach(
-                    (body, implemented) -> lambdas.add(new Lambda(body, implemented, method, target, isPinned)));
+            created.forEach(body -> lambdas.add(new Lambda(body, method, target, isPinned)));
             created.clear();
             all.add(target);
             if (isPinned) {

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
@@ -325,7 +324,7 @@ public final class DmlPlanner {
     }
 
     private List<TableReference> joinedWith(List<TableReference> others) {
-        return Stream.concat(Stream.of(reference), others.stream()).toList();
+        return Lists.concat(List.of(reference), others);
     }
 
     /** Plans a statement whose source reads the target table. */

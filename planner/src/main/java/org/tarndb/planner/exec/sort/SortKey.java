@@ -1,7 +1,6 @@
 package org.tarndb.planner.exec.sort;
 
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * An ORDER BY item.
@@ -9,19 +8,6 @@ import org.jspecify.annotations.Nullable;
  * @param column the index of the input column
  */
 public record SortKey(int column, boolean descending, boolean nullsFirst) {
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof SortKey that
-                && column == that.column
-                && descending == that.descending
-                && nullsFirst == that.nullsFirst;
-    }
-
-    @Override
-    public int hashCode() {
-        return column;
-    }
 
     @Override
     public String toString() {

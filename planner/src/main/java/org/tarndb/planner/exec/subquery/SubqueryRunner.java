@@ -37,7 +37,7 @@ public record SubqueryRunner(
         @Nullable AnyMatcher matcher)
         implements Subquery.Body {
 
-    // Written out, because the generated method is slow to link and to interpret.
+    /** Omits the other components, which are expensive to hash. */
     @Override
     public int hashCode() {
         return plan.hashCode();

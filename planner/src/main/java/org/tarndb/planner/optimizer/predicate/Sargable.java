@@ -1,7 +1,6 @@
 package org.tarndb.planner.optimizer.predicate;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -149,30 +148,5 @@ public record Sargable(int term, List<Point> points, List<Interval> intervals, b
         Interval only = intervals.get(0);
         Expr end = Objects.requireNonNull(only.lower != null ? only.lower : only.upper);
         return new Sargable(term, List.of(new Point(end, Match.EQUAL)), List.of(), true);
-    }
-
-    // Written out, because the generated methods are slow to link and to interpret.
-    @Override
-    public boolean equals(@Nullable Object other) {
-        return other instanceof Sargable that
-                && term == that.term
-                && exact == that.exact
-                && values().equals(that.values());
-    }
-
-    @Override
-    public int hashCode() {
-        return 31 * term + values().hashCode();
-    }
-
-    private List<@Nullable Object> values() {
-        List<@Nullable Object> values = new ArrayList<>();
-        for (Point point : points) {
-            Collections.addAll(values, point.value, point.match);
-        }
-        for (Interval range : intervals) {
-            Collections.addAll(values, range.lower, range.lowerInclusive, range.upper, range.upperInclusive);
-        }
-        return values;
     }
 }

@@ -84,21 +84,7 @@ public final class TableStatistics {
 
     private final Map<Map.Entry<TableDef, List<Expr>>, List<KeyAccess>> searches = new HashMap<>();
 
-    private record PrefixKey(long tableId, long indexId, int parts) {
-        // Written out, because the generated methods are slow to link and to interpret.
-        @Override
-        public boolean equals(@Nullable Object other) {
-            return other instanceof PrefixKey that
-                    && tableId == that.tableId
-                    && indexId == that.indexId
-                    && parts == that.parts;
-        }
-
-        @Override
-        public int hashCode() {
-            return Long.hashCode((tableId * 31 + indexId) * 31 + parts);
-        }
-    }
+    private record PrefixKey(long tableId, long indexId, int parts) {}
 
     /** An estimate, and two counts that reveal whether it is still current: the table's and its largest group's. */
     private record Sample(double rowsPerValue, double tableRows, KeyRange group, double groupRows) {}

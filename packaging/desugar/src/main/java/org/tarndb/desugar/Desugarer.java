@@ -1,0 +1,128 @@
+package org.tarndb.desugar;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.objectweb.asm.ClassReader;
+import org.objectweb.asm.ClassWriter;
+import org.objectweb.asm.Type;
+import org.objectweb.asm.tree.AbstractInsnNode;
+import org.objectweb.asm.tree.ClassNode;
+import org.objectweb.asm.tree.InvokeDynamicInsnNode;
+import org.objectweb.asm.tree.MethodNode;
+
+/**
+ * A rewriter that replaces the {@code invokedynamic} instructions of lambdas, and of the {@code equals} and {@code
+ * hashCode} methods of records, with ordinary bytecode. Serializable lambdas and those with bridge methods are left.
+ */
+final class Desugarer {
+    private static final String LAMBDA = "$$Lambda";
+    private static final String SUFFIX = ".class";
+
+    /** Sharing a class saves space and loading time. The limit keeps its method small enough for the JIT to inline. */
+    private static final int LAMBDAS_PER_CLASS = 8;
+
+    private final Path root;
+    private final Map<String, ClassNode> classes = new HashMap<>();
+    private final Set<ClassNode> changed = new LinkedHashSet<>();
+
+    private Desugarer(Path root) {
+        this.root = root;
+    }
+
+    /** Rewrites the classes in a directory. A second run changes nothing. */
+    static void run(Path root) throws IOException {
+        new Desugarer(root).run();
+    }
+
+    private void run() throws IOException {
+        List<Path> files;
+        try (Stream<Path> all = Files.walk(root)) {
+            files = all.filter(file -> file.toString().endsWith(SUFFIX))
+                    .sorted()
+                    .toList();
+        }
+        List<ClassNode> nodes = new ArrayList<>();
+        for (Path file : files) {
+            ClassNode node = new ClassNode();
+            new ClassReader(Files.readAllBytes(file)).accept(node, 0);
+            classes.put(node.name, node);
+            nodes.add(node);
+        }
+        // Maven recompiles a class without deleting what an earlier run has generated for it.
+        for (ClassNode node : nodes) {
+            if (node.name.contains(LAMBDA) && !isNestMember(node)) {
+                Files.delete(root.resolve(node.name + SUFFIX));
+            }
+        }
+        nodes.forEach(this::rewrite);
+        for (ClassNode node : changed) {
+            ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
+            node.accept(writer);
+            Files.write(root.resolve(node.name + SUFFIX), writer.toByteArray());
+        }
+    }
+
+    private boolean isNestMember(ClassNode node) {
+        ClassNode host = classes.get(node.nestHostClass);
+        return host != null && host.nestMembers != null && host.nestMembers.contains(node.name);
+    }
+
+    private void rewrite(ClassNode owner) {
+        List<LambdaClass> lambdas = new ArrayList<>();
+        for (MethodNode method : owner.methods) {
+            for (AbstractInsnNode instruction : method.instructions.toArray()) {
+                if (!(instruction instanceof InvokeDynamicInsnNode site)) {
+                    continue;
+                }
+                if (site.bsm.getName().equals("metafactory")) {
+                    method.instructions.insert(
+                            site, classFor(site, owner, lambdas).add(site));
+                    method.instructions.remove(site);
+                    changed.add(owner);
+                } else if (site.bsm.getOwner().equals("java/lang/runtime/ObjectMethods")
+                        && !site.name.equals("toString")) {
+                    RecordMethods.rewrite(owner, method);
+                    changed.add(owner);
+                }
+            }
+        }
+        for (LambdaClass lambda : lambdas) {
+            // A member of the nest may call private methods.
+            ClassNode host =
+                    owner.nestHostClass == null ? owner : Objects.requireNonNull(classes.get(owner.nestHostClass));
+            host.visitNestMember(lambda.type().getInternalName());
+            changed.add(host);
+            changed.add(lambda.generate(host));
+        }
+    }
+
+    /**
+     * Returns the class for a lambda. Only lambdas of one owner share a class, which therefore never starts to initialize
+     * before its owner. Otherwise, two threads could deadlock on an interface with a constant lambda.
+     */
+    private static LambdaClass classFor(InvokeDynamicInsnNode site, ClassNode owner, List<LambdaClass> lambdas) {
+        Type implemented = Type.getReturnType(site.desc);
+        List<Type> captured = Stream.of(Type.getArgumentTypes(site.desc))
+                .map(type -> Bytecode.isPrimitive(type) ? type : Bytecode.OBJECT)
+                .toList();
+        for (LambdaClass lambda : lambdas) {
+            if (lambda.implemented().equals(implemented)
+                    && lambda.captured().equals(captured)
+                    && lambda.sites().size() < LAMBDAS_PER_CLASS) {
+                return lambda;
+            }
+        }
+        Type type = Type.getObjectType(owner.name + LAMBDA + lambdas.size());
+        lambdas.add(new LambdaClass(type, implemented, captured, new ArrayList<>()));
+        return lambdas.get(lambdas.size() - 1);
+    }
+}
