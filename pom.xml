@@ -702,7 +702,7 @@
           </configuration>
         </plugin>
         <plugin>
-          <!-- In the modules that name it, generates the code of lambdas, which the JVM would generate in every run. -->
+          <!-- This plugin generates the classes of lambdas, which the JVM would generate in every run. -->
           <groupId>org.tarndb</groupId>
           <artifactId>tarn-desugar</artifactId>
           <version>${project.version}</version>

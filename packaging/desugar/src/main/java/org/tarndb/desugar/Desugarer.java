@@ -3,7 +3,9 @@ package org.tarndb.desugar;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -21,7 +23,8 @@ import org.objectweb.asm.tree.MethodNode;
 
 /**
  * A rewriter that replaces the {@code invokedynamic} instructions of lambdas, and of the {@code equals} and {@code
- * hashCode} methods of records, with ordinary bytecode. Serializable lambdas and those with bridge methods are left.
+ * hashCode} methods of records, with ordinary bytecode. Lambdas that need bridge methods or further interfaces,
+ * such as {@code Serializable}, are not rewritten.
  */
 final class Desugarer {
     private static final String LAMBDA = "$$Lambda";
@@ -64,10 +67,15 @@ final class Desugarer {
             }
         }
         nodes.forEach(this::rewrite);
-        for (ClassNode node : changed) {
+        // In this order, no class refers to a missing one, so the next run completes an interrupted run.
+        List<ClassNode> ordered = new ArrayList<>(changed);
+        ordered.sort(
+                Comparator.comparingInt(node -> node.name.contains(LAMBDA) ? 0 : node.nestHostClass == null ? 1 : 2));
+        for (ClassNode node : ordered) {
             ClassWriter writer = new ClassWriter(ClassWriter.COMPUTE_MAXS);
             node.accept(writer);
-            Files.write(root.resolve(node.name + SUFFIX), writer.toByteArray());
+            Path temporary = Files.write(root.resolve(node.name + ".tmp"), writer.toByteArray());
+            Files.move(temporary, root.resolve(node.name + SUFFIX), StandardCopyOption.ATOMIC_MOVE);
         }
     }
 
@@ -99,15 +107,18 @@ final class Desugarer {
             // A member of the nest may call private methods.
             ClassNode host =
                     owner.nestHostClass == null ? owner : Objects.requireNonNull(classes.get(owner.nestHostClass));
-            host.visitNestMember(lambda.type().getInternalName());
+            ClassNode generated = lambda.generate(host);
+            if (!isNestMember(generated)) {
+                host.visitNestMember(generated.name);
+            }
             changed.add(host);
-            changed.add(lambda.generate(host));
+            changed.add(generated);
         }
     }
 
     /**
-     * Returns the class for a lambda. Only lambdas of one owner share a class, which therefore never starts to initialize
-     * before its owner. Otherwise, two threads could deadlock on an interface with a constant lambda.
+     * Returns the class for a lambda. Two owners never share a class. Otherwise, one thread could initialize that class
+     * while another initializes an interface with a constant lambda, and each would wait for the other.
      */
     private static LambdaClass classFor(InvokeDynamicInsnNode site, ClassNode owner, List<LambdaClass> lambdas) {
         Type implemented = Type.getReturnType(site.desc);

@@ -99,7 +99,9 @@ record LambdaClass(Type type, Type implemented, List<Type> captured, List<Invoke
         code.loadThis();
         code.invokeConstructor(Bytecode.OBJECT, Method.getMethod("void <init>()"));
         Type[] fields = code.getArgumentTypes();
-        for (int i = 0; i < (sites.size() > 1 ? fields.length : captured.size()); i++) {
+        // A class with one lambda does not store the index.
+        int fieldCount = captured.size() + (sites.size() > 1 ? 1 : 0);
+        for (int i = 0; i < fieldCount; i++) {
             String name = i == captured.size() ? INDEX : CAPTURED + i;
             node.visitField(ACC_PRIVATE | ACC_FINAL, name, fields[i].getDescriptor(), null, null);
             code.loadThis();

@@ -1,7 +1,9 @@
 /**
  * A Maven plugin that generates the code of lambdas and records during the build. The JVM would generate it in every
- * run, which delays the first row by a fifth. The classes behave the same without the plugin, as in an IDE. See
- * docs/internals/benchmarks.md.
+ * run. See docs/internals/benchmarks.md.
+ *
+ * <p>The classes behave the same without the plugin, unless class initialization has a cycle. The initializer of an
+ * interface with default methods must not ask another class for a lambda that implements the interface.
  */
 @NullMarked
 package org.tarndb.desugar;

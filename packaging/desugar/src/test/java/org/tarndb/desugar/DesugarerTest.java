@@ -72,6 +72,19 @@ class DesugarerTest {
     }
 
     @Test
+    void completesInterruptedRun() throws IOException {
+        Path inner = directory.resolve("Samples$Inner.class");
+        byte[] compiled = Files.readAllBytes(inner);
+        Desugarer.run(root);
+        Map<String, String> rewritten = classFiles();
+        Files.write(inner, compiled);
+        Files.write(directory.resolve("Samples$Inner.tmp"), new byte[0]);
+        Desugarer.run(root);
+
+        assertEquals(rewritten, classFiles());
+    }
+
+    @Test
     void recompilationLeavesNoStaleClasses() throws Exception {
         Desugarer.run(root);
         Map<String, String> rewritten = classFiles();

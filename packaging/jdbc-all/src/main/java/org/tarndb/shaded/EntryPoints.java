@@ -5,8 +5,8 @@ import org.tarndb.jdbc.TarnDriver;
 import org.tarndb.planner.session.DatabaseRegistry;
 
 /**
- * References that reach most of Tarn. For each class that this module does not reach, the shade plugin traverses all
- * dependencies again, which would take a minute.
+ * A list of classes that speeds up the minimization of the jar. The shade plugin traverses all dependencies once for
+ * each class of Tarn that this module does not reach, which would take a minute.
  */
 final class EntryPoints {
     static final List<Class<?>> CLASSES = List.of(TarnDriver.class, DatabaseRegistry.class);

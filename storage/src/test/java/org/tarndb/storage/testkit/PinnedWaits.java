@@ -60,12 +60,14 @@ public final class PinnedWaits {
     /** Part of the names of the classes that the build generates for lambdas. See {@code packaging/desugar}. */
     private static final String GENERATED = "$$Lambda";
 
-    /** A lambda's body, and the method that it is passed to. */
-    private record Lambda(String body, String creator, String receiver, boolean pinned) {}
+    /** A lambda, and the method that it is passed to. */
+    private record Lambda(String id, String creator, String receiver, boolean pinned) {}
 
     private final List<Lambda> lambdas = new ArrayList<>();
-    /** The interface method that each body implements. */
+    /** The interface method that each lambda implements, by ID. */
     private final Map<String, String> implemented = new HashMap<>();
+    /** The body or referenced method of each lambda, and any conversions, by ID. */
+    private final Map<String, Set<String>> bodies = new HashMap<>();
 
     private final Set<String> concurrentMapUsers = new HashSet<>();
 
@@ -119,21 +121,21 @@ public final class PinnedWaits {
 
     private void link(Lambda lambda) {
         String receiver = lambda.receiver;
-        String method = Objects.requireNonNull(implemented.get(lambda.body), lambda.body);
+        String method = Objects.requireNonNull(implemented.get(lambda.id), lambda.id);
         boolean called = receiver.startsWith("org/tarndb/")
                 ? mayCall(receiver, method, 3)
                 : !STORES_LAMBDA.matcher(receiver).matches();
         if (!called) {
             return;
         }
-        calls.computeIfAbsent(lambda.creator, unused -> new HashSet<>()).add(lambda.body);
+        calls.computeIfAbsent(lambda.creator, unused -> new HashSet<>()).addAll(bodies.get(lambda.id));
         if (lambda.pinned
                 || CACHE_CALLBACK.matcher(receiver).matches()
                 || (MAP_CALLBACK.matcher(receiver).matches() && concurrentMapUsers.contains(owner(lambda.creator)))
                 || pinnedCalls.getOrDefault(receiver, Set.of()).contains(method)) {
             pinnedCalls
                     .computeIfAbsent(lambda.creator, unused -> new TreeSet<>())
-                    .add(lambda.body);
+                    .addAll(bodies.get(lambda.id));
         }
     }
 
@@ -177,9 +179,7 @@ public final class PinnedWaits {
         String owner = owner(method);
         String signature = method.substring(owner.length());
         Set<String> found = new TreeSet<>(calls.getOrDefault(method, Set.of()));
-        if (implemented.containsKey(method)) {
-            return found;
-        } else if (!calls.containsKey(method)) {
+        if (!calls.containsKey(method)) {
             related(owner, supertypes).forEach(type -> found.addAll(calls.getOrDefault(type + signature, Set.of())));
         }
         if (supertypes.containsKey(owner) && !signature.startsWith(".<")) {
@@ -235,7 +235,7 @@ public final class PinnedWaits {
         }
     }
 
-    /** Records each case of a generated class's method as a body, named after the lambda's index. */
+    /** Records the lambdas of a generated class. Each one is a case of its method. */
     private final class BodyScanner extends MethodVisitor {
         private final String type;
         private final String method;
@@ -249,9 +249,9 @@ public final class PinnedWaits {
 
         @Override
         public void visitMethodInsn(int opcode, String owner, String name, String descriptor, boolean isInterface) {
-            String body = type + ".LAMBDA" + index;
-            implemented.put(body, method);
-            calls.computeIfAbsent(body, unused -> new HashSet<>()).add(owner + "." + name + descriptor);
+            String id = type + ".LAMBDA" + index;
+            implemented.put(id, method);
+            bodies.computeIfAbsent(id, unused -> new HashSet<>()).add(owner + "." + name + descriptor);
         }
 
         @Override
@@ -265,7 +265,7 @@ public final class PinnedWaits {
         private final Set<String> pinned = new TreeSet<>();
         private final String method;
         private final boolean alwaysPinned;
-        /** The bodies of the lambdas that the next call is assumed to receive. */
+        /** The IDs of the lambdas that the next call is assumed to receive. */
         private final Set<String> created = new HashSet<>();
         /** The handlers of {@code finally} and {@code synchronized} blocks, by the start of the covered code. */
         private final Map<Label, Label> handlers = new HashMap<>();
@@ -308,9 +308,8 @@ public final class PinnedWaits {
         @Override
         public void visitInvokeDynamicInsn(String name, String descriptor, Handle bootstrap, Object... arguments) {
             if (bootstrap.getOwner().endsWith("LambdaMetafactory") && arguments[1] instanceof Handle body) {
-                // One method can be the target of several references.
-                String id = owner(method) + ".LAMBDA" + implemented.size();
-                calls.put(id, new HashSet<>(Set.of(body.getOwner() + "." + body.getName() + body.getDesc())));
+                String id = String.valueOf(implemented.size());
+                bodies.put(id, Set.of(body.getOwner() + "." + body.getName() + body.getDesc()));
                 implemented.put(id, Type.getReturnType(descriptor).getInternalName() + "." + name + arguments[0]);
                 created.add(id);
             }
@@ -338,7 +337,7 @@ public final class PinnedWaits {
             }
             String target = owner + "." + name + descriptor;
             boolean isPinned = alwaysPinned || !monitors.isEmpty();
-            created.forEach(body -> lambdas.add(new Lambda(body, method, target, isPinned)));
+            created.forEach(id -> lambdas.add(new Lambda(id, method, target, isPinned)));
             created.clear();
             all.add(target);
             if (isPinned) {
