@@ -17,7 +17,6 @@ import org.tarndb.planner.analyzer.RequiredPrivileges.Requirement;
 import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ForeignKeyDef;
-import org.tarndb.storage.catalog.ObjectAddress;
 import org.tarndb.storage.catalog.ObjectName;
 import org.tarndb.storage.catalog.Privilege;
 import org.tarndb.storage.catalog.ReferentialAction;
@@ -79,7 +78,7 @@ public final class ErrorRedaction {
         SchemaObject table = subject == null || subject.schema() == null || subject.table() == null
                 ? null
                 : user.catalog().object(new ObjectName(subject.schema(), subject.table()));
-        return table == null || user.owns(ObjectAddress.of(table)) || user.canReadAll(table);
+        return table == null || user.seesValuesInErrors(table.id());
     }
 
     private static boolean isHiddenTarget(Requirement required, Authorizer user) {

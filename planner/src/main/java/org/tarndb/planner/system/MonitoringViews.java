@@ -15,12 +15,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.catalog.Authorizer;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.IndexEntries;
 import org.tarndb.storage.catalog.PublicationDef;
-import org.tarndb.storage.catalog.SchemaObject;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.error.TarnException;
@@ -261,13 +259,9 @@ final class MonitoringViews {
                 .bigint("latch_holds", job -> job.metrics().latchHolds())
                 .bigint("latch_p99_micros", job -> job.metrics().latchP99Nanos() / NANOS_PER_MICRO)
                 .bigint("longest_latch_micros", job -> job.metrics().longestLatchNanos() / NANOS_PER_MICRO)
-                .error(JobStatus::failure, MonitoringViews::mayReadTable);
-    }
-
-    private static boolean mayReadTable(JobStatus job, ViewBuilder.Scan scan) {
-        Authorizer user = scan.services().authorizer();
-        SchemaObject table = user.catalog().object(job.tableId());
-        return user.owns(user.catalog().addressOfTable(job.tableId())) || (table != null && user.canReadAll(table));
+                .error(
+                        JobStatus::failure,
+                        (job, scan) -> scan.services().authorizer().seesValuesInErrors(job.tableId()));
     }
 
     private ViewBuilder<?> indexProgress() {

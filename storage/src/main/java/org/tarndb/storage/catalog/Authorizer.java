@@ -105,6 +105,12 @@ public record Authorizer(Catalog catalog, long userId) {
         return has(relation, Privilege.SELECT) && !(relation instanceof TableDef table && policiesOf(table) != null);
     }
 
+    /** Returns whether the error of a job or of DDL may show the values of a table, which may have been dropped. */
+    public boolean seesValuesInErrors(long tableId) {
+        SchemaObject table = catalog().object(tableId);
+        return table == null ? owns(ObjectAddress.table(tableId)) : owns(ObjectAddress.of(table)) || canReadAll(table);
+    }
+
     /**
      * Tests a privilege on any schema. Name resolution already keeps a session out of the temporary schemas of others.
      */
