@@ -57,7 +57,7 @@ public record Logical(Kind kind, List<Expr> operands) implements Expr {
         return Lists.anyMatch(operands, Expr::nullable);
     }
 
-    /** Is the same in every JVM, unlike the hash code of an enum. */
+    /** Returns the same value in every JVM, unlike an enum's hash code. */
     @Override
     public int hashCode() {
         return operands.hashCode();

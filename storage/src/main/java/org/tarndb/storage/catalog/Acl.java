@@ -26,7 +26,7 @@ public record Acl(
             @Stored(2) long grantor,
             @Stored(3) Privilege privilege,
             @Stored(4) boolean grantable) {
-        /** Is the same in every JVM, unlike the hash code of an enum. */
+        /** Returns the same value in every JVM, unlike an enum's hash code. */
         @Override
         public int hashCode() {
             return Long.hashCode(grantee * 31 + grantor) * 31 + privilege.name().hashCode();

@@ -17,7 +17,7 @@ public record Dependency(ObjectAddress dependent, ObjectAddress referenced, Type
         EXTENSION
     }
 
-    /** Is the same in every JVM, unlike the hash code of an enum. */
+    /** Returns the same value in every JVM, unlike an enum's hash code. */
     @Override
     public int hashCode() {
         return (dependent.hashCode() * 31 + referenced.hashCode()) * 31 + type.ordinal();

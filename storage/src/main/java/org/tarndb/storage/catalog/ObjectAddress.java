@@ -90,7 +90,7 @@ public record ObjectAddress(
         return kind.label() + " " + Objects.requireNonNullElse(catalog.nameOf(this), name);
     }
 
-    /** Is the same in every JVM, unlike the hash code of an enum. */
+    /** Returns the same value in every JVM, unlike an enum's hash code. */
     @Override
     public int hashCode() {
         return ((kind.ordinal() * 31 + Long.hashCode(id)) * 1021 + Long.hashCode(part)) * 31 + name.hashCode();

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Outline {
     record Name(Namespace namespace, ObjectName name) {
-        /** Is the same in every JVM, unlike the hash code of an enum. */
+        /** Returns the same value in every JVM, unlike an enum's hash code. */
         @Override
         public int hashCode() {
             return name.hashCode() * 31 + namespace.ordinal();

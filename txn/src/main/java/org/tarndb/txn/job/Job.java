@@ -365,7 +365,7 @@ public final class Job {
                 .withHint("Check information_schema.tarn_jobs.");
     }
 
-    /** Returns the parts of the status whose changes are reported.  */
+    /** Returns the parts of the status whose changes are reported. */
     private List<?> milestone() {
         JobWait wait = progress.currentWait();
         JobProgress.Rows rows = rows();
