@@ -63,7 +63,7 @@ import org.tarndb.storage.type.ZonedTimes;
  * conversion is not allowed or text is malformed, and 22003 if a number is out of range.
  */
 public final class ColumnReader {
-    /** A holder that defers linking the conversions until {@link #readAs} needs them. */
+    /** A holder that defers loading the conversions until {@link #readAs} needs them. */
     @SuppressWarnings("JavaUtilDate") // JDBC requires this class.
     private static final class Conversions {
         static final Map<Class<?>, Conversion> BY_CLASS = Map.ofEntries(

@@ -24,7 +24,7 @@ import org.tarndb.storage.type.TypeKind;
  * All functions and operators, by name. Thread-safe.
  *
  * <p>A built-in library is loaded when one of its names is looked up, and a lookup stops at the first exact match. A
- * statement therefore does not pay for linking hundreds of implementations that it does not use.
+ * statement therefore does not pay for loading hundreds of implementations that it does not use.
  */
 public final class FunctionRegistry {
     /** The built-in functions whose parameters have names in PostgreSQL. The names of the others are only descriptive. */

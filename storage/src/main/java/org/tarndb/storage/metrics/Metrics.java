@@ -36,7 +36,7 @@ public final class Metrics {
     @GuardedBy("this")
     private final List<Runnable> deferred = new ArrayList<>();
 
-    /** Postpones registrations until the metrics are first read, because linking many lambdas slows start-up. */
+    /** Postpones registrations until the metrics are first read, because loading many lambdas slows start-up. */
     public synchronized void defer(Runnable registrations) {
         deferred.add(registrations);
     }

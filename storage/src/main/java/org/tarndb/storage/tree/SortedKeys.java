@@ -249,7 +249,7 @@ abstract class SortedKeys {
         refinePrefixes();
     }
 
-    /** After a split, the remaining keys may have one length, or share more leading bytes. */
+    /** Recomputes the prefixes after a split, if the keys may now have one length or share more leading bytes. */
     private void refinePrefixes() {
         if (uniformLength == VARIABLE_LENGTH || computeSkip() != skip) {
             computePrefixes();

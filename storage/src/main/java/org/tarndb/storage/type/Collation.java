@@ -279,7 +279,7 @@ public record Collation(
         return of(type).withExplicit(false).applyTo(type);
     }
 
-    /** Omits the other components, which the name almost determines. */
+    /** Hashes only the name, because few collations share one. */
     @Override
     public int hashCode() {
         return name.hashCode();
