@@ -44,7 +44,14 @@ final class LegacyDates {
     }
 
     static Timestamp toTimestamp(OffsetDateTime dateTime) {
-        return toTimestamp(dateTime.toLocalDateTime(), calendarOf(dateTime.getOffset()));
+        return isGregorian(dateTime.getYear())
+                ? Timestamp.from(dateTime.toInstant())
+                : toTimestamp(dateTime.toLocalDateTime(), calendarOf(dateTime.getOffset()));
+    }
+
+    /** Returns whether a year needs no {@link Calendar}, whose constructor loads and searches the locale data. */
+    private static boolean isGregorian(int year) {
+        return year > 1582 && year <= 9999;
     }
 
     /** Returns the time of day on 1970-01-01 at the same offset. */
@@ -93,16 +100,24 @@ final class LegacyDates {
         if (isInfinite(date)) {
             return date.getTime() < 0 ? LocalDate.MIN : LocalDate.MAX;
         }
-        return dateOf(calendarAt(date.getTime(), calendar));
+        LocalDateTime local = isoFields(date, calendar);
+        return isGregorian(local.getYear()) ? local.toLocalDate() : dateOf(calendarAt(date.getTime(), calendar));
     }
 
     /** Returns the time of day, including fractional seconds. */
     static LocalTime toLocalTime(java.util.Date time, @Nullable Calendar calendar) {
-        Calendar fields = calendarAt(time.getTime(), calendar);
-        int nanos = time instanceof Timestamp exact
-                ? exact.getNanos()
-                : fields.get(Calendar.MILLISECOND) * (int) NANOS_PER_MILLI;
-        return timeOf(fields, nanos);
+        return isoFields(time, calendar).toLocalTime();
+    }
+
+    /** Returns the local date and time in the proleptic Gregorian calendar. */
+    private static LocalDateTime isoFields(java.util.Date value, @Nullable Calendar calendar) {
+        long millis = value.getTime();
+        return LocalDateTime.ofEpochSecond(
+                Math.floorDiv(millis, MILLIS_PER_SECOND) + zoneOf(calendar).getOffset(millis) / MILLIS_PER_SECOND,
+                value instanceof Timestamp exact
+                        ? exact.getNanos()
+                        : Math.floorMod(millis, MILLIS_PER_SECOND) * (int) NANOS_PER_MILLI,
+                ZoneOffset.UTC);
     }
 
     static LocalDateTime toLocalDateTime(java.util.Date dateTime, @Nullable Calendar calendar) {
@@ -113,6 +128,9 @@ final class LegacyDates {
     private static long epochMillis(LocalDate date, LocalTime time, @Nullable Calendar calendar) {
         if (isInfinite(date)) {
             return date.getYear() < 0 ? NEGATIVE_INFINITY_MILLIS : INFINITY_MILLIS;
+        }
+        if (calendar == null && isGregorian(date.getYear())) {
+            return Timestamp.valueOf(date.atTime(time.withNano(0))).getTime();
         }
         Calendar fields = new GregorianCalendar(zoneOf(calendar));
         fields.clear();
@@ -140,11 +158,6 @@ final class LegacyDates {
                     "date field value out of range: " + year + " is a leap year only in the Julian calendar",
                     e);
         }
-    }
-
-    private static LocalTime timeOf(Calendar fields, int nanos) {
-        return LocalTime.of(
-                fields.get(Calendar.HOUR_OF_DAY), fields.get(Calendar.MINUTE), fields.get(Calendar.SECOND), nanos);
     }
 
     private static Calendar calendarAt(long epochMillis, @Nullable Calendar calendar) {

@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
+import java.time.ZoneId;
+import java.time.zone.ZoneOffsetTransition;
 import java.util.Calendar;
 import java.util.GregorianCalendar;
 import java.util.Random;
@@ -86,6 +88,26 @@ class LegacyDatesTest {
             Timestamp roundTripped = LegacyDates.toTimestamp(fields, calendar(zone));
             // Compare fields, not instants: a local time is ambiguous when daylight saving time ends.
             assertEquals(fields, LegacyDates.toLocalDateTime(roundTripped, calendar(zone)), "seed " + seed);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"Europe/Berlin", "America/Sao_Paulo", "Pacific/Apia", "Australia/Lord_Howe", "Africa/Monrovia"})
+    void agreesWithCalendarAroundTransitions(String zone) {
+        TimeZone original = TimeZone.getDefault();
+        TimeZone.setDefault(TimeZone.getTimeZone(zone));
+        try {
+            for (ZoneOffsetTransition transition : ZoneId.of(zone).getRules().getTransitions()) {
+                for (int minutes = -120; minutes <= 120; minutes += 15) {
+                    LocalDateTime local = transition.getDateTimeBefore().plusMinutes(minutes);
+                    Timestamp timestamp = LegacyDates.toTimestamp(local, calendar(zone));
+                    assertEquals(timestamp, LegacyDates.toTimestamp(local, null), local::toString);
+                    assertEquals(timestamp.toLocalDateTime(), LegacyDates.toLocalDateTime(timestamp, null));
+                }
+            }
+        } finally {
+            TimeZone.setDefault(original);
         }
     }
 
