@@ -14,7 +14,7 @@ import org.tarndb.parser.grammar.Tokenizer;
 
 /** Conversions between names and their SQL text. */
 public final class Identifiers {
-    private static final Pattern PLAIN = Pattern.compile("[a-z_][a-z0-9_]*");
+
     private static final Pattern NAME_PART = nameBefore('.');
     private static final Pattern LIST_ITEM = nameBefore(',');
 
@@ -43,8 +43,12 @@ public final class Identifiers {
 
     /** Returns an identifier that is quoted only if necessary. */
     public static Identifier of(String name) {
-        boolean plain = PLAIN.matcher(name).matches() && !Keywords.isReserved(Keywords.type(name));
-        return new Identifier(name, !plain, Position.NONE);
+        boolean plain = !name.isEmpty();
+        for (int i = 0; plain && i < name.length(); i++) {
+            char c = name.charAt(i);
+            plain = (c >= 'a' && c <= 'z') || c == '_' || (i > 0 && c >= '0' && c <= '9');
+        }
+        return new Identifier(name, !plain || Keywords.isReserved(Keywords.type(name)), Position.NONE);
     }
 
     /** Returns the reserved or the non-reserved keywords in upper case and alphabetical order. */

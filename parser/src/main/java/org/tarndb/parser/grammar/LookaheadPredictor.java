@@ -113,6 +113,7 @@ public final class LookaheadPredictor extends ParserATNSimulator {
         }
         int first = ATN.INVALID_ALT_NUMBER;
         boolean firstMatches = false;
+        int firstEnd = NO_END;
         for (int alternative = 1; alternative <= decision.getNumberOfTransitions(); alternative++) {
             end = NO_END;
             boolean matches = matches(decision.transition(alternative - 1).target, null, tokens, 0);
@@ -122,6 +123,9 @@ public final class LookaheadPredictor extends ParserATNSimulator {
             if (first == ATN.INVALID_ALT_NUMBER) {
                 first = alternative;
                 firstMatches = matches;
+                firstEnd = end;
+            } else if (!firstMatches && !matches && end == firstEnd) {
+                continue; // Both leave the same tokens to the caller, as for a type name that is a keyword.
             } else if (matches || !firstMatches || length < end + LEAD) {
                 return firstMatches && length < MAX_LOOKAHEAD && reserveBranch()
                         ? newBranch()

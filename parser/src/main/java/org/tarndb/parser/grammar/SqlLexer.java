@@ -52,12 +52,13 @@ public abstract class SqlLexer extends Lexer {
     /** Consumes the rest of a dollar-quoted string after its opening tag. */
     protected void consumeDollarString() {
         int[] tag = getText().codePoints().toArray();
-        while (!skipIfNext(tag)) {
-            if (_input.LA(1) == IntStream.EOF) {
+        for (int next;
+                (next = _input.LA(1)) != '$' || !skipIfNext(tag);
+                getInterpreter().consume(_input)) {
+            if (next == IntStream.EOF) {
                 setType(TarnLexer.UNCLOSED_STRING);
                 return;
             }
-            advance(1);
         }
         setType(TarnLexer.STRING);
     }

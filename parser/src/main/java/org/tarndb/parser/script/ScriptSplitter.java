@@ -3,7 +3,6 @@ package org.tarndb.parser.script;
 import java.util.ArrayList;
 import java.util.List;
 import org.antlr.v4.runtime.Token;
-import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.Position;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.Tokenizer;
@@ -16,8 +15,9 @@ public final class ScriptSplitter {
 
     private final String script;
     private final List<ScriptStatement> statements = new ArrayList<>();
-    private @Nullable Position start;
-    private int end;
+    // The end of the latest statement. ANTLR's offsets count code points instead of chars.
+    private int codePoints;
+    private int chars;
 
     private ScriptSplitter(String script) {
         this.script = script;
@@ -32,32 +32,35 @@ public final class ScriptSplitter {
     }
 
     private List<ScriptStatement> run() {
-        int offset = 0;
+        TarnLexer lexer = Tokenizer.lexer(script);
         Terminators terminators = new Terminators();
-        for (Token token : Tokenizer.tokens(script).getTokens()) {
-            if (token.getType() == Token.EOF || terminators.test(token)) {
-                finish();
-            } else if (token.getChannel() == Token.DEFAULT_CHANNEL) {
-                extend(token, offset);
+        Token token;
+        do {
+            Token first = lexer.nextVisibleToken();
+            Token last = null;
+            boolean numbered = false;
+            for (token = first;
+                    token.getType() != Token.EOF && !terminators.test(token);
+                    token = lexer.nextVisibleToken()) {
+                numbered |= token.getType() == TarnLexer.NUMBERED_PARAMETER;
+                last = token;
             }
-            // ANTLR offsets count code points, so sum the token lengths to get a char index.
-            offset += token.getType() == Token.EOF ? 0 : token.getText().length();
-        }
+            if (last != null) {
+                int start = advanceTo(first.getStartIndex());
+                statements.add(new ScriptStatement(
+                        script.substring(start, advanceTo(last.getStopIndex() + 1)),
+                        new Position(first.getLine(), first.getCharPositionInLine() + 1, start),
+                        numbered));
+            }
+        } while (token.getType() != Token.EOF);
         return List.copyOf(statements);
     }
 
-    private void extend(Token token, int offset) {
-        if (start == null) {
-            start = new Position(token.getLine(), token.getCharPositionInLine() + 1, offset);
-        }
-        end = offset + token.getText().length();
-    }
-
-    private void finish() {
-        if (start != null) {
-            statements.add(new ScriptStatement(script.substring(start.offset(), end), start));
-        }
-        start = null;
+    /** Returns the char index of a code point that follows the previous one. */
+    private int advanceTo(int codePoint) {
+        chars = script.offsetByCodePoints(chars, codePoint - codePoints);
+        codePoints = codePoint;
+        return chars;
     }
 
     /** A test for the semicolons that end statements. It must see all tokens in order. */
