@@ -11,6 +11,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
@@ -375,9 +376,7 @@ public final class Catalog implements NameSource {
     /** Returns the columns, defaults, indexes and constraints of a schema object, or nothing for another address. */
     public List<ObjectAddress> partsOf(ObjectAddress address) {
         Outline outline = address.kind().isPart() ? null : graph.outlines().get(address.id());
-        return outline == null
-                ? List.of()
-                : outline.parts.keySet().stream().skip(1).toList();
+        return outline == null ? List.of() : List.copyOf(outline.parts.keySet()).subList(1, outline.parts.size());
     }
 
     /** Returns the dependencies of a schema object and of its parts. */
@@ -841,6 +840,19 @@ public final class Catalog implements NameSource {
     /** Returns a copy with the index added to its table, replacing any with the same ID. */
     public Catalog withIndex(IndexDef index) {
         return withTable(requireTable(index.tableId()).withIndex(index));
+    }
+
+    /** Returns a catalog in which some indexes of a table are being built, so that queries do not use them. */
+    public Catalog withHiddenIndexes(long tableId, Predicate<IndexDef> hidden) {
+        TableDef table = table(tableId);
+        if (table == null) {
+            return this;
+        }
+        List<IndexDef> indexes = new ArrayList<>(table.indexes());
+        indexes.replaceAll(index -> hidden.test(index) ? index.withState(IndexState.BUILDING) : index);
+        return indexes.equals(table.indexes())
+                ? this
+                : withTable(table.toBuilder().indexes(indexes).build());
     }
 
     /**

@@ -1,7 +1,7 @@
 package org.tarndb.storage.catalog;
 
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -61,14 +60,16 @@ public final class DropSet {
             cascaded.put(address, cause);
         }
         List<ObjectAddress> parts = catalog.partsOf(address);
-        List<ObjectAddress> columns =
-                parts.stream().filter(part -> part.kind() == ObjectKind.COLUMN).toList();
-        Stream.concat(Stream.of(address), columns.stream())
-                .flatMap(referenced -> catalog.dependentsOf(referenced).stream())
-                .sorted(Comparator.comparingLong(
-                        dependency -> dependency.dependent().id()))
-                .forEach(dependency ->
-                        visit(unitOf(dependency), dependency.type() == Dependency.Type.NORMAL ? address : null));
+        List<Dependency> dependents = new ArrayList<>(catalog.dependentsOf(address));
+        for (ObjectAddress part : parts) {
+            if (part.kind() == ObjectKind.COLUMN) {
+                dependents.addAll(catalog.dependentsOf(part));
+            }
+        }
+        dependents.sort((a, b) -> Long.compare(a.dependent().id(), b.dependent().id()));
+        for (Dependency dependency : dependents) {
+            visit(unitOf(dependency), dependency.type() == Dependency.Type.NORMAL ? address : null);
+        }
         parts.forEach(part -> visit(part, null));
     }
 

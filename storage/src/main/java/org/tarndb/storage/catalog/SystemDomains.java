@@ -40,10 +40,12 @@ public final class SystemDomains {
     }
 
     public static @Nullable DomainDef find(ObjectName name) {
-        return ALL.stream()
-                .filter(domain -> domain.name().equals(name))
-                .findFirst()
-                .orElse(null);
+        for (DomainDef domain : ALL) {
+            if (domain.name().equals(name)) {
+                return domain;
+            }
+        }
+        return null;
     }
 
     public static @Nullable DomainDef withOid(long oid) {

@@ -6,7 +6,6 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.IndexDef;
-import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.commit.ChangeList;
 import org.tarndb.txn.ddl.CatalogChange;
@@ -57,21 +56,10 @@ final class ChangedCatalog {
             visible = hiddenIndexIds.isEmpty() || visible == before
                     ? changed
                     : change.applyTo(table == null ? visible : visible.withTable(table));
-            visible = hideIndexes(visible, change.tableId());
+            visible = visible.withHiddenIndexes(change.tableId(), index -> hiddenIndexIds.contains(index.id()));
         }
         base = newBase;
         applied = changes;
         return visible;
-    }
-
-    private Catalog hideIndexes(Catalog catalog, long tableId) {
-        TableDef table = catalog.table(tableId);
-        Catalog result = catalog;
-        for (IndexDef index : table == null ? List.<IndexDef>of() : table.indexes()) {
-            if (hiddenIndexIds.contains(index.id())) {
-                result = result.withIndex(index.withState(IndexState.BUILDING));
-            }
-        }
-        return result;
     }
 }
