@@ -16,6 +16,7 @@ import org.tarndb.parser.SqlParser;
 import org.tarndb.planner.analyzer.ParameterTypes;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlanCache;
+import org.tarndb.planner.prepare.PlannedStatement;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.SearchPath;
 import org.tarndb.storage.error.Cancellation;
@@ -74,6 +75,23 @@ class PlanCacheTest {
                         .forValues(Client.parameters(value), Cancellation.never());
                 assertSame(a.planned(), b.planned());
                 assertSame(a.planned(), c.planned());
+            }
+        }
+    }
+
+    @Test
+    void keepsPreparedPlanForUsualPageSizes() {
+        try (InMemoryDatabase db = new InMemoryDatabase();
+                Client client = db.connect()) {
+            client.run("CREATE TABLE t AS SELECT i AS id FROM generate_series(1, 5000) i");
+            DefaultPreparedSql page =
+                    (DefaultPreparedSql) client.session().prepare("SELECT id FROM t ORDER BY id OFFSET ? LIMIT ?");
+            PlannedStatement first = page.planned();
+            for (long rows : new long[] {1, 20, 100, 1000}) {
+                PlannedStatement chosen = page.session()
+                        .preparer()
+                        .forValues(page.parsed(), first, Client.parameters(0L, rows), Cancellation.never());
+                assertEquals(rows <= 100, chosen.plan() == first.plan(), "LIMIT " + rows);
             }
         }
     }

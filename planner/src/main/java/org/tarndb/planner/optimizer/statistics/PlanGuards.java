@@ -53,6 +53,9 @@ public final class PlanGuards {
     /** Smaller counts are not distinguished. */
     private static final double MIN_COUNT = 8;
 
+    /** The assumed value of a parameter in LIMIT or OFFSET. The resulting plan suits all values from 0 to 128. */
+    static final double PAGE_ROWS = MIN_COUNT * TOLERANCE;
+
     private static final double FEW_ROWS = 64;
 
     /** Further estimates go unguarded, which bounds the work for each execution. */

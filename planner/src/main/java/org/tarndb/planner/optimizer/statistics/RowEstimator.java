@@ -131,12 +131,13 @@ public final class RowEstimator {
 
     /** Estimates the value of LIMIT or OFFSET. */
     public double count(RexNode rows) {
+        Expr expr = Rexes.toExpr(rows);
         return statistics
                 .guards()
                 .size(
-                        Rexes.toExpr(rows),
+                        expr,
                         value -> value instanceof Number count ? Math.max(0, count.doubleValue()) : Double.NaN,
-                        DEFAULT_ROWS);
+                        PlanGuards.isObservable(expr) ? PlanGuards.PAGE_ROWS : DEFAULT_ROWS);
     }
 
     private double join(Join join) {
