@@ -3,20 +3,25 @@ package org.tarndb.planner.optimizer.rewrite;
 import com.google.common.collect.ImmutableList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.rex.RexCall;
+import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.sql.SqlKind;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.expr.Lists;
 
 /**
- * The rule that moves the conditions in or above a join to its inputs. Calcite's FilterJoinRule is not used, because it
- * copies the row types for each match, and infers equalities although equality is not transitive across types.
+ * The rules that move conditions and join keys to the inputs of a join. Calcite's FilterJoinRule copies the row types
+ * for each match, and infers equalities although equality is not transitive across types. Its JoinPushExpressionsRule
+ * would load 600 classes for a join key that is only cast.
  */
 final class JoinFilters {
     private final int leftWidth;
@@ -31,21 +36,21 @@ final class JoinFilters {
     static @Nullable RelNode push(List<RexNode> above, Join join) {
         JoinFilters inputs = new JoinFilters(Rels.width(join.getLeft()));
         JoinRelType type = inputs.reduce(join, above);
-        List<RexNode> within = new ArrayList<>(Rexes.conjuncts(join.getCondition()));
+        List<RexNode> written = Rexes.conjuncts(join.getCondition());
+        List<RexNode> within = new ArrayList<>(written);
+        within.replaceAll(conjunct -> collapse(conjunct, join));
+        boolean collapsed = !within.equals(written);
         List<RexNode> remaining = new ArrayList<>();
-        for (RexNode written : above) {
-            RexNode conjunct = written.isA(SqlKind.OR)
-                            && Lists.anyMatch(((RexCall) written).getOperands(), operand -> operand.isA(SqlKind.AND))
-                    ? RelOptUtil.collapseExpandedIsNotDistinctFromExpr(
-                            (RexCall) written, Clusters.builder(join.getCluster()))
-                    : written;
+        for (RexNode condition : above) {
+            RexNode conjunct = collapse(condition, join);
             if (inputs.take(conjunct, type.canPushLeftFromAbove(), type.canPushRightFromAbove())) {
                 continue;
             }
             (type.canPushIntoFromAbove() ? within : remaining).add(conjunct);
         }
         within.removeIf(conjunct -> inputs.take(conjunct, type.canPushLeftFromWithin(), type.canPushRightFromWithin()));
-        if (inputs.left.isEmpty()
+        if (!collapsed
+                && inputs.left.isEmpty()
                 && inputs.right.isEmpty()
                 && remaining.size() == above.size()
                 && type == join.getJoinType()) {
@@ -58,6 +63,67 @@ final class JoinFilters {
                         Rexes.and(within),
                         type),
                 remaining);
+    }
+
+    /** Turns {@code a = b OR (a IS NULL AND b IS NULL)} into a comparison that can be a join key. */
+    private static RexNode collapse(RexNode conjunct, Join join) {
+        return conjunct.isA(SqlKind.OR) && Lists.anyMatch(((RexCall) conjunct).operands, JoinFilters::testsNulls)
+                ? RelOptUtil.collapseExpandedIsNotDistinctFromExpr(
+                        (RexCall) conjunct, Clusters.builder(join.getCluster()))
+                : conjunct;
+    }
+
+    private static boolean testsNulls(RexNode node) {
+        return node.isA(SqlKind.AND)
+                && Lists.allMatch(((RexCall) node).operands, operand -> operand.isA(SqlKind.IS_NULL));
+    }
+
+    /** Returns a join whose inputs compute the expressions that it equates, or null if it equates only columns. */
+    static @Nullable RelNode projectKeys(Join join) {
+        return new JoinFilters(Rels.width(join.getLeft())).withKeyColumns(join);
+    }
+
+    private @Nullable RelNode withKeyColumns(Join join) {
+        List<RexNode> conjuncts = Rexes.conjuncts(join.getCondition());
+        for (RexNode key : Lists.filter(conjuncts, this::equatesInputs)) {
+            Lists.filter(((RexCall) key).operands, RexCall.class::isInstance)
+                    .forEach(operand -> take(operand, true, true));
+        }
+        if (left.isEmpty() && right.isEmpty()) {
+            return null;
+        }
+        // Each input's new columns follow its old ones.
+        int rightEnd = leftWidth + left.size() + Rels.width(join.getRight());
+        IntUnaryOperator moved = field -> field < leftWidth ? field : field + left.size();
+        UnaryOperator<RexNode> column = operand -> Rexes.reference(
+                operand instanceof RexInputRef field
+                        ? moved.applyAsInt(field.getIndex())
+                        : usesLeft(operand)
+                                ? leftWidth + left.indexOf(operand)
+                                : rightEnd + right.indexOf(inRight(operand)),
+                operand.getType());
+        RexNode condition = Rexes.and(Lists.map(
+                conjuncts,
+                conjunct -> conjunct instanceof RexCall key && equatesInputs(key)
+                        ? key.clone(key.getType(), Lists.map(key.operands, column))
+                        : Rels.remapFields(conjunct, moved)));
+        return Rels.select(
+                Rels.join(append(join.getLeft(), left), append(join.getRight(), right), condition, join.getJoinType()),
+                Lists.map(ImmutableBitSet.range(Rels.width(join)).toList(), moved::applyAsInt));
+    }
+
+    /** Returns whether a conjunct equates a value of one input with a value of the other. */
+    private boolean equatesInputs(RexNode conjunct) {
+        return (conjunct.isA(SqlKind.EQUALS) || conjunct.isA(SqlKind.IS_NOT_DISTINCT_FROM))
+                && usesLeft(conjunct)
+                && usesRight(conjunct)
+                && Lists.allMatch(((RexCall) conjunct).operands, operand -> usesLeft(operand) != usesRight(operand));
+    }
+
+    private static RelNode append(RelNode input, List<RexNode> columns) {
+        List<RexNode> all = Rexes.toRex(Rels.columns(input));
+        all.addAll(columns);
+        return Rels.projectNodes(input, all);
     }
 
     /** Returns the type of a join without the NULL extensions that some conjuncts reject. */
@@ -77,7 +143,11 @@ final class JoinFilters {
         if (toLeft && !usesRight(conjunct)) {
             return left.add(conjunct);
         }
-        return toRight && !usesLeft(conjunct) && right.add(Rels.remapFields(conjunct, field -> field - leftWidth));
+        return toRight && !usesLeft(conjunct) && right.add(inRight(conjunct));
+    }
+
+    private RexNode inRight(RexNode node) {
+        return Rels.remapFields(node, field -> field - leftWidth);
     }
 
     private boolean usesLeft(RexNode node) {

@@ -12,10 +12,8 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
-import org.apache.calcite.rex.RexCall;
-import org.apache.calcite.rex.RexInputRef;
+import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
-import org.apache.calcite.sql.SqlKind;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
@@ -53,14 +51,6 @@ public final class LogicalRules {
 
     public LogicalRules(Cancellation cancellation) {
         this.cancellation = cancellation;
-    }
-
-    /** Returns whether a join does more than compare columns. Calcite's rule would copy any join to find that out. */
-    private static boolean hasExpressions(Join join) {
-        return !Lists.allMatch(
-                Rexes.conjuncts(join.getCondition()),
-                conjunct -> conjunct.isA(SqlKind.EQUALS)
-                        && Lists.allMatch(((RexCall) conjunct).getOperands(), RexInputRef.class::isInstance));
     }
 
     /** Returns whether each conjunct of a join equates a column of each input, so that no rule applies. */
@@ -102,12 +92,7 @@ public final class LogicalRules {
             return null;
         }
         RelNode pushed = JoinFilters.push(List.of(), join);
-        return pushed == null && hasExpressions(join) ? applyCalcite(join) : pushed;
-    }
-
-    private static @Nullable RelNode applyCalcite(RelNode rel) {
-        Clusters.builder(rel.getCluster());
-        return CalciteRules.applyFirst(rel);
+        return pushed != null ? pushed : JoinFilters.projectKeys(join);
     }
 
     private static @Nullable RelNode merge(LogicalProject project) {
@@ -145,13 +130,37 @@ public final class LogicalRules {
             RelNode pushed = isVolatile ? null : pushBelowOperator(Rexes.conjuncts(filter.getCondition()), operator);
             return pushed != null ? pushed : limitRowNumbers(filter, operator);
         }
-        // An aggregation without GROUP BY produces a row even if a filter below it rejects everything.
-        if (isVolatile || Rels.isVolatile(input) || (input instanceof LogicalAggregate && Rels.hasOneRow(input))) {
+        if (isVolatile || Rels.isVolatile(input)) {
             return null;
         }
-        return input instanceof Join join
-                ? JoinFilters.push(Rexes.conjuncts(filter.getCondition()), join)
-                : applyCalcite(filter);
+        List<RexNode> conjuncts = Rexes.conjuncts(filter.getCondition());
+        if (input instanceof Join join) {
+            return JoinFilters.push(conjuncts, join);
+        } else if (input instanceof LogicalFilter below) {
+            return Rels.filter(
+                    below.getInput(), List.of(Rexes.and(List.of(below.getCondition(), filter.getCondition()))));
+        } else if (input instanceof LogicalProject project) {
+            List<RexNode> pushed = RelOptUtil.pushPastProjectUnlessBloat(conjuncts, project, RelOptUtil.DEFAULT_BLOAT);
+            return pushed == null
+                    ? null
+                    : Rels.mapInputs(project, rows -> Rels.filter(rows, List.of(Rexes.and(pushed))));
+        }
+        if (blocks(input, conjuncts)) {
+            return null;
+        }
+        Clusters.builder(filter.getCluster());
+        return CalciteRules.applyFirst(filter);
+    }
+
+    /** Returns whether an aggregation or a limit lets none of some conjuncts pass. */
+    private static boolean blocks(RelNode rel, List<RexNode> conjuncts) {
+        if (rel instanceof LogicalAggregate aggregate) {
+            // An aggregation without GROUP BY produces a row even if a filter below it rejects everything.
+            int keys = aggregate.getGroupCount();
+            return keys == 0
+                    || Lists.allMatch(conjuncts, conjunct -> Rexes.usesFields(conjunct, keys, Integer.MAX_VALUE));
+        }
+        return rel instanceof LogicalSort sort && (sort.offset != null || sort.fetch != null);
     }
 
     /** Returns whether a filter overrides a nondeterministic collation by which its input may be grouped. */
