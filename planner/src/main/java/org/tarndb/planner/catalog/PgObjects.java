@@ -142,7 +142,9 @@ public final class PgObjects {
                         : SystemRelation.rowType(
                                 view.name().name(),
                                 position++,
-                                view.columns().stream().map(column -> new SqlType.Field(column.name(), column.type())));
+                                view.columns().stream()
+                                        .map(column -> new SqlType.Field(column.name(), column.type()))
+                                        .toList());
                 long oid = TypeOids.of(row);
                 types.addAll(
                         withArray(new PgType(oid, view.name(), row, -1, oid + 1, null, null, view.oid()), catalog));

@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.Catalog;
 import org.tarndb.storage.catalog.DomainDef;
@@ -87,33 +87,45 @@ public record SystemRelation(
             throw new UncheckedIOException(e);
         }
         Map<String, String[]> entries = new LinkedHashMap<>();
-        text.replace("\r", "")
-                .replace("\n    ", " ")
-                .lines()
-                .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-                .map(line -> line.split(": | AS ", 3))
-                .forEach(parts -> entries.put(parts[0], parts));
+        for (String line : text.replace("\r", "").replace("\n    ", " ").split("\n", -1)) {
+            if (!line.isEmpty() && !line.startsWith("#")) {
+                int colon = line.indexOf(": ");
+                int as = line.indexOf(" AS ");
+                String head = line.substring(0, colon);
+                entries.put(
+                        head,
+                        as < 0
+                                ? new String[] {head, line.substring(colon + 2)}
+                                : new String[] {head, line.substring(colon + 2, as), line.substring(as + 4)});
+            }
+        }
         Map<String, SqlType> types = new HashMap<>(Map.of("anyarray", SystemType.ANYARRAY));
+        Map<String, Column> known = new HashMap<>();
         Map<String, SystemRelation> relations = new LinkedHashMap<>();
         for (String[] parts : entries.values()) {
             String[] head = parts[0].split(" ", -1);
             String list = parts[1].startsWith("LIKE ")
                     ? Objects.requireNonNull(entries.get(parts[1].substring("LIKE ".length())))[1]
                     : parts[1];
-            List<Column> columns = Stream.of(list.split(",", -1))
-                    .map(column -> column(column.strip(), head.length > 1 || head[0].startsWith("_pg_"), types))
-                    .toList();
-            SqlType rowType = rowType(
-                    head[0],
-                    relations.size(),
-                    columns.stream().map(column -> new SqlType.Field(column.name, column.type, column.domain)));
+            boolean inCatalog = head.length > 1 || head[0].startsWith("_pg_");
+            List<Column> columns = new ArrayList<>();
+            List<SqlType.Field> fields = new ArrayList<>();
+            for (String declaration : list.split(",", -1)) {
+                int space = declaration.indexOf(' ', 1);
+                String name = declaration.substring(0, space).strip();
+                String rest = declaration.substring(space + 1);
+                Column like = known.computeIfAbsent(inCatalog + rest, key -> column(rest, inCatalog, types));
+                columns.add(new Column(name, like.type, like.domain, like.nullable, like.constant));
+                fields.add(new SqlType.Field(name, like.type, like.domain));
+            }
+            SqlType rowType = rowType(head[0], relations.size(), fields);
             types.put(head[0] + "[]", SqlType.array(rowType));
             relations.put(
                     head[0],
                     new SystemRelation(
                             head.length > 1 ? Long.parseLong(head[1]) : FIRST_VIEW_OID + relations.size(),
                             head[0],
-                            columns,
+                            List.copyOf(columns),
                             rowType,
                             parts.length < 3
                                     ? null
@@ -124,17 +136,18 @@ public record SystemRelation(
     }
 
     /** Creates the row type of the relation at a position. Tarn's own views follow the declared relations. */
-    static SqlType rowType(String name, int position, Stream<SqlType.Field> fields) {
-        return SqlType.systemRow(name, FIRST_ROW_TYPE_OID + 2 * position, fields.toList());
+    static SqlType rowType(String name, int position, List<SqlType.Field> fields) {
+        return SqlType.systemRow(name, FIRST_ROW_TYPE_OID + 2 * position, fields);
     }
 
+    /** Returns a column without a name for the part of a declaration that follows the name. */
     private static Column column(String declaration, boolean inCatalog, Map<String, SqlType> types) {
         String[] sides = declaration.split("=", 2);
-        String[] words = sides[0].replace(COLLATE_C, "").split(" ", 2);
-        DomainDef domain = SystemDomains.find(new ObjectName(Catalog.INFORMATION_SCHEMA, words[1]));
+        String typeName = sides[0].replace(COLLATE_C, "");
+        DomainDef domain = SystemDomains.find(new ObjectName(Catalog.INFORMATION_SCHEMA, typeName));
         SqlType type = domain != null
                 ? domain.value().type()
-                : types.computeIfAbsent(words[1].replace("!", ""), BuiltinTypes::parse);
+                : types.computeIfAbsent(typeName.replace("!", ""), BuiltinTypes::parse);
         if (sides[0].endsWith(COLLATE_C) || (inCatalog && type.baseType().equals(SqlType.TEXT))) {
             type = Collation.C.applyTo(type);
         }
@@ -142,10 +155,6 @@ public record SystemRelation(
                 ? null
                 : type.kind() == TypeKind.OID_ALIAS ? NamedOid.NONE : type.parse(sides[1], ZoneOffset.UTC);
         return new Column(
-                words[0],
-                type,
-                domain == null ? null : new DomainDef.Use(domain, false),
-                !words[1].endsWith("!"),
-                constant);
+                "", type, domain == null ? null : new DomainDef.Use(domain, false), !typeName.endsWith("!"), constant);
     }
 }

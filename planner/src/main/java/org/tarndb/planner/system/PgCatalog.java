@@ -87,7 +87,9 @@ final class PgCatalog {
                 .map(ViewBuilder::build)
                 .forEach(view -> VIEWS.put(view.name(), view));
         SystemRelation.all().stream()
-                .filter(relation -> relation.name().matches("pg_(?!stat_activity|stat_progress_create_index).*"))
+                .filter(relation -> relation.name().startsWith("pg_")
+                        && !relation.name().equals("pg_stat_activity")
+                        && !relation.name().equals("pg_stat_progress_create_index"))
                 .forEach(relation -> VIEWS.computeIfAbsent(relation.name(), ViewBuilder::empty));
         VIEWS.replaceAll((name, view) -> SystemRelation.isRestricted(name) ? view.forAdministrators() : view);
     }

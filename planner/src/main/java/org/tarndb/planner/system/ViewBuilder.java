@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.VirtualTable;
@@ -40,6 +41,8 @@ import org.tarndb.storage.type.NamedOid;
  * value then runs the same stream on only the schema objects that can have such a row.
  */
 final class ViewBuilder<T> {
+    private static final Pattern IDENTIFIER_COLUMN = Pattern.compile(".*_(catalog|schema|name)|grant(or|ee)");
+
     /** The ways to find the schema objects whose rows can have a value in a column. */
     enum Key {
         /** The OID of the object or of one of its parts. */
@@ -221,8 +224,7 @@ final class ViewBuilder<T> {
 
     /** Adds a string column. One that holds identifiers truncates the literals that it is compared with. */
     ViewBuilder<T> text(String column, Property<T> property) {
-        boolean identifier = column.matches(".*_(catalog|schema|name)|grant(or|ee)");
-        return column(column + (identifier ? " name" : " varchar"), property);
+        return column(column + (IDENTIFIER_COLUMN.matcher(column).matches() ? " name" : " varchar"), property);
     }
 
     /** Adds the column {@code data_type}, which holds the SQL name of a type. */

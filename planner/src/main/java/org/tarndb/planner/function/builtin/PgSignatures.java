@@ -6,6 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.tarndb.planner.api.FunctionInfo;
@@ -90,11 +91,10 @@ public final class PgSignatures {
             macaddr8: macaddr
             """;
 
-    private static final Map<String, List<List<String>>> BY_NAME = parse();
+    /** The text of the lists, by function. */
+    private static final Map<String, String> BY_NAME = parse();
 
-    /** The same lists as functions without implementations, for overload resolution. */
-    private static final FunctionRegistry OVERLOADS = new FunctionRegistry(List.of(d -> BY_NAME.forEach((name, lists) ->
-            lists.forEach(types -> d.scalar(name + "(" + String.join(", ", types) + ") -> unknown", "", a -> null)))));
+    private static final Map<String, FunctionRegistry> OVERLOADS = new ConcurrentHashMap<>();
 
     private PgSignatures() {}
 
@@ -119,7 +119,7 @@ public final class PgSignatures {
      * @throws TarnException UNDEFINED_FUNCTION or AMBIGUOUS_FUNCTION
      */
     public static SqlType castParameter(String function, SqlType given) {
-        return OVERLOADS.resolve(function, List.of(given)).parameterType(0, given);
+        return overloads(function).resolve(function, List.of(given)).parameterType(0, given);
     }
 
     private static ResolvedCall listedOverload(ResolvedCall call, List<SqlType> given) {
@@ -131,26 +131,38 @@ public final class PgSignatures {
             return call;
         }
         try {
-            return OVERLOADS.resolve(name, given);
+            return overloads(name).resolve(name, given);
         } catch (TarnException e) {
             return call; // The call omits a default, or only Tarn accepts it.
         }
     }
 
-    /** Returns the names of the parameter types of each overload, by function. */
-    private static Map<String, List<List<String>>> parse() {
-        Map<String, List<List<String>>> byName = new LinkedHashMap<>();
-        for (String line : LISTS.lines().toList()) {
-            String[] sides = line.split(": ", 2);
-            for (String name : sides[0].split(" ", -1)) {
-                byName.put(
-                        name,
-                        Stream.of(sides[1].split("; ", -1))
-                                .flatMap(list -> expand(list).stream())
-                                .toList());
+    private static Map<String, String> parse() {
+        Map<String, String> byName = new LinkedHashMap<>();
+        for (String line : LISTS.split("\n")) {
+            int colon = line.indexOf(':');
+            for (String name : line.substring(0, colon).split(" ", -1)) {
+                byName.put(name, line.substring(colon + 2));
             }
         }
         return byName;
+    }
+
+    /** Returns the names of the parameter types of each listed overload of a function. */
+    private static List<List<String>> lists(String name) {
+        return Stream.ofNullable(BY_NAME.get(name))
+                .flatMap(text -> Stream.of(text.split(";", -1)))
+                .flatMap(list -> expand(list.strip()).stream())
+                .toList();
+    }
+
+    /** Returns the lists of a function as functions without implementations, for overload resolution. */
+    private static FunctionRegistry overloads(String function) {
+        return OVERLOADS.computeIfAbsent(
+                BY_NAME.containsKey(function) ? function : "",
+                name -> new FunctionRegistry(List.of(d -> lists(name)
+                        .forEach(types ->
+                                d.scalar(name + "(" + String.join(", ", types) + ") -> unknown", "", a -> null)))));
     }
 
     /** Returns the overloads that {@code pg_proc} lists for the declared ones. */
@@ -158,11 +170,11 @@ public final class PgSignatures {
         Map<String, List<FunctionInfo>> byName = new LinkedHashMap<>();
         declared.forEach(function -> byName.computeIfAbsent(function.name(), name -> new ArrayList<>())
                 .add(function));
-        BY_NAME.forEach((name, lists) -> {
+        BY_NAME.keySet().forEach(name -> {
             List<FunctionInfo> models = byName.getOrDefault(name, List.of());
             byName.put(
                     name,
-                    lists.stream()
+                    lists(name).stream()
                             .map(types -> overload(
                                     name,
                                     types.stream().map(PgSignatures::value).toList(),
