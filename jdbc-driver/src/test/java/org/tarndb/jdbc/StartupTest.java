@@ -44,8 +44,36 @@ class StartupTest {
         }
     }
 
-    @Test
-    void firstStatementsLoadFewClassesAndPrintNothing() throws IOException, InterruptedException {
+    /** Everyday statements of a migration and an ORM. */
+    static final class Application {
+        /** A class whose loading marks the end of the migration in the log. */
+        static final class Migrated {}
+
+        public static void main(String[] args) throws SQLException {
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:startup");
+                    Statement statement = connection.createStatement()) {
+                statement.execute("""
+                        CREATE TABLE a (id int PRIMARY KEY, name text, n int);
+                        CREATE TABLE b (id int PRIMARY KEY, a int, code text);
+                        CREATE VIEW v AS SELECT a.id, name, code FROM a JOIN b ON b.a = a.id;
+                        CREATE FUNCTION f() RETURNS bigint LANGUAGE sql AS 'SELECT count(*) FROM v'
+                        """);
+                Object unused = new Migrated();
+                statement.execute("""
+                        SELECT * FROM v WHERE name = 'x';
+                        SELECT a FROM b GROUP BY a HAVING count(*) > 1;
+                        SELECT * FROM (SELECT * FROM a ORDER BY n LIMIT 5) x WHERE name = 'x';
+                        SELECT * FROM a LEFT JOIN b ON lower(name) = code AND n > 0;
+                        SELECT * FROM a JOIN b ON b.a = a.id WHERE (n = 1 AND code = 'x') OR name = 'y';
+                        SELECT * FROM a WHERE n = 1 AND EXISTS (SELECT FROM b WHERE b.a = a.id) ORDER BY name;
+                        DELETE FROM a WHERE id IN (SELECT a FROM b WHERE code = 'x')
+                        """);
+            }
+        }
+    }
+
+    /** Runs a program with assertions, as Surefire does, and returns its classes in the order of loading. */
+    private static List<String> loadedClasses(Class<?> program) throws IOException, InterruptedException {
         String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry -> !new File(entry).getName().matches("(slf4j-nop|h2|postgresql)-.*"))
                 .collect(Collectors.joining(File.pathSeparator));
@@ -53,10 +81,11 @@ class StartupTest {
         Process process = ChildJvm.of(
                         "-XX:ActiveProcessorCount=1",
                         "-XX:+BytecodeVerificationRemote",
+                        "-ea",
                         "-Xlog:class+load:stdout:tags",
                         "-cp",
                         classPath,
-                        Program.class.getName())
+                        program.getName())
                 .redirectErrorStream(true)
                 .start();
         List<String> lines = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8)
@@ -70,10 +99,25 @@ class StartupTest {
                         .filter(line -> !line.matches("(\\[|(NOTE: )?Picked up ).*"))
                         .toList());
         assertEquals(0, process.waitFor());
-        List<String> classes = lines.stream()
+        return lines.stream()
                 .filter(line -> line.matches("\\[class,load *] (org|com\\.google)\\..*"))
                 .map(line -> line.replaceFirst(".*?] (\\S+).*", "$1"))
                 .toList();
+    }
+
+    @Test
+    void everydayStatementsLoadOnlyWhatTheyUse() throws IOException, InterruptedException {
+        List<String> classes = loadedClasses(Application.class);
+        assertTrue(
+                classes.indexOf("org.tarndb.planner.optimizer.PhysicalPlanner")
+                        > classes.indexOf(Application.Migrated.class.getName()),
+                "A definition has been optimized.");
+        assertEquals(fallbackClasses() > 0, classes.contains("org.apache.calcite.sql.fun.SqlStdOperatorTable"));
+    }
+
+    @Test
+    void firstStatementsLoadFewClassesAndPrintNothing() throws IOException, InterruptedException {
+        List<String> classes = loadedClasses(Program.class);
         List<String> firstRow = classes.subList(0, classes.indexOf(Program.FirstRow.class.getName()));
         assertEquals(
                 List.of(),

@@ -520,13 +520,13 @@ public final class Coercer {
     public List<Expr> unify(String construct, List<Expr> alternatives) {
         List<Expr> exprs = typeNullFields(alternatives);
         List<SqlType> types = Exprs.types(exprs);
-        if (exprs.stream().allMatch(expr -> isUnknown(expr) || isRecord(expr.type()))
+        if (Lists.allMatch(exprs, expr -> isUnknown(expr) || isRecord(expr.type()))
                 && Coercions.findCommonType(types) == null) {
             throw differentRows();
         }
         SqlType type = Coercions.commonType(construct, types);
         exprs.forEach(expr -> requireSameFields(expr.type(), type));
-        return exprs.stream().map(expr -> coerce(expr, type)).toList();
+        return Lists.map(exprs, expr -> coerce(expr, type));
     }
 
     /** Returns whether a type is a row type without a name. */
@@ -536,6 +536,9 @@ public final class Coercer {
 
     /** Gives each NULL in a row constructor the type that another alternative has in that field. */
     private static List<Expr> typeNullFields(List<Expr> alternatives) {
+        if (Lists.noneMatch(alternatives, expr -> isRecord(expr.type()))) {
+            return alternatives;
+        }
         List<Expr> result = new ArrayList<>(alternatives);
         List<Integer> rows = IntStream.range(0, result.size())
                 .filter(i -> isRecord(result.get(i).type()))

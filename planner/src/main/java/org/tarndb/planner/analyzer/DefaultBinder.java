@@ -20,7 +20,7 @@ public final class DefaultBinder {
         if (sql == null || column.isGenerated()) {
             return Literal.ofNull(column.type());
         }
-        Expression node = ParsedExpression.of(sql).node();
+        Expression node = SyntaxCache.expression(sql);
         if (column.isIdentity()
                 && node instanceof FunctionCall call
                 && call.arguments().get(0) instanceof StringLiteral sequence) {

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
@@ -258,9 +257,8 @@ public final class DomainBinder {
 
     /** Binds the condition of a constraint. The value is column 0. */
     public static Expr condition(DomainDef domain, CheckDef check, BindContext context) {
-        Expression node = new SqlParser()
-                .parseExpression(
-                        check.condition().equals(DomainDef.NOT_NULL) ? "value IS DISTINCT FROM NULL" : check.sql());
+        Expression node = SyntaxCache.expression(
+                check.condition().equals(DomainDef.NOT_NULL) ? "value IS DISTINCT FROM NULL" : check.sql());
         return context.inStoredSql(
                 check.condition(), () -> binder(domain, context).bindCondition(node));
     }

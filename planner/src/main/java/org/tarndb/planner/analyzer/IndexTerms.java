@@ -1,7 +1,6 @@
 package org.tarndb.planner.analyzer;
 
 import java.util.function.Supplier;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
 import org.tarndb.storage.catalog.StoredSql;
@@ -38,7 +37,7 @@ public final class IndexTerms {
     /** Binds an expression or the predicate of an index. */
     public static Expr bind(TableDef table, StoredSql sql, BindContext context) {
         Supplier<Expr> binder = () -> new ExpressionBinder(context, RowScope.of(table), "index expressions")
-                .bind(new SqlParser().parseExpression(sql.text()));
+                .bind(SyntaxCache.expression(sql.text()));
         return sql.callsRoutines() ? context.inStoredSql(sql, binder) : context.inStoredSql(binder);
     }
 }

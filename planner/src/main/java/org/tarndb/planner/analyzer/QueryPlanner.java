@@ -5,6 +5,7 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.query.QueryExpression.With;
 import org.tarndb.parser.ast.query.Select;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.subquery.SubPlan;
@@ -26,6 +27,9 @@ public interface QueryPlanner {
      *     for an output that is not stored
      */
     PlannedQuery plan(Query query, List<@Nullable ColumnDef> targets);
+
+    /** Analyzes a query that is only stored or printed, and returns its columns. It need not be optimized. */
+    List<ResultColumn> analyze(Query query);
 
     /** Plans the source of a data-modifying statement: a SELECT whose select list is bound by the caller. */
     Plan planSource(Select select, SourceColumns columns);

@@ -2,6 +2,7 @@ package org.tarndb.planner.analyzer;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -334,19 +335,22 @@ public final class ResolvedTree {
     /** Records the columns of a {@code *} in a select list. An item whose labels repeat keeps a {@code *} of its own. */
     void addStar(SelectItem.AllColumns star, List<OutputColumn> columns, RowScope row) {
         List<Expression> values = new ArrayList<>();
+        Map<OutputColumn, RowScope.Relation> sources = new HashMap<>();
+        row.relations()
+                .forEach(relation -> relation.columns().forEach(column -> sources.putIfAbsent(column, relation)));
+        Map<RowScope.Relation, Boolean> keepsStar = new IdentityHashMap<>();
         for (OutputColumn column : columns) {
-            RowScope.Relation source = row.relations().stream()
-                    .filter(relation -> relation.columns().contains(column))
-                    .findFirst()
-                    .orElse(null);
+            RowScope.Relation source = sources.get(column);
             String table =
                     star.qualifier() != null ? star.qualifier().last().text() : source == null ? null : source.name();
             TableReference item =
                     star.qualifier() != null ? of(star.qualifier()).source : source == null ? null : source.source();
             if (table == null
                     || source == null
-                    || !hasRepeatedLabels(source)
-                    || Collections.indexOfSubList(columns, source.columns()) < 0) {
+                    || !keepsStar.computeIfAbsent(
+                            source,
+                            relation -> hasRepeatedLabels(relation)
+                                    && Collections.indexOfSubList(columns, relation.columns()) >= 0)) {
                 Expression value = reference(table == null ? List.of() : List.of(table), item, column, star);
                 of(value).isListed = of(star).isListed;
                 addColumn(column, value);

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.query.NamedTable;
 import org.tarndb.parser.ast.query.Select;
@@ -107,7 +106,7 @@ public final class RowPolicies {
                     .withDetail("Policy \"" + policy.name()
                             + "\" uses a table or column that is newer than the read snapshot.");
         }
-        Select select = (Select) new SqlParser().parse(sql.resolve(catalog).text());
+        Select select = (Select) SyntaxCache.query(sql.resolve(catalog).text());
         Expression where = Objects.requireNonNull(select.where());
         RowScope row = RowScope.of((NamedTable) select.from().get(0), current);
         Expr test = context.privileges()

@@ -508,18 +508,16 @@ public final class RowScope implements Scope {
             return joins.get(column);
         }
         Expr value = column.expr() instanceof RowAddress address ? address.key() : column.expr();
-        return relations.stream()
-                .filter(item -> qualifier != null
-                        ? item.matches(qualifier)
-                        : item.hidden.contains(value)
-                                || item.columns.stream()
-                                        .anyMatch(own -> own.expr().equals(column.expr()))
-                                || (isTableColumn(name)
-                                        && !visible.contains(column)
-                                        && tableColumn(item, name) != null))
-                .findFirst()
-                .map(Relation::source)
-                .orElse(null);
+        for (Relation item : relations) {
+            if (qualifier != null
+                    ? item.matches(qualifier)
+                    : item.hidden.contains(value)
+                            || Lists.anyMatch(item.columns, own -> own.expr().equals(column.expr()))
+                            || (isTableColumn(name) && !visible.contains(column) && tableColumn(item, name) != null)) {
+                return item.source();
+            }
+        }
+        return null;
     }
 
     /** Throws FEATURE_NOT_SUPPORTED if a name that was not found is that of a system column in PostgreSQL. */

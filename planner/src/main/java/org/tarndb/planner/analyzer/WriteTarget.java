@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.NamedTable;
@@ -115,8 +114,8 @@ public record WriteTarget(
                 ? of(inner, events, planner, node)
                 : context.privileges().inView(view, () -> of((TableDef) Objects.requireNonNull(source), planner));
         context.exit();
-        Select select = Objects.requireNonNull(simpleSelect(
-                (Query) new SqlParser().parse(context.names().catalog().queryOf(view))));
+        Select select = Objects.requireNonNull(
+                simpleSelect(SyntaxCache.query(context.names().catalog().queryOf(view))));
         return context.privileges()
                 .inView(view, () -> context.inStoredSql(view.query(), () -> base.bind(view, select, planner)));
     }

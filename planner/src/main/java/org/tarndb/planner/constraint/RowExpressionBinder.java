@@ -8,9 +8,9 @@ import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.Coercer;
 import org.tarndb.planner.analyzer.ExpressionBinder;
-import org.tarndb.planner.analyzer.ParsedExpression;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
@@ -46,7 +46,7 @@ public final class RowExpressionBinder {
     }
 
     private static BindContext contextOf(TableDef table, Expression node) {
-        List<String> used = ParsedExpression.columnNames(node);
+        List<String> used = SyntaxCache.columnNames(node);
         return BindContext.ofTypes(Lists.filter(table.columns(), column -> used.contains(column.name())), table);
     }
 

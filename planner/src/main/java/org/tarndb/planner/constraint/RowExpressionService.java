@@ -12,7 +12,7 @@ import org.tarndb.parser.Identifiers;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.analyzer.ParsedExpression;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.LruCache;
@@ -71,7 +71,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     public RowExpression compile(TableDef table, String sql) {
         List<ColumnDef> columns = new ArrayList<>();
         List<Integer> ordinals = new ArrayList<>();
-        for (String name : ParsedExpression.of(sql).names()) {
+        for (String name : SyntaxCache.columnNames(sql)) {
             int ordinal = table.ordinalOf(name);
             if (ordinal >= 0) {
                 ColumnDef column = table.columns().get(ordinal);
@@ -90,7 +90,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     public RowExpression compile(
             TableDef table, String sql, @Nullable ColumnDef assignedTo, JobDef.Environment environment) {
         EvaluationContext context = contextOf(environment, SessionServices.NONE);
-        Expression node = ParsedExpression.of(sql).node();
+        Expression node = SyntaxCache.expression(sql);
         if (assignedTo == null) {
             Expr condition = new RowExpressionBinder(table, "check constraint", node).bindCheck();
             // Writers would compare their rows with the time at which the job started.
@@ -118,11 +118,7 @@ public final class RowExpressionService implements RowExpressionCompiler {
     public VolatileDefault compileDefault(TableDef table, int ordinal, String sql, JobDef.Environment environment) {
         BindContext names = namesOf(table, environment);
         ColumnConversion conversion = ColumnConversion.bind(
-                table,
-                ParsedExpression.of(sql).node(),
-                table.columns().get(ordinal),
-                names,
-                RowEvaluationContext.INSTANCE);
+                table, SyntaxCache.expression(sql), table.columns().get(ordinal), names, RowEvaluationContext.INSTANCE);
         byte[] anyRow =
                 table.layout().encode(new @Nullable Object[table.columns().size()]);
         Map<String, SequenceDef> sequences = new HashMap<>();
@@ -175,11 +171,9 @@ public final class RowExpressionService implements RowExpressionCompiler {
     private static CompiledRowExpression compileCached(TableDef table, Key key) {
         CompiledRowExpression cached = COMPILED.get(key);
         if (cached == null) {
-            cached = CompiledRowExpression.of(new RowExpressionBinder(
-                            tableOf(table, key),
-                            "index expression",
-                            ParsedExpression.of(key.sql).node())
-                    .bind());
+            cached = CompiledRowExpression.of(
+                    new RowExpressionBinder(tableOf(table, key), "index expression", SyntaxCache.expression(key.sql))
+                            .bind());
             COMPILED.put(key, cached);
         }
         return cached;

@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
-import org.tarndb.planner.analyzer.ParsedExpression;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.expr.Literal;
@@ -93,7 +93,7 @@ public final class TableChecks {
 
     /** Compiles a stored condition. If it calls stored functions, the result is valid only for the session's catalog. */
     public static CompiledRowExpression compile(StoredSql sql, TableDef table, EvaluationContext statement) {
-        Expression node = ParsedExpression.of(sql.text()).node();
+        Expression node = SyntaxCache.expression(sql.text());
         if (!sql.callsRoutines()) {
             return CompiledRowExpression.of(new RowExpressionBinder(table, "check constraint", node).bindCheck());
         }

@@ -14,6 +14,7 @@ import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.query.QueryCompilation;
 import org.tarndb.planner.analyzer.simple.SimpleSelectPlanner;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.modify.Recheck;
 import org.tarndb.planner.exec.subquery.SubPlan;
@@ -41,6 +42,12 @@ final class DefaultQueryPlanner implements QueryPlanner {
     public PlannedQuery plan(Query query, List<@Nullable ColumnDef> targets) {
         PlannedQuery simple = useFastPath ? SimpleSelectPlanner.plan(query, targets, context) : null;
         return simple != null ? simple : compilation().plan(query, targets);
+    }
+
+    @Override
+    public List<ResultColumn> analyze(Query query) {
+        PlannedQuery simple = useFastPath ? SimpleSelectPlanner.plan(query, List.of(), context) : null;
+        return simple != null ? simple.columns() : compilation().analyze(query);
     }
 
     @Override

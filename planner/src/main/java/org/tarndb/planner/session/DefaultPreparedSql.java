@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
@@ -30,6 +29,7 @@ import org.tarndb.planner.exec.statement.DmlPlan;
 import org.tarndb.planner.exec.statement.ExportPlan;
 import org.tarndb.planner.exec.statement.LockingPlan;
 import org.tarndb.planner.exec.statement.QueryPlan;
+import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.prepare.ParameterTyping;
 import org.tarndb.planner.prepare.ParsedStatement;
 import org.tarndb.planner.prepare.PlannedStatement;
@@ -440,16 +440,13 @@ final class DefaultPreparedSql implements PreparedSql {
         String text = sql().indexOf(';') < 0
                 ? sql()
                 : ScriptSplitter.split(sql()).get(0).text();
-        List<TargetColumn> returned =
-                chooser.apply(IntStream.range(0, relation.columns().size())
-                        .mapToObj(ordinal -> targetColumn(relation, ordinal))
-                        .toList());
-        if (returned.isEmpty()) {
-            return null;
+        List<TargetColumn> columns = new ArrayList<>();
+        while (columns.size() < relation.columns().size()) {
+            columns.add(targetColumn(relation, columns.size()));
         }
-        return returned.stream()
-                .map(column -> qualifier + "." + Identifiers.alwaysQuote(column.name()))
-                .collect(Collectors.joining(", ", text + "\nRETURNING ", ""));
+        List<String> returned =
+                Lists.map(chooser.apply(columns), column -> qualifier + "." + Identifiers.alwaysQuote(column.name()));
+        return returned.isEmpty() ? null : text + "\nRETURNING " + String.join(", ", returned);
     }
 
     /** Describes a column of a table, or that of a view by the column that it shows. */

@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.constraint.TriggerConditions;
 import org.tarndb.planner.exec.modify.RowExpr;
 import org.tarndb.planner.expr.Call;
@@ -101,7 +101,7 @@ final class SessionTriggers implements TriggerEvaluator {
         if (condition == null) {
             // The result outlasts the current user and search path, on which the bodies of functions depend.
             StoredSql sql = Objects.requireNonNull(trigger.condition());
-            Expression node = new SqlParser().parseExpression(sql.text());
+            Expression node = SyntaxCache.expression(sql.text());
             BindContext context = BindContext.ofStoredSql(catalog).withoutInlining();
             condition = new RowExpr(context.inStoredSql(sql, () -> TriggerConditions.bind(node, relation, context)));
             conditions.put(trigger.id(), condition);

@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
@@ -40,6 +39,7 @@ import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.modify.ColumnValue;
@@ -112,7 +112,7 @@ public final class TargetTable {
                 checks.put(i, check);
             }
             if (column.isGenerated()) {
-                Expression node = new SqlParser().parseExpression(Objects.requireNonNull(column.defaultSql()));
+                Expression node = SyntaxCache.expression(Objects.requireNonNull(column.defaultSql()));
                 generated.add(valueOf(
                         i,
                         context.inStoredSql(

@@ -18,7 +18,6 @@ import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.JoinRelType;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.DerivedTable;
@@ -49,6 +48,7 @@ import org.tarndb.planner.analyzer.RowPolicies;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.SnapshotArguments;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.analyzer.WriteTarget;
 import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.catalog.SystemRelation;
@@ -344,7 +344,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
     private AnalyzedQuery systemView(VirtualTable view, ObjectName name) {
         SystemRelation declared = SystemRelation.find(view.name());
         if (declared != null && declared.query() != null) {
-            return derive(declared, (Query) new SqlParser().parse(declared.query()), name);
+            return derive(declared, SyntaxCache.query(declared.query()), name);
         }
         return AnalyzedQuery.of(
                 environment
@@ -376,8 +376,8 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
     }
 
     private AnalyzedQuery expand(ViewDef view, LockClauses inner) {
-        Query definition = (Query)
-                new SqlParser().parse(environment.context().names().catalog().queryOf(view));
+        Query definition =
+                SyntaxCache.query(environment.context().names().catalog().queryOf(view));
         AnalyzedQuery query = environment
                 .context()
                 .inStoredSql(

@@ -195,8 +195,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
         while (columns.size() < rows.get(0).size()) {
             environment.context().cancellation().throwIfCancelled();
             int column = columns.size();
-            List<Expr> given =
-                    new ArrayList<>(rows.stream().map(row -> row.get(column)).toList());
+            List<Expr> given = new ArrayList<>(Lists.map(rows, row -> row.get(column)));
             DomainDef.Use domain =
                     DomainBinder.unify(given, domains.apply(column).toList(), environment.context());
             List<Expr> values = coercer.unify(construct, given);
@@ -205,7 +204,7 @@ final class QueryAnalyzer implements QueryVisitor<AnalyzedQuery> {
                 rows.get(i).set(column, coercer.coerce(values.get(i), type));
             }
             String label = labels.apply(column);
-            columns.add(new ResultColumn(label, label, type, values.stream().anyMatch(Expr::nullable), null)
+            columns.add(new ResultColumn(label, label, type, Lists.anyMatch(values, Expr::nullable), null)
                     .withDomain(domain));
         }
         return columns;

@@ -42,6 +42,7 @@ import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.Scope;
 import org.tarndb.planner.analyzer.dml.DmlPlanner;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.PointInTime;
 import org.tarndb.planner.exec.modify.ModifyScan;
@@ -108,9 +109,10 @@ public final class QueryCompilation implements QueryPlanner {
                 OutputColumn.columns(analyzed.columns()));
     }
 
-    /** Analyzes a query without planning it. */
-    public void analyze(Query query) {
-        new QueryAnalyzer(environment).analyzeTyped(query);
+    @Override
+    public List<ResultColumn> analyze(Query query) {
+        AnalyzedQuery analyzed = new QueryAnalyzer(environment).analyzeTyped(query);
+        return OutputColumn.columns(analyzed.columns());
     }
 
     @Override

@@ -202,12 +202,13 @@ public final class SimpleSelectPlanner {
         if (primary.isUniqueLookup() || primary.residual().isEmpty()) {
             return primary;
         }
-        return table.indexes().stream()
-                .filter(IndexDef::coversAllRows)
-                .map(index -> conditions.access(table, index))
-                .filter(KeyAccess::isUniqueLookup)
-                .findFirst()
-                .orElse(null);
+        for (IndexDef index : table.indexes()) {
+            KeyAccess access = index.coversAllRows() ? conditions.access(table, index) : null;
+            if (access != null && access.isUniqueLookup()) {
+                return access;
+            }
+        }
+        return null;
     }
 
     /**

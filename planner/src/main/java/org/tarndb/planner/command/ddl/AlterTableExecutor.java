@@ -30,8 +30,8 @@ import org.tarndb.parser.ast.statement.TableConstraint;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.analyzer.ParsedExpression;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.planner.constraint.ColumnConversion;
 import org.tarndb.planner.exec.modify.RowExpr;
@@ -221,7 +221,7 @@ final class AlterTableExecutor {
         for (AlterTableAction action : actions) {
             if (action instanceof AlterTableAction.SetDataType change) {
                 converted.add(change.column().text());
-                read.addAll(change.using() == null ? List.of() : ParsedExpression.columnNames(change.using()));
+                read.addAll(change.using() == null ? List.of() : SyntaxCache.columnNames(change.using()));
             }
         }
         read.removeAll(converted);
@@ -261,7 +261,7 @@ final class AlterTableExecutor {
         for (AlterTableAction action : actions) {
             if (action instanceof AlterTableAction.SetDataType change
                     && ((change.using() != null
-                                    && !Collections.disjoint(converted, ParsedExpression.columnNames(change.using())))
+                                    && !Collections.disjoint(converted, SyntaxCache.columnNames(change.using())))
                             || !converted.add(change.column().text()))) {
                 throw StatementErrors.unsupported("using a column whose type the same statement changes", action);
             }

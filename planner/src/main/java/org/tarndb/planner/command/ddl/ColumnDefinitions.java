@@ -23,9 +23,9 @@ import org.tarndb.parser.ast.type.TypeName;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
-import org.tarndb.planner.analyzer.ParsedExpression;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.expr.DomainCheck;
 import org.tarndb.planner.expr.Expr;
@@ -207,7 +207,7 @@ final class ColumnDefinitions {
 
     ColumnDef withDefault(ColumnDef column, Expression value) {
 
-        if (!ParsedExpression.columnNames(value).isEmpty()) {
+        if (!SyntaxCache.columnNames(value).isEmpty()) {
             throw errorAt(value, ErrorCode.FEATURE_NOT_SUPPORTED, "cannot use column reference in DEFAULT expression");
         }
         BindContext context = ddl.newBindContext();

@@ -32,8 +32,8 @@ import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
-import org.tarndb.planner.analyzer.ParsedExpression;
 import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.catalog.PgObjects;
 import org.tarndb.planner.deparse.Deparser;
@@ -194,9 +194,7 @@ final class ColumnTypeDependents {
     }
 
     private static long countColumns(String sql, Set<String> columns) {
-        return ParsedExpression.columnNames(new SqlParser().parseExpression(sql)).stream()
-                .filter(columns::contains)
-                .count();
+        return SyntaxCache.columnNames(sql).stream().filter(columns::contains).count();
     }
 
     /**
@@ -206,7 +204,7 @@ final class ColumnTypeDependents {
      */
     static boolean keepsResult(String sql, ColumnDef column, SqlType newType) {
         Expression root = new SqlParser().parseExpression(sql);
-        if (!ParsedExpression.columnNames(root).contains(column.name())) {
+        if (!SyntaxCache.columnNames(root).contains(column.name())) {
             return true;
         }
         boolean integer = column.type().kind().isInteger();
@@ -218,7 +216,7 @@ final class ColumnTypeDependents {
                                 ? !ignoresIntegerSize(node)
                                 : node instanceof FunctionCall call
                                         && call.name().last().text().startsWith("pg_"))
-                        .noneMatch(node -> ParsedExpression.columnNames(node).contains(column.name()));
+                        .noneMatch(node -> SyntaxCache.columnNames(node).contains(column.name()));
     }
 
     /** Returns whether the operators that accept the values of one type accept those of another in the same way. */

@@ -261,8 +261,7 @@ public record CreateRoutinePlan(
         QueryPlanner planner = planners.apply(ddl.scope().view(), ddl.session().context());
         Query body = (Query) Objects.requireNonNull(node.body()).statements().get(0);
         return planner.context()
-                .withPolymorphicTypes(pseudo -> AggregateBinder.typeFor(pseudo, element), () -> planner.plan(body))
-                .columns()
+                .withPolymorphicTypes(pseudo -> AggregateBinder.typeFor(pseudo, element), () -> planner.analyze(body))
                 .get(0)
                 .type()
                 .unconstrained();
@@ -345,10 +344,10 @@ public record CreateRoutinePlan(
         return planner;
     }
 
-    /** Plans a statement, and returns its result columns. Returns null for a statement that is not analyzed yet. */
+    /** Analyzes a statement, and returns its result columns. Returns null for a statement that is not analyzed yet. */
     private static @Nullable List<ResultColumn> analyze(Statement statement, QueryPlanner planner) {
         if (statement instanceof Query query) {
-            return planner.plan(query).columns();
+            return planner.analyze(query);
         }
         if (statement instanceof DmlStatement || statement instanceof WithStatement) {
             return DmlPlanner.plan(statement, planner).columns();

@@ -10,17 +10,17 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.Node;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.CreateView;
-import org.tarndb.planner.analyzer.PlannedQuery;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.ResolvedTree;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.analyzer.WriteTarget;
+import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.statement.StatementContext;
 import org.tarndb.storage.catalog.ColumnDef;
 import org.tarndb.storage.catalog.ObjectAddress;
@@ -53,8 +53,9 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
     /** Analyzes the query of a statement, and locks the objects that it uses. */
     Definition define(DdlContext ddl, Query query, List<Identifier> columnNames, Node node) {
         QueryPlanner planner = planner(ddl);
-        PlannedQuery planned = planner.context().withCompleteTree().withFixedLiterals(() -> planner.plan(query));
-        List<ColumnDef> columns = TableCommands.columnsOf(ddl, planned.columns(), columnNames, node);
+        List<ResultColumn> outputs =
+                planner.context().withCompleteTree().withFixedLiterals(() -> planner.analyze(query));
+        List<ColumnDef> columns = TableCommands.columnsOf(ddl, outputs, columnNames, node);
         if (!planner.context().parameters().toList().isEmpty()) {
             throw errorAt(
                     node,
@@ -68,7 +69,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
         StoredSql stored = new QueryReferences(planner.context()).store(query);
         QueryPlanner again = planner(ddl);
         again.context().withCompleteTree();
-        QueryReferences.requireUnambiguous("view", () -> again.plan((Query) new SqlParser().parse(stored.text())));
+        QueryReferences.requireUnambiguous("view", () -> again.analyze(SyntaxCache.query(stored.text())));
         Set<SchemaObject> used = new HashSet<>();
         lockTransitively(ddl, stored, used);
         ddl.lockNames(stored.uses());
@@ -80,7 +81,7 @@ public record CreateViewPlan(BiFunction<ReadView, StatementContext, QueryPlanner
         List<ColumnDef> columns = defined.columns;
         ObjectName name = ddl.nameForCreate(node.name(), node.temporary() || defined.usesTemporary());
         columns.forEach(column -> ddl.lockType(column, name));
-        ViewDef.Source source = WriteTarget.sourceOf((Query) new SqlParser().parse(defined.query.text()), planner(ddl));
+        ViewDef.Source source = WriteTarget.sourceOf(SyntaxCache.query(defined.query.text()), planner(ddl));
         LongFunction<ViewDef> definition = id -> ViewHandler.withOptions(
                 new ViewDef(id, name, columns, defined.query, Map.of(), source, List.of()), node.options());
         boolean replaces = node.orReplace()

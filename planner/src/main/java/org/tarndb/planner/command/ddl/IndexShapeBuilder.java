@@ -16,7 +16,6 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.Identifiers;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.Identifier;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.expression.Cast;
@@ -34,6 +33,7 @@ import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
@@ -334,7 +334,7 @@ final class IndexShapeBuilder {
             throw StatementErrors.unsupported("a whole-row reference in an " + description, node);
         }
         try {
-            Expression stored = new SqlParser().parseExpression(sql.text());
+            Expression stored = SyntaxCache.expression(sql.text());
             if (sql.callsRoutines()) {
                 checkCalls(description, sql, stored, check);
             } else {

@@ -10,7 +10,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.query.Query;
 import org.tarndb.parser.ast.statement.CreateTableAs;
 import org.tarndb.parser.ast.statement.ObjectType;
@@ -19,6 +18,7 @@ import org.tarndb.parser.ast.statement.Refresh;
 import org.tarndb.planner.analyzer.NameResolver;
 import org.tarndb.planner.analyzer.QueryPlanner;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.api.Rows;
 import org.tarndb.planner.exec.modify.RowAssembler;
 import org.tarndb.planner.exec.statement.CommandPlan;
@@ -178,7 +178,7 @@ public final class MaterializedViews {
     }
 
     private static Query parse(TableDef view, Catalog catalog) {
-        return (Query) new SqlParser().parse(catalog.queryOf(view));
+        return SyntaxCache.query(catalog.queryOf(view));
     }
 
     private static long ownerOf(TableDef view, Catalog catalog) {

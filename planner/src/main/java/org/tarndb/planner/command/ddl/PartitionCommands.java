@@ -23,8 +23,8 @@ import org.tarndb.parser.ast.statement.Partitioning;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.DomainBinder;
 import org.tarndb.planner.analyzer.ExpressionBinder;
-import org.tarndb.planner.analyzer.ParsedExpression;
 import org.tarndb.planner.analyzer.RowScope;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.catalog.PgTuning;
 import org.tarndb.planner.constraint.ColumnConversion;
 import org.tarndb.planner.exec.modify.RowExpr;
@@ -389,7 +389,7 @@ final class PartitionCommands {
 
     private static Datum evaluate(DdlContext ddl, Partitions partitions, int part, Expression node) {
         require(
-                ParsedExpression.columnNames(node).isEmpty(),
+                SyntaxCache.columnNames(node).isEmpty(),
                 node,
                 ErrorCode.FEATURE_NOT_SUPPORTED,
                 "cannot use column reference in partition bound expression");

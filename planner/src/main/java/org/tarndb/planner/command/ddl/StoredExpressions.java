@@ -2,12 +2,12 @@ package org.tarndb.planner.command.ddl;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.tarndb.parser.SqlParser;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
+import org.tarndb.planner.analyzer.SyntaxCache;
 import org.tarndb.planner.analyzer.TypeNames;
 import org.tarndb.planner.constraint.RowExpressionBinder;
 import org.tarndb.planner.constraint.RowExpressionService;
@@ -131,7 +131,7 @@ final class StoredExpressions {
     private static void validateExpressions(TableDef changed, IndexDef index) {
         try {
             for (String sql : index.shape().expressions()) {
-                Expression node = new SqlParser().parseExpression(sql);
+                Expression node = SyntaxCache.expression(sql);
                 if (sql.equals(index.shape().predicate())) {
                     new RowExpressionBinder(changed, "index predicate", node).bindCondition();
                 }
