@@ -66,3 +66,27 @@ SELECT * FROM a LEFT JOIN b ON a.k = b.k OR (a.k IS NULL AND b.t IS NULL);
 --> 2|2|y|1|2|X|1
 --> 3|NULL|NULL|3|NULL|NULL|NULL
 --> 4|7|z|NULL|NULL|NULL|NULL
+
+-- The whole condition depends on one input.
+SELECT a.id, b.id FROM a LEFT JOIN b ON a.k > 6 AND a.t <> 'x';
+--> 1|NULL
+--> 2|NULL
+--> 3|NULL
+--> 4|1
+--> 4|2
+--> 4|3
+--> 4|4
+SELECT a.id, b.id FROM a RIGHT JOIN b ON lower(b.t) = 'x';
+--> 1|1
+--> 2|1
+--> 3|1
+--> 4|1
+--> NULL|2
+--> NULL|3
+--> NULL|4
+CREATE TABLE empty (id int);
+SELECT a.id FROM a LEFT JOIN empty ON 1 / (a.k - 1) > 0;
+--> 1
+--> 2
+--> 3
+--> 4

@@ -313,3 +313,10 @@ INSERT INTO pinned VALUES (1);
 REFRESH MATERIALIZED VIEW pinned_view;
 SELECT *, pinned_body() FROM pinned_view;
 --> false|false
+
+-- Each call gives its own type to the literal of a polymorphic default.
+CREATE TYPE letter AS ENUM ('x', 'y');
+CREATE FUNCTION is_default(a anyelement, b anyelement DEFAULT 'x') RETURNS boolean LANGUAGE sql AS 'SELECT a = b';
+CREATE VIEW both_defaults AS SELECT is_default('x'::letter) AS p, is_default('y'::text) AS q;
+SELECT * FROM both_defaults;
+--> true|false

@@ -14,7 +14,6 @@ import org.tarndb.parser.grammar.Tokenizer;
 
 /** Conversions between names and their SQL text. */
 public final class Identifiers {
-
     private static final Pattern NAME_PART = nameBefore('.');
     private static final Pattern LIST_ITEM = nameBefore(',');
 

@@ -125,7 +125,7 @@ public final class LookaheadPredictor extends ParserATNSimulator {
                 firstMatches = matches;
                 firstEnd = end;
             } else if (!firstMatches && !matches && end == firstEnd) {
-                continue; // Both leave the same tokens to the caller, as for a type name that is a keyword.
+                continue; // Both end at the same token, as for a type name that is a keyword, so the first wins.
             } else if (matches || !firstMatches || length < end + LEAD) {
                 return firstMatches && length < MAX_LOOKAHEAD && reserveBranch()
                         ? newBranch()

@@ -52,13 +52,12 @@ public abstract class SqlLexer extends Lexer {
     /** Consumes the rest of a dollar-quoted string after its opening tag. */
     protected void consumeDollarString() {
         int[] tag = getText().codePoints().toArray();
-        for (int next;
-                (next = _input.LA(1)) != '$' || !skipIfNext(tag);
-                getInterpreter().consume(_input)) {
-            if (next == IntStream.EOF) {
+        while (_input.LA(1) != '$' || !skipIfNext(tag)) {
+            if (_input.LA(1) == IntStream.EOF) {
                 setType(TarnLexer.UNCLOSED_STRING);
                 return;
             }
+            advance(1);
         }
         setType(TarnLexer.STRING);
     }

@@ -56,7 +56,7 @@ public final class ScriptSplitter {
         return List.copyOf(statements);
     }
 
-    /** Returns the char index of a code point that follows the previous one. */
+    /** Converts a code point offset to a char index. The offsets must not decrease. */
     private int advanceTo(int codePoint) {
         chars = script.offsetByCodePoints(chars, codePoint - codePoints);
         codePoints = codePoint;

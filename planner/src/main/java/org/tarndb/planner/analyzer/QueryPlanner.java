@@ -28,7 +28,10 @@ public interface QueryPlanner {
      */
     PlannedQuery plan(Query query, List<@Nullable ColumnDef> targets);
 
-    /** Analyzes a query that is only stored or printed, and returns its columns. It need not be optimized. */
+    /**
+     * Analyzes a query that is only stored or printed, and returns its columns. As in PostgreSQL, errors that only the
+     * optimizer detects are reported when the query runs.
+     */
     List<ResultColumn> analyze(Query query);
 
     /** Plans the source of a data-modifying statement: a SELECT whose select list is bound by the caller. */

@@ -322,7 +322,7 @@ public final class RoutineBinder {
     /** Binds the default of a parameter. It remains untyped only if it is a literal for a polymorphic parameter. */
     public static Expr bindDefault(RoutineDef.Parameter parameter, BindContext context) {
         StoredSql sql = Objects.requireNonNull(parameter.value().expression());
-        Expression node = SyntaxCache.expression(sql.text());
+        Expression node = new SqlParser().parseExpression(sql.text()); // Each call types its own copy of a literal.
         return context.inStoredSql(sql, () -> bindDefault(parameter, node, context));
     }
 

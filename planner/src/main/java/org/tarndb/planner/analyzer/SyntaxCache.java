@@ -15,7 +15,8 @@ import org.tarndb.planner.expr.LruCache;
  * The syntax trees of the SQL that the catalog stores as text. Each new statement binds the views, policies and
  * defaults that it uses, and each new definition of a table compiles its constraints and indexes. Thread-safe.
  *
- * <p>All callers share a tree, so each must bind it with its own {@link ResolvedTree}.
+ * <p>All callers share a tree, so each must bind it with its own {@link ResolvedTree}, and give every literal a type
+ * there. A tree identifies a literal by its string instance.
  */
 public final class SyntaxCache {
     private static final int CHARS_PER_SLOT = 100;

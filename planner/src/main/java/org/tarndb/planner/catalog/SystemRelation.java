@@ -100,7 +100,8 @@ public record SystemRelation(
             }
         }
         Map<String, SqlType> types = new HashMap<>(Map.of("anyarray", SystemType.ANYARRAY));
-        Map<String, Column> known = new HashMap<>();
+        // Most declarations differ only in the name, so the rest is parsed once.
+        Map<String, Column> templates = new HashMap<>();
         Map<String, SystemRelation> relations = new LinkedHashMap<>();
         for (String[] parts : entries.values()) {
             String[] head = parts[0].split(" ", -1);
@@ -114,9 +115,9 @@ public record SystemRelation(
                 int space = declaration.indexOf(' ', 1);
                 String name = declaration.substring(0, space).strip();
                 String rest = declaration.substring(space + 1);
-                Column like = known.computeIfAbsent(inCatalog + rest, key -> column(rest, inCatalog, types));
-                columns.add(new Column(name, like.type, like.domain, like.nullable, like.constant));
-                fields.add(new SqlType.Field(name, like.type, like.domain));
+                Column template = templates.computeIfAbsent(inCatalog + rest, key -> column(rest, inCatalog, types));
+                columns.add(new Column(name, template.type, template.domain, template.nullable, template.constant));
+                fields.add(new SqlType.Field(name, template.type, template.domain));
             }
             SqlType rowType = rowType(head[0], relations.size(), fields);
             types.put(head[0] + "[]", SqlType.array(rowType));

@@ -87,11 +87,11 @@ class PlanCacheTest {
             DefaultPreparedSql page =
                     (DefaultPreparedSql) client.session().prepare("SELECT id FROM t ORDER BY id OFFSET ? LIMIT ?");
             PlannedStatement first = page.planned();
-            for (long rows : new long[] {1, 20, 100, 1000}) {
+            for (long rows : new long[] {1, 20, 32, 1000}) {
                 PlannedStatement chosen = page.session()
                         .preparer()
                         .forValues(page.parsed(), first, Client.parameters(0L, rows), Cancellation.never());
-                assertEquals(rows <= 100, chosen.plan() == first.plan(), "LIMIT " + rows);
+                assertEquals(rows <= 32, chosen.plan() == first.plan(), "LIMIT " + rows);
             }
         }
     }

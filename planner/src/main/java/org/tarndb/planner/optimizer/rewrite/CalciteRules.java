@@ -50,7 +50,6 @@ final class CalciteRules {
 
     /** Returns the result of the first rule that changes a filter, or null if there is none. */
     static @Nullable RelNode applyFirst(Filter filter) {
-
         for (RelOptRule rule : RULES) {
             if (rule.getOperand().getChildOperands().get(0).matches(filter.getInput())) {
                 RuleCall call = new RuleCall(rule.getOperand(), filter, filter.getInput());

@@ -16,6 +16,7 @@ import org.apache.calcite.sql.SqlKind;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
 
 /**
@@ -25,6 +26,8 @@ import org.tarndb.planner.expr.Lists;
  */
 final class JoinFilters {
     private final int leftWidth;
+
+    // The conjuncts or key expressions that move to each input.
     private final List<RexNode> left = new ArrayList<>();
     private final List<RexNode> right = new ArrayList<>();
 
@@ -78,13 +81,21 @@ final class JoinFilters {
                 && Lists.allMatch(((RexCall) node).operands, operand -> operand.isA(SqlKind.IS_NULL));
     }
 
-    /** Returns a join whose inputs compute the expressions that it equates, or null if it equates only columns. */
+    /**
+     * Returns a join whose inputs compute the expressions that it equates, or null if there are none. An input also
+     * computes a whole condition that cannot fail and ignores the other input, instead of testing every pair of rows.
+     */
     static @Nullable RelNode projectKeys(Join join) {
         return new JoinFilters(Rels.width(join.getLeft())).withKeyColumns(join);
     }
 
     private @Nullable RelNode withKeyColumns(Join join) {
-        List<RexNode> conjuncts = Rexes.conjuncts(join.getCondition());
+        RexNode whole = join.getCondition();
+        boolean oneSided = whole instanceof RexCall
+                && usesLeft(whole) != usesRight(whole)
+                && !Exprs.canFail(Rexes.toExpr(whole))
+                && take(whole, true, true);
+        List<RexNode> conjuncts = Rexes.conjuncts(whole);
         for (RexNode key : Lists.filter(conjuncts, this::equatesInputs)) {
             Lists.filter(((RexCall) key).operands, RexCall.class::isInstance)
                     .forEach(operand -> take(operand, true, true));
@@ -102,11 +113,13 @@ final class JoinFilters {
                                 ? leftWidth + left.indexOf(operand)
                                 : rightEnd + right.indexOf(inRight(operand)),
                 operand.getType());
-        RexNode condition = Rexes.and(Lists.map(
-                conjuncts,
-                conjunct -> conjunct instanceof RexCall key && equatesInputs(key)
-                        ? key.clone(key.getType(), Lists.map(key.operands, column))
-                        : Rels.remapFields(conjunct, moved)));
+        RexNode condition = oneSided
+                ? column.apply(whole)
+                : Rexes.and(Lists.map(
+                        conjuncts,
+                        conjunct -> conjunct instanceof RexCall key && equatesInputs(key)
+                                ? key.clone(key.getType(), Lists.map(key.operands, column))
+                                : Rels.remapFields(conjunct, moved)));
         return Rels.select(
                 Rels.join(append(join.getLeft(), left), append(join.getRight(), right), condition, join.getJoinType()),
                 Lists.map(ImmutableBitSet.range(Rels.width(join)).toList(), moved::applyAsInt));
@@ -138,12 +151,12 @@ final class JoinFilters {
         return type;
     }
 
-    /** Assigns a conjunct to an input that may take it and has all of its columns. Returns whether there is one. */
-    private boolean take(RexNode conjunct, boolean toLeft, boolean toRight) {
-        if (toLeft && !usesRight(conjunct)) {
-            return left.add(conjunct);
+    /** Assigns an expression to an input that may take it and has all of its columns. Returns whether there is one. */
+    private boolean take(RexNode node, boolean toLeft, boolean toRight) {
+        if (toLeft && !usesRight(node)) {
+            return left.add(node);
         }
-        return toRight && !usesLeft(conjunct) && right.add(inRight(conjunct));
+        return toRight && !usesLeft(node) && right.add(inRight(node));
     }
 
     private RexNode inRight(RexNode node) {

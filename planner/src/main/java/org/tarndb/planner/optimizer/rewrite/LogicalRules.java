@@ -152,7 +152,7 @@ public final class LogicalRules {
         return CalciteRules.applyFirst(filter);
     }
 
-    /** Returns whether an aggregation or a limit lets none of some conjuncts pass. */
+    /** Returns whether a node is an aggregation or a limit below which no conjunct can move. */
     private static boolean blocks(RelNode rel, List<RexNode> conjuncts) {
         if (rel instanceof LogicalAggregate aggregate) {
             // An aggregation without GROUP BY produces a row even if a filter below it rejects everything.

@@ -470,7 +470,7 @@ public final class Rels {
             return rowTypeOf(this, joinType);
         }
 
-        /** Calcite's assertion looks for its own kind of variable, and would load its operators into every test run. */
+        /** Calcite's assertion looks for a RexCorrelVariable, which Tarn never creates, and would load 500 classes. */
         @Override
         public boolean isValid(Litmus litmus, @Nullable Context context) {
             return litmus.succeed();

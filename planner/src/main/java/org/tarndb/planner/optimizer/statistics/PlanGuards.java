@@ -51,10 +51,7 @@ public final class PlanGuards {
     public static final double TOLERANCE = 4;
 
     /** Smaller counts are not distinguished. */
-    private static final double MIN_COUNT = 8;
-
-    /** The assumed value of a parameter in LIMIT or OFFSET. The resulting plan suits all values from 0 to 128. */
-    static final double PAGE_ROWS = MIN_COUNT * TOLERANCE;
+    static final double MIN_COUNT = 8;
 
     private static final double FEW_ROWS = 64;
 

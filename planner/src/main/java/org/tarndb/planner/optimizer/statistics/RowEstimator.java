@@ -129,7 +129,7 @@ public final class RowEstimator {
         return rows(rel.getInput(0));
     }
 
-    /** Estimates the value of LIMIT or OFFSET. */
+    /** Estimates the value of LIMIT or OFFSET. A parameter is assumed to be small, so that a first page needs no second plan. */
     public double count(RexNode rows) {
         Expr expr = Rexes.toExpr(rows);
         return statistics
@@ -137,7 +137,7 @@ public final class RowEstimator {
                 .size(
                         expr,
                         value -> value instanceof Number count ? Math.max(0, count.doubleValue()) : Double.NaN,
-                        PlanGuards.isObservable(expr) ? PlanGuards.PAGE_ROWS : DEFAULT_ROWS);
+                        PlanGuards.isObservable(expr) ? PlanGuards.MIN_COUNT : DEFAULT_ROWS);
     }
 
     private double join(Join join) {
