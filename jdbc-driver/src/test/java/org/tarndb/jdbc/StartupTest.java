@@ -61,7 +61,7 @@ class StartupTest {
                 Object unused = new Migrated();
                 statement.execute("""
                         SELECT * FROM v WHERE name = 'x';
-                        SELECT a FROM b GROUP BY a HAVING count(*) > 1;
+                        SELECT a FROM b GROUP BY a HAVING count(*) > 1 AND a > 0;
                         SELECT * FROM (SELECT * FROM a ORDER BY n LIMIT 5) x WHERE name = 'x';
                         SELECT * FROM a LEFT JOIN b ON lower(name) = code AND n > 0;
                         SELECT * FROM a JOIN b ON b.a = a.id WHERE (n = 1 AND code = 'x') OR name = 'y';

@@ -12,7 +12,6 @@ import org.apache.calcite.plan.RelRule;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.RelFactories;
-import org.apache.calcite.rel.rules.FilterAggregateTransposeRule;
 import org.apache.calcite.rel.rules.FilterCorrelateRule;
 import org.apache.calcite.rel.rules.FilterSetOpTransposeRule;
 import org.apache.calcite.rel.rules.FilterSortTransposeRule;
@@ -21,23 +20,17 @@ import org.apache.calcite.tools.RelBuilderFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The rules that {@link LogicalRules} takes from Calcite, which move a filter below an aggregation, a set
- * operation, a sort or a correlated join. They need 600 classes, so only a query with such a filter loads them. They
- * are instantiated individually because referring to CoreRules would load hundreds more.
+ * The rules that {@link LogicalRules} takes from Calcite, which move a filter below a set operation, a sort or
+ * a correlated join. They need 600 classes, so only a query with such a filter loads them. They are instantiated
+ * individually because referring to CoreRules would load hundreds more.
  */
 final class CalciteRules {
     /** Simplification is disabled because it would evaluate expressions by Calcite's rules. */
     private static final RelBuilderFactory FACTORY = RelBuilder.proto(Contexts.of(
-            RelBuilder.Config.DEFAULT
-                    .withSimplify(false)
-                    .withSimplifyValues(false)
-                    .withBloat(-1)
-                    .withPruneInputOfAggregate(false),
-            (RelFactories.ProjectFactory) (input, hints, nodes, names, variables) -> Rels.newProject(input, nodes),
+            RelBuilder.Config.DEFAULT.withSimplify(false).withSimplifyValues(false),
             (RelFactories.FilterFactory) (input, condition, variables) -> Rels.filter(input, List.of(condition))));
 
     private static final List<RelOptRule> RULES = List.of(
-            toRule(FilterAggregateTransposeRule.Config.DEFAULT),
             toRule(FilterSetOpTransposeRule.Config.DEFAULT),
             toRule(FilterSortTransposeRule.Config.DEFAULT),
             toRule(FilterCorrelateRule.Config.DEFAULT));

@@ -14,6 +14,7 @@ import org.apache.calcite.rel.logical.LogicalFilter;
 import org.apache.calcite.rel.logical.LogicalProject;
 import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
+import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
@@ -145,22 +146,29 @@ public final class LogicalRules {
                     ? null
                     : Rels.mapInputs(project, rows -> Rels.filter(rows, List.of(Rexes.and(pushed))));
         }
-        if (blocks(input, conjuncts)) {
+        if (input instanceof LogicalAggregate aggregate) {
+            return pushBelowAggregate(conjuncts, aggregate);
+        } else if (input instanceof LogicalSort sort && (sort.offset != null || sort.fetch != null)) {
             return null;
         }
         Clusters.builder(filter.getCluster());
         return CalciteRules.applyFirst(filter);
     }
 
-    /** Returns whether a node is an aggregation or a limit below which no conjunct can move. */
-    private static boolean blocks(RelNode rel, List<RexNode> conjuncts) {
-        if (rel instanceof LogicalAggregate aggregate) {
+    /** Moves the conditions on the grouping columns below an aggregation. */
+    private static @Nullable RelNode pushBelowAggregate(List<RexNode> conjuncts, LogicalAggregate aggregate) {
+        ImmutableBitSet keys = aggregate.getGroupSet();
+        List<RexNode> below = new ArrayList<>();
+        List<RexNode> above = new ArrayList<>();
+        for (RexNode conjunct : conjuncts) {
             // An aggregation without GROUP BY produces a row even if a filter below it rejects everything.
-            int keys = aggregate.getGroupCount();
-            return keys == 0
-                    || Lists.allMatch(conjuncts, conjunct -> Rexes.usesFields(conjunct, keys, Integer.MAX_VALUE));
+            if (keys.isEmpty() || Rexes.usesFields(conjunct, keys.cardinality(), Integer.MAX_VALUE)) {
+                above.add(conjunct);
+            } else {
+                below.add(Rels.remapFields(conjunct, keys::nth));
+            }
         }
-        return rel instanceof LogicalSort sort && (sort.offset != null || sort.fetch != null);
+        return below.isEmpty() ? null : Rels.filter(Rels.mapInputs(aggregate, rows -> Rels.filter(rows, below)), above);
     }
 
     /** Returns whether a filter overrides a nondeterministic collation by which its input may be grouped. */
