@@ -129,7 +129,7 @@ public final class RowEstimator {
         return rows(rel.getInput(0));
     }
 
-    /** Estimates the value of LIMIT or OFFSET. A parameter is assumed to be small, so that a first page needs no second plan. */
+    /** Estimates LIMIT or OFFSET. A parameter is assumed to be small, so that a usual page needs no second plan. */
     public double count(RexNode rows) {
         Expr expr = Rexes.toExpr(rows);
         return statistics
