@@ -30,6 +30,8 @@ SELECT * FROM a FULL JOIN b ON upper(a.t) = b.t || '' AND a.id = b.id;
 SELECT * FROM a JOIN b ON a.k + 1 = b.k AND a.k + 1 = b.id + 1;
 --> 1|1|x|1|2|X|1
 --> 2|2|y|2|3|Z|2.0
+SELECT * FROM a JOIN b ON a.k * 2 = b.k + 0 AND a.id + 2 = b.k + 1 AND a.k - 1 = b.k / 9;
+--> 1|1|x|1|2|X|1
 SELECT * FROM a WHERE EXISTS (SELECT FROM b WHERE b.k - 1 = a.k * 1 AND b.id <= a.id);
 --> 1|1|x
 --> 2|2|y
