@@ -8,7 +8,6 @@ import org.antlr.v4.runtime.BailErrorStrategy;
 import org.antlr.v4.runtime.Parser;
 import org.antlr.v4.runtime.RecognitionException;
 import org.antlr.v4.runtime.Token;
-import org.antlr.v4.runtime.WritableToken;
 import org.antlr.v4.runtime.atn.PredictionMode;
 import org.antlr.v4.runtime.misc.ParseCancellationException;
 import org.tarndb.parser.ast.Position;
@@ -21,21 +20,15 @@ import org.tarndb.parser.build.ProgramBuilder;
 import org.tarndb.parser.build.SourceText;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.BoundedTokenStream;
-import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.LookaheadPredictor;
 import org.tarndb.parser.grammar.NestingLimitedParser.NestingException;
 import org.tarndb.parser.grammar.PlParser;
 import org.tarndb.parser.grammar.PlTokens;
 import org.tarndb.parser.grammar.QueryParentheses;
-import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.TarnParser;
 
 /** A parser that turns SQL text into a syntax tree. Thread-safe. */
 public final class SqlParser {
-
-    /** Bounds the memory of the parse tree, which takes a few hundred bytes per token. */
-    private static final int MAX_TOKENS =
-            (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 1024);
 
     /**
      * Parses one statement, optionally followed by semicolons.
@@ -77,10 +70,10 @@ public final class SqlParser {
      * @throws ParseException if the code or its embedded SQL is invalid
      */
     public Program parseProgram(String code, Runnable poll) {
-        SourceText source = new SourceText(code);
-        List<Token> visible = visibleTokens(new SqlTokens(code), source);
-        new SyntaxErrors(source, visible).checkTokens();
-        PlParser parser = new PlParser(new BoundedTokenStream(PlTokens.convert(visible), poll));
+        SqlTokens tokens = new SqlTokens(code);
+        SourceText source = tokens.source();
+
+        PlParser parser = new PlParser(new BoundedTokenStream(PlTokens.convert(tokens.list()), poll));
         ProgramBuilder builder = new ProgramBuilder(source, sql -> parseEmbedded(sql, poll));
         return run(
                 parser,
@@ -102,13 +95,17 @@ public final class SqlParser {
     }
 
     private static <T> T parse(SqlTokens sql, int startRule, Runnable poll, Production<T> production) {
-        SourceText source = new SourceText(sql.text());
-        List<Token> visible = visibleTokens(sql, source);
-        SyntaxErrors errors = new SyntaxErrors(source, visible);
-        errors.checkTokens();
-        QueryParentheses.mark(visible);
+        SourceText source = sql.source();
+        List<Token> visible = sql.list();
+        if (sql.hasParentheses) {
+            QueryParentheses.mark(visible);
+        }
         TarnParser parser = new TarnParser(new BoundedTokenStream(visible, poll));
-        return run(parser, () -> production.parse(source, parser), source, token -> errors.explain(startRule, token));
+        return run(
+                parser,
+                () -> production.parse(source, parser),
+                source,
+                token -> new SyntaxErrors(source, visible).explain(startRule, token));
     }
 
     private static <T> T run(
@@ -138,21 +135,5 @@ public final class SqlParser {
             parser.getInterpreter().setPredictionMode(PredictionMode.LL);
             return production.get();
         }
-    }
-
-    /** Returns all tokens. Any keyword after a dot is an identifier. */
-    private static List<Token> visibleTokens(SqlTokens sql, SourceText source) {
-        List<Token> tokens = sql.inspected();
-        for (int i = 0, previous = Token.INVALID_TYPE; previous != Token.EOF; i++) {
-            Token token = i < tokens.size() ? tokens.get(i) : sql.inspect();
-            if (i == MAX_TOKENS) {
-                throw ParseException.tooComplex(source.position(token));
-            }
-            if (previous == TarnLexer.DOT && Keywords.isKeyword(token.getType())) {
-                ((WritableToken) token).setType(TarnLexer.IDENTIFIER);
-            }
-            previous = token.getType();
-        }
-        return tokens;
     }
 }

@@ -3,38 +3,85 @@ package org.tarndb.parser;
 import java.util.ArrayList;
 import java.util.List;
 import org.antlr.v4.runtime.Token;
+import org.antlr.v4.runtime.WritableToken;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.parser.build.SourceText;
+import org.tarndb.parser.error.ParseException;
+import org.tarndb.parser.grammar.Keywords;
 import org.tarndb.parser.grammar.TarnLexer;
 import org.tarndb.parser.grammar.Tokenizer;
 
 /**
- * The tokens of a text without white space and comments, produced on demand. {@link StatementShape} can inspect them before {@link SqlParser} consumes
- * them, so the text is tokenized only once. Each of the two may read an instance once, in that order. Not thread-safe.
+ * The tokens of a text without white space and comments. Any keyword after a dot is an identifier.
+ * {@link StatementShape} can inspect the tokens before {@link SqlParser} consumes them. Not thread-safe.
  */
 public final class SqlTokens {
+
+    /** Bounds the memory of the parse tree, which takes a few hundred bytes per token. */
+    private static final int MAX_TOKENS =
+            (int) Math.min(1_000_000, Runtime.getRuntime().maxMemory() / 1024);
+
     private static final int EXPECTED_TOKENS = 100;
 
     private final String text;
-    private final TarnLexer lexer;
+    private final SourceText source;
     private final List<Token> tokens;
+    private @Nullable ParseException error;
 
+    // These flags spare most statements further passes over their tokens.
+
+    boolean hasLiterals;
+    boolean hasParameters;
+    boolean hasParentheses;
+
+    /** Tokenizes a text. The parser reports any errors. */
     public SqlTokens(String text) {
         this.text = text;
-        this.lexer = Tokenizer.lexer(text);
+        this.source = new SourceText(text);
         this.tokens = new ArrayList<>(Math.min(text.length() / 2, EXPECTED_TOKENS));
+        TarnLexer lexer = Tokenizer.lexer(text);
+        for (int i = 0, type = Token.INVALID_TYPE; type != Token.EOF && i <= MAX_TOKENS; i++) {
+            type = add(lexer.nextVisibleToken(), type);
+        }
+        if (tokens.size() > MAX_TOKENS) {
+            error = ParseException.tooComplex(source.position(tokens.get(MAX_TOKENS)));
+        }
+    }
+
+    /** Adds a token and returns its type. */
+    private int add(Token token, int previous) {
+        int type = token.getType();
+        if (previous == TarnLexer.DOT && Keywords.isKeyword(type)) {
+            ((WritableToken) token).setType(TarnLexer.IDENTIFIER);
+        }
+        if (error == null) {
+            error = SyntaxErrors.ofToken(source, token);
+        }
+        hasLiterals |= type == TarnLexer.STRING || type == TarnLexer.EXACT_NUMBER;
+        hasParameters |= type == TarnLexer.QUESTION || type == TarnLexer.NUMBERED_PARAMETER;
+        hasParentheses |= type == TarnLexer.LPAREN;
+        tokens.add(token);
+        return type;
     }
 
     public String text() {
         return text;
     }
 
-    /** Returns the next token that has not been inspected, and adds it to {@link #inspected}. */
-    Token inspect() {
-        Token token = lexer.nextVisibleToken();
-        tokens.add(token);
-        return token;
+    /** Returns the tokens, which end with EOF. Throws if the text {@linkplain #isValid is not valid}. */
+    List<Token> list() {
+        if (error != null) {
+            throw error;
+        }
+        return tokens;
     }
 
-    List<Token> inspected() {
-        return tokens;
+    /** Returns false if a token is malformed, or if there are too many. */
+    boolean isValid() {
+        return error == null;
+    }
+
+    SourceText source() {
+        return source;
     }
 }

@@ -28,7 +28,9 @@ public record StatementShape(String text, List<Object> values) {
 
     /** Returns the shape of a query, UPDATE or DELETE, or null if it has parameters or no replaceable literal. */
     public static @Nullable StatementShape of(SqlTokens sql) {
-        return sql.text().length() > MAX_LENGTH ? null : new Scanner().scan(sql);
+        return sql.text().length() > MAX_LENGTH || sql.hasParameters || !sql.hasLiterals || !sql.isValid()
+                ? null
+                : new Scanner().scan(sql);
     }
 
     private static final class Scanner {
@@ -43,7 +45,7 @@ public record StatementShape(String text, List<Object> values) {
 
         @Nullable
         StatementShape scan(SqlTokens tokens) {
-            for (Token token = tokens.inspect(); token.getType() != Token.EOF; token = tokens.inspect()) {
+            for (Token token : tokens.list()) {
 
                 if (preventsSharing(token.getType())) {
                     return null;
@@ -76,7 +78,6 @@ public record StatementShape(String text, List<Object> values) {
                 return !STATEMENTS.contains(type);
             }
             return switch (type) {
-                case TarnLexer.QUESTION, TarnLexer.NUMBERED_PARAMETER -> true;
                 case TarnLexer.ROLLUP, TarnLexer.CUBE, TarnLexer.GROUPING, TarnLexer.CONFLICT -> true;
                 case TarnLexer.ON -> previous == TarnLexer.DISTINCT;
                 case TarnLexer.STRING, TarnLexer.DOLLAR_STRING, TarnLexer.NATIONAL_STRING -> byDepth >= 0;
@@ -121,11 +122,10 @@ public record StatementShape(String text, List<Object> values) {
 
         private void track(int type) {
             depth += type == TarnLexer.LPAREN ? 1 : type == TarnLexer.RPAREN ? -1 : 0;
-            boolean nextClause = previous != TarnLexer.DOT
-                    && (type == TarnLexer.HAVING
-                            || type == TarnLexer.LIMIT
-                            || type == TarnLexer.OFFSET
-                            || type == TarnLexer.FETCH);
+            boolean nextClause = type == TarnLexer.HAVING
+                    || type == TarnLexer.LIMIT
+                    || type == TarnLexer.OFFSET
+                    || type == TarnLexer.FETCH;
             if (depth < byDepth || (depth == byDepth && nextClause)) {
                 byDepth = -1;
             } else if (type == TarnLexer.BY && byDepth < 0) {

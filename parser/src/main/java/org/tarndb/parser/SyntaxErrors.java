@@ -2,6 +2,7 @@ package org.tarndb.parser;
 
 import java.util.List;
 import org.antlr.v4.runtime.Token;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.build.SourceText;
 import org.tarndb.parser.error.ParseException;
 import org.tarndb.parser.grammar.TarnLexer;
@@ -26,35 +27,27 @@ final class SyntaxErrors {
         this.tokens = tokens;
     }
 
-    /**
-     * Checks for lexical errors.
-     *
-     * @throws ParseException at the first invalid token
-     */
-    void checkTokens() {
-        for (Token token : tokens) {
-            switch (token.getType()) {
-                case TarnLexer.UNCLOSED_STRING ->
-                    throw source.error(
-                            token,
-                            "unterminated quoted string",
-                            "To include a quote in a string, double it, as in 'it''s'.");
-                case TarnLexer.UNCLOSED_IDENTIFIER -> throw source.error(token, "unterminated quoted identifier", null);
-                case TarnLexer.UNCLOSED_COMMENT ->
-                    throw source.error(token, "unterminated /* comment", "Comments nest, so each /* needs its own */.");
-                case TarnLexer.MALFORMED_NUMBER ->
-                    throw source.error(
-                            token,
-                            "trailing junk after numeric literal " + describeLocation(token),
-                            "An identifier that starts with a digit must be double-quoted.");
-                case TarnLexer.UNKNOWN_CHARACTER ->
-                    throw source.error(
-                            token,
-                            "syntax error " + describeLocation(token),
-                            SyntaxHints.forCharacter(token.getText()));
-                default -> {}
-            }
-        }
+    /** Returns the error for a token that the lexer has rejected, or null for any other. */
+    static @Nullable ParseException ofToken(SourceText source, Token token) {
+        return switch (token.getType()) {
+            case TarnLexer.UNCLOSED_STRING ->
+                source.error(
+                        token,
+                        "unterminated quoted string",
+                        "To include a quote in a string, double it, as in 'it''s'.");
+            case TarnLexer.UNCLOSED_IDENTIFIER -> source.error(token, "unterminated quoted identifier", null);
+            case TarnLexer.UNCLOSED_COMMENT ->
+                source.error(token, "unterminated /* comment", "Comments nest, so each /* needs its own */.");
+            case TarnLexer.MALFORMED_NUMBER ->
+                source.error(
+                        token,
+                        "trailing junk after numeric literal " + describeLocation(token),
+                        "An identifier that starts with a digit must be double-quoted.");
+            case TarnLexer.UNKNOWN_CHARACTER ->
+                source.error(
+                        token, "syntax error " + describeLocation(token), SyntaxHints.forCharacter(token.getText()));
+            default -> null;
+        };
     }
 
     /** Locates and describes the error after the grammar has rejected the tokens. */

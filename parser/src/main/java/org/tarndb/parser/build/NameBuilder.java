@@ -38,8 +38,7 @@ final class NameBuilder {
 
     Identifier identifier(Token token, boolean quoted) {
         if (!quoted) {
-            return new Identifier(
-                    Identifier.truncate(Identifier.fold(source.word(token))), false, source.position(token));
+            return new Identifier(source.word(token).name(), false, source.position(token));
         }
         String unquoted = QuotedText.decode(token);
         if (unquoted.isEmpty()) {

@@ -114,14 +114,18 @@ final class OperatorChain {
         Expression result = first;
         int length = 0;
         int postfixes = 0;
-        for (ParserRuleContext operation = peek(); operation != null && level(operation) > level; operation = peek()) {
+        for (ParserRuleContext operation = peek(); operation != null; operation = peek()) {
+            int own = level(operation);
+            if (own <= level) {
+                break;
+            }
             next++;
-            result = apply(result, operation);
+            result = apply(result, operation, own);
             builders.expressions.checkChain(operation, ++length);
             if (!(result instanceof BinaryExpression) && ++postfixes > MAX_UNARY_OPERATORS) {
                 throw ParseException.tooComplex(result.position());
             }
-            checkAssociativity(operation);
+            checkAssociativity(operation, own);
         }
         return result;
     }
@@ -151,7 +155,7 @@ final class OperatorChain {
     /** Returns the symbol of an operator. A schema other than {@code pg_catalog} precedes it, with a dot. */
     private String symbol(ParseTree operator) {
         String text = operator instanceof ParserRuleContext rule && rule.getStart() == rule.getStop()
-                ? builders.source.word(rule.getStart())
+                ? builders.source.word(rule.getStart()).text()
                 : operator.getText();
         String prefix = "";
         if (operator.getChild(0) instanceof QualifiedOperatorContext qualified) {
@@ -164,12 +168,12 @@ final class OperatorChain {
     }
 
     /** Rejects chains of non-associative operators, such as {@code a < b < c}. */
-    private void checkAssociativity(ParserRuleContext operation) {
+    private void checkAssociativity(ParserRuleContext operation, int level) {
         ParserRuleContext following = peek();
         if (following == null) {
             return;
         }
-        int level = level(operation);
+
         if (level >= Precedence.TRUTH_TEST
                 && level <= Precedence.RANGE
                 && level(following) == level
@@ -178,12 +182,12 @@ final class OperatorChain {
         }
     }
 
-    private Expression apply(Expression left, ParserRuleContext operation) {
+    private Expression apply(Expression left, ParserRuleContext operation, int level) {
         if (operation instanceof InfixOperationContext infix) {
-            return infix(left, infix);
+            return infix(left, infix, level);
         }
         if (operation instanceof LogicalOperationContext logical) {
-            return logical(left, logical);
+            return logical(left, logical, level);
         }
         if (operation instanceof CastOperationContext cast) {
             return new Cast(left, builders.types.type(cast.typeName()), left.position());
@@ -204,17 +208,15 @@ final class OperatorChain {
         }
         boolean negated = operation.getToken(TarnLexer.NOT, 0) != null
                 || operation.getStart().getType() == TarnLexer.NOTNULL;
-        return level(operation) == Precedence.RANGE
-                ? rangeTest(left, operation, negated)
-                : truthTest(left, operation, negated);
+        return level == Precedence.RANGE ? rangeTest(left, operation, negated) : truthTest(left, operation, negated);
     }
 
-    private Expression infix(Expression left, InfixOperationContext context) {
+    private Expression infix(Expression left, InfixOperationContext context, int level) {
         String symbol = symbol(context.infixOperator());
         if (context.quantified() != null) {
             return quantified(left, symbol, context.quantified());
         }
-        Expression right = operand(context.operand(), level(context));
+        Expression right = operand(context.operand(), level);
         ComparisonOperator comparison = ComparisonOperator.of(symbol);
         return comparison == null
                 ? new BinaryExpression(symbol, left, right, left.position())
@@ -249,9 +251,9 @@ final class OperatorChain {
     }
 
     /** Builds a whole run of AND or OR, which continues a parenthesized run on its left, as in PostgreSQL. */
-    private Expression logical(Expression left, LogicalOperationContext first) {
+    private Expression logical(Expression left, LogicalOperationContext first, int level) {
         LogicalOperator operator = first.AND() == null ? LogicalOperator.OR : LogicalOperator.AND;
-        int level = level(first);
+
         List<Expression> operands = new ArrayList<>(flatten(left, operator));
         operands.add(operand(first.operand(), level));
         while (peek() instanceof LogicalOperationContext more && level(more) == level) {

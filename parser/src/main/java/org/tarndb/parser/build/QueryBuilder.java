@@ -182,13 +182,15 @@ final class QueryBuilder {
     }
 
     private Query body(QueryBodyContext context, boolean defaultAllowed) {
-        boolean singleOperand = context.queryTerm().size() == 1;
-        return chain(context, term -> term((QueryTermContext) term, defaultAllowed && singleOperand));
+        return context.getChildCount() == 1
+                ? term(context.queryTerm(0), defaultAllowed)
+                : chain(context, term -> term((QueryTermContext) term, false));
     }
 
     private Query term(QueryTermContext context, boolean defaultAllowed) {
-        boolean singleOperand = context.queryPrimary().size() == 1;
-        return chain(context, primary -> primary((QueryPrimaryContext) primary, defaultAllowed && singleOperand));
+        return context.getChildCount() == 1
+                ? primary(context.queryPrimary(0), defaultAllowed)
+                : chain(context, primary -> primary((QueryPrimaryContext) primary, false));
     }
 
     private interface Operand {

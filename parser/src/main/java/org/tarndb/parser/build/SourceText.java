@@ -17,7 +17,14 @@ public final class SourceText {
     private static final Pattern ROUTINE_ID = Pattern.compile("/\\* tarn:(id|overload) (\\d{1,18}) \\*/ ");
 
     /** Recent names by a hash code, because statements repeat them. Races are harmless. */
-    private static final @Nullable String[] WORDS = new String[1024];
+    private static final @Nullable Word[] WORDS = new Word[1024];
+
+    /** A word as it is written, and as an unquoted name. */
+    record Word(String text, String name) {
+        Word(String text) {
+            this(text, Identifier.truncate(Identifier.fold(text)));
+        }
+    }
 
     private final String text;
 
@@ -40,19 +47,19 @@ public final class SourceText {
     }
 
     /** Returns a keyword, an unquoted identifier or an operator. The token must be from this text. */
-    String word(Token token) {
+    Word word(Token token) {
         int start = token.getStartIndex();
         int length = token.getStopIndex() - start + 1;
         if (supplementary.length > 0 || length < 1 || length > Identifier.MAX_BYTES) {
-            return token.getText();
+            return new Word(token.getText());
         }
         int slot = ((text.charAt(start) * 31 + text.charAt(start + length / 2)) * 31
                         + text.charAt(start + length - 1)
                         + 97 * length)
                 % WORDS.length;
-        String word = WORDS[slot];
-        if (word == null || word.length() != length || !text.startsWith(word, start)) {
-            word = text.substring(start, start + length);
+        Word word = WORDS[slot];
+        if (word == null || word.text.length() != length || !text.startsWith(word.text, start)) {
+            word = new Word(text.substring(start, start + length));
             WORDS[slot] = word;
         }
         return word;

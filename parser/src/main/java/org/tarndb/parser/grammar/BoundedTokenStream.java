@@ -115,4 +115,9 @@ public final class BoundedTokenStream implements TokenStream {
         }
         return text.toString();
     }
+
+    /** Returns the next token, like {@code LT(1)}. */
+    Token current() {
+        return tokens[index];
+    }
 }

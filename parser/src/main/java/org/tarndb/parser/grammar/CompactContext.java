@@ -1,18 +1,23 @@
 package org.tarndb.parser.grammar;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
 import org.antlr.v4.runtime.tree.TerminalNode;
+import org.antlr.v4.runtime.tree.TerminalNodeImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The base class of the parse tree's nodes. Most have one child, but ANTLR's own class makes room for ten, and creates
- * an iterator for each access. The field {@code children} is null until there is a second child.
+ * an iterator for each access. The inherited field {@code children} is always null.
  */
 public class CompactContext extends ParserRuleContext {
-    private @Nullable ParseTree first;
+    private static final ParseTree[] NONE = {};
+
+    private ParseTree[] nodes = NONE;
+    private int count;
 
     /** Whether this is a labeled alternative, whose class extends that of its rule. */
     private boolean isAlternative;
@@ -37,48 +42,42 @@ public class CompactContext extends ParserRuleContext {
 
     @Override
     public <T extends ParseTree> T addAnyChild(T child) {
-        if (first == null) {
-            first = child;
-            return child;
+        if (count == nodes.length) {
+            ParseTree[] larger = new ParseTree[2 + 2 * count];
+            if (count > 0) {
+                System.arraycopy(nodes, 0, larger, 0, count);
+            }
+            nodes = larger;
         }
-        if (children == null) {
-            children = new ArrayList<>(4);
-            children.add(first);
-        }
-        children.add(child);
+        nodes[count++] = child;
         return child;
     }
 
     @Override
     public void removeLastChild() {
-        if (getChildCount() > 1) {
-            super.removeLastChild();
-        } else {
-            first = null;
-            children = null;
-        }
+        count--;
     }
 
     @Override
     public int getChildCount() {
-        return children != null ? children.size() : first == null ? 0 : 1;
+        return count;
     }
 
     @Override
     public @Nullable ParseTree getChild(int index) {
-        return index == 0 ? first : super.getChild(index);
+        return index >= 0 && index < count ? nodes[index] : null;
     }
 
     /** Returns the children, which the caller must not modify. */
     public List<ParseTree> children() {
-        return children != null ? children : first == null ? List.of() : List.of(first);
+        return Arrays.asList(nodes).subList(0, count);
     }
 
     @Override
     @SuppressWarnings("unchecked") // isRule checks the class.
     public <T extends ParseTree> @Nullable T getChild(Class<? extends T> type, int index) {
-        for (int i = 0, found = 0, count = getChildCount(); i < count; i++) {
-            ParseTree child = i == 0 ? first : children.get(i);
+        for (int i = 0, found = 0; i < count; i++) {
+            ParseTree child = nodes[i];
             if (isRule(child, type) && found++ == index) {
                 return (T) child;
             }
@@ -88,10 +87,8 @@ public class CompactContext extends ParserRuleContext {
 
     @Override
     public @Nullable TerminalNode getToken(int type, int index) {
-        for (int i = 0, found = 0, count = getChildCount(); i < count; i++) {
-            if ((i == 0 ? first : children.get(i)) instanceof TerminalNode token
-                    && token.getSymbol().getType() == type
-                    && found++ == index) {
+        for (int i = 0, found = 0; i < count; i++) {
+            if (nodes[i] instanceof TerminalNodeImpl token && token.symbol.getType() == type && found++ == index) {
                 return token;
             }
         }
@@ -100,18 +97,20 @@ public class CompactContext extends ParserRuleContext {
 
     @Override
     public List<TerminalNode> getTokens(int type) {
-        if (children != null) {
-            return super.getTokens(type);
+        List<TerminalNode> found = new ArrayList<>();
+        for (int i = 0; i < count; i++) {
+            if (nodes[i] instanceof TerminalNodeImpl token && token.symbol.getType() == type) {
+                found.add(token);
+            }
         }
-        TerminalNode token = getToken(type, 0);
-        return token == null ? List.of() : List.of(token);
+        return found;
     }
 
     @Override
     public <T extends ParserRuleContext> List<T> getRuleContexts(Class<? extends T> type) {
         List<T> found = List.of();
-        for (int i = 0, count = getChildCount(); i < count; i++) {
-            ParseTree child = i == 0 ? first : children.get(i);
+        for (int i = 0; i < count; i++) {
+            ParseTree child = nodes[i];
             if (isRule(child, type)) {
                 found = found.isEmpty() ? new ArrayList<>(count - i) : found;
                 found.add(type.cast(child));

@@ -5,18 +5,26 @@ import java.util.Map;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.Token;
 import org.antlr.v4.runtime.TokenStream;
+import org.antlr.v4.runtime.tree.TerminalNodeImpl;
+import org.jspecify.annotations.Nullable;
 
-/** The base class of the generated parser, which limits rule nesting to prevent stack overflow. */
+/**
+ * The base class of the generated parsers, which limits rule nesting to prevent stack overflow. It always builds a tree,
+ * and omits ANTLR's steps for parse listeners and error recovery, which would run for every rule and token.
+ */
 public abstract class NestingLimitedParser extends LazyLoadingParser<CompactContext> {
 
     /** The maximum rule depth. A level of parentheses enters five rules, so this allows about 240 levels. */
     static final int MAX_DEPTH = 1_200;
 
+    private final BoundedTokenStream tokens;
+    private @Nullable Token consumed;
     private int depth;
     private final Map<Token, Integer> markers = new HashMap<>();
 
     protected NestingLimitedParser(TokenStream input) {
         super(input);
+        this.tokens = (BoundedTokenStream) input;
     }
 
     @Override
@@ -30,7 +38,37 @@ public abstract class NestingLimitedParser extends LazyLoadingParser<CompactCont
         if (context instanceof TarnParser.ParameterContext && getCurrentToken().getType() == TarnLexer.QUESTION) {
             markers.put(getCurrentToken(), markers.size());
         }
-        super.enterRule(context, state, ruleIndex);
+        setState(state);
+        context.start = tokens.current();
+        if (context.parent instanceof ParserRuleContext parent) {
+            parent.addAnyChild(context);
+        }
+        _ctx = context;
+    }
+
+    @Override
+    public void enterOuterAlt(ParserRuleContext context, int alternative) {
+        if (context != _ctx) {
+            super.enterOuterAlt(context, alternative);
+        }
+    }
+
+    @Override
+    public Token match(int type) {
+        return type != Token.EOF && tokens.LA(1) == type ? consume() : super.match(type);
+    }
+
+    @Override
+    public Token consume() {
+        Token token = tokens.current();
+        if (tokens.LA(1) != Token.EOF) {
+            tokens.consume();
+        }
+        TerminalNodeImpl node = new TerminalNodeImpl(token);
+        node.parent = _ctx;
+        _ctx.addAnyChild(node);
+        consumed = token;
+        return token;
     }
 
     /** Returns the index of each question mark that has been parsed as a parameter. */
@@ -41,13 +79,16 @@ public abstract class NestingLimitedParser extends LazyLoadingParser<CompactCont
     @Override
     public void exitRule() {
         depth--;
-        super.exitRule();
+        _ctx.stop = consumed;
+        setState(_ctx.invokingState);
+        _ctx = (ParserRuleContext) _ctx.parent;
     }
 
     @Override
     public void reset() {
         depth = 0;
 
+        consumed = null;
         super.reset();
     }
 

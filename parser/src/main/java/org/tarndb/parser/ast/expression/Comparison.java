@@ -20,6 +20,8 @@ public record Comparison(ComparisonOperator operator, Expression left, Expressio
         GREATER(">"),
         GREATER_OR_EQUAL(">=");
 
+        private static final ComparisonOperator[] ALL = values();
+
         private final String symbol;
 
         ComparisonOperator(String symbol) {
@@ -28,7 +30,7 @@ public record Comparison(ComparisonOperator operator, Expression left, Expressio
 
         /** Returns the operator with a symbol, or null if the symbol is not a comparison. */
         public static @Nullable ComparisonOperator of(String symbol) {
-            for (ComparisonOperator operator : values()) {
+            for (ComparisonOperator operator : ALL) {
                 if (operator.symbol.equals(symbol)) {
                     return operator;
                 }
