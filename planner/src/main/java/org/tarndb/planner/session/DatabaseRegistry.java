@@ -330,13 +330,14 @@ public final class DatabaseRegistry implements SessionFactory {
                     if (settings.isInMemory() && !parsed.create()) {
                         throw new TarnException(ErrorCode.CANNOT_CONNECT, "database \"" + key + "\" does not exist");
                     }
-                    preloader.start();
+                    preloader.beforeOpen();
                     ServerSettings server =
                             settings.value(ConnectionProperty.LISTEN).isEmpty()
                                     ? null
                                     : ParsedSettings.parseServer(settings, settings.isInMemory() ? null : Path.of(key));
                     DatabaseOptions options = parsed.options().withExternalAccess(access);
                     engine = new SqlEngine(opener.open(settings.address(), options), this::close);
+                    engine.setPreloader(preloader);
                     authorize(engine.database(), parsed.key());
                     warnings.addAll(engine.database().recoveryWarnings());
                     warnings.addAll(engine.server().databases.recover());

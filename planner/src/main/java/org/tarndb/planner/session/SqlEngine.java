@@ -59,6 +59,7 @@ public final class SqlEngine implements AutoCloseable {
     private final StatementTimer timer;
     private final LongAdder planHits = new LongAdder();
     private final LongAdder planMisses = new LongAdder();
+    private volatile @Nullable Preloader preloader;
     private final Set<DefaultSession> sessions = ConcurrentHashMap.newKeySet();
     private volatile @Nullable Server server;
 
@@ -258,6 +259,10 @@ public final class SqlEngine implements AutoCloseable {
         return parser.parse(ScriptSplitter.split(current.text()).get(position).text());
     }
 
+    void setPreloader(Preloader loader) {
+        preloader = loader;
+    }
+
     /** Plans a statement for the values of an execution. */
     PlannedStatement planVariant(
             DefaultSession session,
@@ -267,6 +272,9 @@ public final class SqlEngine implements AutoCloseable {
             PlanVariants variants) {
         if (!(parsed.statement() instanceof SessionStatement)) {
             planMisses.increment();
+        }
+        if (preloader != null) {
+            preloader.beforePlanning();
         }
         try {
             PrivilegeCollector privileges = new PrivilegeCollector();
