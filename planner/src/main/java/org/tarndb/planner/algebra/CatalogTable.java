@@ -2,9 +2,8 @@ package org.tarndb.planner.algebra;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rel.type.RelDataTypeFactory;
-import org.apache.calcite.schema.impl.AbstractTable;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.TableColumns;
@@ -14,7 +13,7 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.type.SqlType;
 
 /** An adapter that exposes a base table to Calcite. Its columns are followed by the encoded key and the encoded row. */
-public final class CatalogTable extends AbstractTable {
+public final class CatalogTable implements ScanRel.Source {
     private final TableDef table;
     private final Catalog catalog;
     private final @Nullable AsOfVersion asOf;
@@ -24,6 +23,11 @@ public final class CatalogTable extends AbstractTable {
         this.catalog = asOf == null ? catalog : asOf.view().catalog();
         this.table = table;
         this.asOf = asOf;
+    }
+
+    /** Returns the table that a node scans, or null if it is not the scan of a base table. */
+    public static @Nullable CatalogTable of(RelNode rel) {
+        return ScanRel.source(rel) instanceof CatalogTable table ? table : null;
     }
 
     public TableDef table() {
@@ -53,11 +57,11 @@ public final class CatalogTable extends AbstractTable {
     }
 
     @Override
-    public RelDataType getRowType(RelDataTypeFactory factory) {
-        return TypeMapping.copy(table.derive(CatalogTable.class, CatalogTable::rowType));
+    public RelDataType rowType() {
+        return TypeMapping.copy(table.derive(CatalogTable.class, CatalogTable::rowTypeOf));
     }
 
-    private static RelDataType rowType(TableDef table) {
+    private static RelDataType rowTypeOf(TableDef table) {
         List<SqlType> types = new ArrayList<>(table.columns().size() + 2);
         for (int field = 0; field < table.columns().size() + 2; field++) {
             types.add(TableColumns.type(table, TableColumns.ofField(table, field)));

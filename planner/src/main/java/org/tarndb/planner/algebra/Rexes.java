@@ -91,7 +91,9 @@ public final class Rexes {
         if (children.isEmpty()) {
             return new ExprCall(type, new OpaqueOperator(expr), ImmutableList.of(), expr);
         }
-        List<RexNode> operands = toRex(children);
+        List<RexNode> operands = children.size() == 2
+                ? ImmutableList.of(toRex(children.get(0)), toRex(children.get(1)))
+                : toRex(children);
         boolean lossless = true; // Calcite's columns are always nullable.
         for (int i = 0; i < operands.size() && lossless; i++) {
             lossless = operands.get(i) instanceof ExprCall call
@@ -154,31 +156,32 @@ public final class Rexes {
     /** Returns some fields together with those that an expression reads. */
     public static ImmutableBitSet withInputFields(ImmutableBitSet fields, RexNode node) {
         ImmutableBitSet.Builder all = fields.rebuild();
-        addFields(List.of(node), all);
+        addFields(node, all);
         return all.build();
     }
 
     public static ImmutableBitSet inputFields(List<RexNode> nodes) {
         ImmutableBitSet.Builder fields = ImmutableBitSet.builder();
-        addFields(nodes, fields);
+        for (int i = 0, size = nodes.size(); i < size; i++) {
+            addFields(nodes.get(i), fields);
+        }
         return fields.build();
     }
 
-    private static void addFields(List<RexNode> nodes, ImmutableBitSet.Builder fields) {
-        for (int i = 0; i < nodes.size(); i++) {
-            if (nodes.get(i) instanceof RexInputRef input) {
-                fields.set(input.getIndex());
-            } else {
-                addFields(operands(nodes.get(i)), fields);
+    private static void addFields(RexNode node, ImmutableBitSet.Builder fields) {
+        if (node instanceof RexInputRef input) {
+            fields.set(input.getIndex());
+        } else if (node instanceof RexCall call) {
+            for (int i = 0; i < call.operands.size(); i++) {
+                addFields(call.operands.get(i), fields);
             }
         }
     }
 
     /** Returns whether an expression reads a field in a range, whose end is exclusive. */
     public static boolean usesFields(RexNode node, int from, int to) {
-        List<RexNode> operands = operands(node);
-        for (int i = 0; i < operands.size(); i++) {
-            if (usesFields(operands.get(i), from, to)) {
+        for (int i = 0; node instanceof RexCall call && i < call.operands.size(); i++) {
+            if (usesFields(call.operands.get(i), from, to)) {
                 return true;
             }
         }
@@ -196,10 +199,6 @@ public final class Rexes {
             }
         }
         return !call.op.isDeterministic();
-    }
-
-    private static List<RexNode> operands(RexNode node) {
-        return node instanceof RexCall call ? call.getOperands() : List.of();
     }
 
     /** Splits a condition at its ANDs. The caller must not modify the result. */

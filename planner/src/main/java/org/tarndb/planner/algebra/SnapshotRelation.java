@@ -2,8 +2,6 @@ package org.tarndb.planner.algebra;
 
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rel.type.RelDataTypeFactory;
-import org.apache.calcite.schema.impl.AbstractTable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.SnapshotSource;
 import org.tarndb.planner.exec.scan.SnapshotScan;
@@ -12,7 +10,7 @@ import org.tarndb.txn.snapshot.SnapshotColumn;
 import org.tarndb.txn.snapshot.SnapshotTable;
 
 /** An adapter that exposes one version of a table snapshot to Calcite. */
-public final class SnapshotRelation extends AbstractTable {
+public final class SnapshotRelation implements ScanRel.Source {
     private final SnapshotSource source;
     private final String uri;
     private final long version;
@@ -42,7 +40,7 @@ public final class SnapshotRelation extends AbstractTable {
     }
 
     @Override
-    public RelDataType getRowType(RelDataTypeFactory factory) {
+    public RelDataType rowType() {
         return TypeMapping.rowType(columnTypes());
     }
 }

@@ -8,7 +8,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.WeakHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeDigest;
 import org.apache.calcite.rel.type.RelDataTypeFactory;
@@ -56,6 +58,9 @@ public final class TypeMapping {
     /** Calcite compares types by identity. An entry lasts as long as its value, which refers to the key. */
     private static final Map<Object, WeakReference<OpaqueType>> OPAQUE = new WeakHashMap<>();
 
+    /** Some entries of that map by hash code, which can be read without its lock. */
+    private static final AtomicReferenceArray<@Nullable WeakReference<?>> RECENT = new AtomicReferenceArray<>(256);
+
     /** The number of leading positions whose fields and references are shared by all relations. */
     private static final int SHARED_POSITIONS = 1024;
 
@@ -78,20 +83,27 @@ public final class TypeMapping {
             return BOOLEAN;
         }
         Object version = type.version();
+        int slot = type.hashCode() & (RECENT.length() - 1);
+        WeakReference<?> recent = RECENT.get(slot);
+        if (recent != null && recent.get() instanceof OpaqueType same && same.version.equals(version)) {
+            return same;
+        }
         synchronized (OPAQUE) {
             WeakReference<OpaqueType> known = OPAQUE.get(version);
             OpaqueType opaque = known == null ? null : known.get();
             if (opaque == null) {
                 opaque = new OpaqueType(type, version);
+                known = new WeakReference<>(opaque);
                 OPAQUE.remove(version); // The entry must have the key to which the new value refers.
-                OPAQUE.put(version, new WeakReference<>(opaque));
+                OPAQUE.put(version, known);
             }
+            RECENT.set(slot, known);
             return opaque;
         }
     }
 
     public static SqlType fromCalcite(RelDataType type) {
-        return type.getSqlTypeName() == SqlTypeName.BOOLEAN ? SqlType.BOOLEAN : ((OpaqueType) type).type;
+        return type instanceof OpaqueType opaque ? opaque.type : SqlType.BOOLEAN;
     }
 
     static Position position(int index, RelDataType type) {
@@ -123,19 +135,19 @@ public final class TypeMapping {
         return structType(types, TypeMapping::toCalcite);
     }
 
-    /** Returns the row type of a projection. */
+    /** Returns the row type of a projection. The list must not change. */
     public static RelDataType rowTypeOf(List<? extends RexNode> nodes) {
-        return structType(nodes, RexNode::getType);
+        return new RowType(nodes.size(), () -> fields(nodes, RexNode::getType));
     }
 
     /** Returns the row type with the fields of two others. */
     public static RelDataType concat(RelDataType left, RelDataType right) {
-        return new RowType(left, right);
+        return new RowType(left.getFieldCount() + right.getFieldCount(), new Concatenation(left, right));
     }
 
     /** Returns an equal row type. Threads must not share one, because it computes its digest on demand. */
     static RelDataType copy(RelDataType rowType) {
-        return new RowType(rowType.getFieldList());
+        return new RowType(rowType.getFieldCount(), rowType::getFieldList);
     }
 
     private static <T> RelDataType structType(List<T> columns, Function<? super T, RelDataType> type) {
@@ -150,27 +162,47 @@ public final class TypeMapping {
         return fields.build();
     }
 
+    /** The fields of a join. It does not list those of the joins below, which would be quadratic in a chain. */
+    private record Concatenation(RelDataType left, RelDataType right) implements Supplier<List<RelDataTypeField>> {
+
+        @Override
+        public List<RelDataTypeField> get() {
+            List<RelDataTypeField> all = new ArrayList<>();
+            collect(left, all);
+            collect(right, all);
+            return fields(all, RelDataTypeField::getType);
+        }
+
+        private static void collect(RelDataType part, List<RelDataTypeField> all) {
+            if (part instanceof RowType row && row.fields == null && row.source instanceof Concatenation both) {
+                collect(both.left, all);
+                collect(both.right, all);
+            } else {
+                all.addAll(part.getFieldList());
+            }
+        }
+    }
+
     /**
-     * The type of a relation. Calcite's factory would hash, print and index the fields of each one to share it. The type
-     * of a join lists its fields on demand, because that is quadratic in a chain, and most callers only count them.
+     * The type of a relation. Calcite's factory would hash, print and index the fields of each one to share it. This type
+     * can list its fields on demand, because most callers only count them.
      */
     private static final class RowType extends RelDataTypeImpl {
-        private final List<RelDataType> parts;
+
         private final int count;
+        private final Supplier<List<RelDataTypeField>> source;
         private @Nullable List<RelDataTypeField> fields;
         private boolean hasDigest;
 
         RowType(List<RelDataTypeField> fields) {
-            super(fields);
-            this.parts = List.of();
-            this.count = fields.size();
+            this(fields.size(), () -> fields);
             this.fields = fields;
         }
 
-        RowType(RelDataType left, RelDataType right) {
+        RowType(int count, Supplier<List<RelDataTypeField>> source) {
             super(ImmutableList.of());
-            this.parts = List.of(left, right);
-            this.count = left.getFieldCount() + right.getFieldCount();
+            this.count = count;
+            this.source = source;
         }
 
         @Override
@@ -181,20 +213,9 @@ public final class TypeMapping {
         @Override
         public List<RelDataTypeField> getFieldList() {
             if (fields == null) {
-                List<RelDataTypeField> all = new ArrayList<>(count);
-                collect(this, all);
-                fields = fields(all, RelDataTypeField::getType);
+                fields = source.get();
             }
             return fields;
-        }
-
-        private static void collect(RelDataType type, List<RelDataTypeField> all) {
-            if (type instanceof RowType row && row.fields == null) {
-                collect(row.parts.get(0), all);
-                collect(row.parts.get(1), all);
-            } else {
-                all.addAll(type.getFieldList());
-            }
         }
 
         @Override
@@ -235,7 +256,7 @@ public final class TypeMapping {
         /** Distinguishes types of the same name in different databases. */
         private final long id = NEXT_ID.getAndIncrement();
 
-        @SuppressWarnings("UnusedVariable") // Keeps the entry in the map.
+        /** Keeps the entry in the map. */
         private final Object version;
 
         private final Positions positions = new Positions();

@@ -2,8 +2,6 @@ package org.tarndb.planner.algebra;
 
 import java.util.List;
 import org.apache.calcite.rel.type.RelDataType;
-import org.apache.calcite.rel.type.RelDataTypeFactory;
-import org.apache.calcite.schema.impl.AbstractTable;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.VirtualScan;
@@ -20,7 +18,7 @@ import org.tarndb.storage.type.SqlType;
  *
  * <p>The estimates are constants that suit a large schema. A cached plan therefore stays good as the schema grows.
  */
-public final class VirtualTable extends AbstractTable {
+public final class VirtualTable implements ScanRel.Source {
     private static final double MANY_ROWS = 1000;
     private static final double FEW_ROWS = 10;
     /** The other columns are mostly flags, kinds and schemas, which exclude few rows. */
@@ -130,7 +128,7 @@ public final class VirtualTable extends AbstractTable {
     }
 
     @Override
-    public RelDataType getRowType(RelDataTypeFactory factory) {
+    public RelDataType rowType() {
         return TypeMapping.rowType(columnTypes());
     }
 }

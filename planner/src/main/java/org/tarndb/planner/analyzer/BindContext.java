@@ -666,6 +666,9 @@ public final class BindContext {
     }
 
     private ResolvedCall checked(ResolvedCall call, List<Expr> arguments, List<String> argumentNames) {
+        if (call.function() instanceof Intrinsic operator && operator.isComparison()) {
+            return call;
+        }
         String name = call.definition().sqlName();
         if (call.resultType().baseType().kind() == TypeKind.ROW && !name.equals("nullif")) {
             for (int i = 0; i < arguments.size() && argumentNames.isEmpty(); i++) {

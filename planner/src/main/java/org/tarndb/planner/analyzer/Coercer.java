@@ -332,7 +332,7 @@ public final class Coercer {
 
     /** Converts the argument of a clause, such as WHERE or LIMIT, with an assignment cast. */
     public Expr require(Expr expr, SqlType type, String construct, Node node) {
-        if (!Coercions.isAllowed(expr.type(), type, Coercions.Context.ASSIGNMENT)) {
+        if (!expr.type().equals(type) && !Coercions.isAllowed(expr.type(), type, Coercions.Context.ASSIGNMENT)) {
             throw errorAt(
                     node,
                     ErrorCode.DATATYPE_MISMATCH,
@@ -434,7 +434,7 @@ public final class Coercer {
 
     /** Gives the outputs of a query their final types. See {@link QueryPlanner#plan(Query, List)}. */
     public List<OutputColumn> resolve(List<OutputColumn> columns, List<@Nullable ColumnDef> targets, Node node) {
-        List<OutputColumn> resolved = new ArrayList<>();
+        List<OutputColumn> resolved = new ArrayList<>(columns.size());
         boolean isSelect = (node instanceof QueryExpression query ? query.body() : node) instanceof Select;
         for (OutputColumn column : columns) {
             ColumnDef target = resolved.size() < targets.size() ? targets.get(resolved.size()) : null;

@@ -60,6 +60,7 @@ public final class ExpressionBinder {
     private final Scope scope;
     private final String clause;
     private final Coercer coercer;
+    private @Nullable NodeBinder nodeBinder;
     private Map<Expression, String> subqueryLabels = Map.of();
     /** The nodes that have been bound within {@link #bindingOnce}, or null. */
     private @Nullable Map<Expression, Expr> known;
@@ -103,7 +104,7 @@ public final class ExpressionBinder {
         context.enter();
         try {
             Expr value = known == null ? null : known.get(node);
-            value = value == null ? node.accept(new NodeBinder(this, context)) : value;
+            value = value == null ? node.accept(nodeBinder()) : value;
             if (known != null && !(node instanceof Parameter)) { // A parameter may get its type in between.
                 known.put(node, value);
             }
@@ -522,5 +523,12 @@ public final class ExpressionBinder {
             throw CallKind.SET_RETURNING.notAllowedIn(construct, node);
         }
         return operand;
+    }
+
+    private NodeBinder nodeBinder() {
+        if (nodeBinder == null || nodeBinder.tree != context.tree()) {
+            nodeBinder = new NodeBinder(this, context);
+        }
+        return nodeBinder;
     }
 }

@@ -96,6 +96,9 @@ public final class JoinTree {
      * @param shift converts an expression over the side's own row
      */
     void append(JoinTree tree, Side side, boolean nullExtended, UnaryOperator<Expr> shift) {
+        if (tree.conditions.isEmpty() && tree.definitions.isEmpty() && tree.locks.isEmpty()) {
+            return;
+        }
         append(tree, side.start, nullExtended ? List.of(side) : List.of(), false, shift);
     }
 

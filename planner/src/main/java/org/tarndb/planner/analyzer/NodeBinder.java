@@ -102,7 +102,7 @@ final class NodeBinder implements ExpressionVisitor<Expr> {
     private final ExpressionBinder binder;
     private final BindContext context;
     private final Coercer coercer;
-    private final ResolvedTree tree;
+    final ResolvedTree tree;
     private final ComparisonBinder comparisons;
 
     NodeBinder(ExpressionBinder binder, BindContext context) {

@@ -3,6 +3,7 @@ package org.tarndb.planner.analyzer;
 import static org.tarndb.planner.analyzer.StatementErrors.errorAt;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -134,6 +135,10 @@ public final class RowScope implements Scope {
     private static final Set<String> TABLE_COLUMNS = Set.of("ctid", "tableoid", "xmin");
 
     private final List<Relation> relations = new ArrayList<>(1);
+
+    /** The hash code of each relation's name, because a wide join compares every qualifier with every name. */
+    private int[] nameHashes = new int[4];
+
     /** The columns that need no qualifier, in the order of {@code *}. */
     private final List<OutputColumn> visible = new ArrayList<>(0);
 
@@ -260,12 +265,19 @@ public final class RowScope implements Scope {
 
     /** Appends an item whose column indexes start at the current width, and returns this scope. */
     public RowScope add(Relation relation, boolean qualifiedOnly) {
-        if (!relations.isEmpty() && Lists.anyMatch(relations, relation::conflictsWith)) {
-            String message = "table name \"" + relation.name + "\" specified more than once";
-            throw relation.source == null
-                    ? new TarnException(ErrorCode.DUPLICATE_ALIAS, message)
-                    : errorAt(relation.source, ErrorCode.DUPLICATE_ALIAS, message);
+        int hash = Objects.hashCode(relation.name);
+        for (int i = 0, size = relations.size(); i < size; i++) {
+            if (nameHashes[i] == hash && relation.conflictsWith(relations.get(i))) {
+                String message = "table name \"" + relation.name + "\" specified more than once";
+                throw relation.source == null
+                        ? new TarnException(ErrorCode.DUPLICATE_ALIAS, message)
+                        : errorAt(relation.source, ErrorCode.DUPLICATE_ALIAS, message);
+            }
         }
+        if (relations.size() == nameHashes.length) {
+            nameHashes = Arrays.copyOf(nameHashes, 2 * nameHashes.length);
+        }
+        nameHashes[relations.size()] = hash;
         relations.add(relation);
         if (!qualifiedOnly) {
             visible.addAll(relation.columns);
@@ -286,6 +298,7 @@ public final class RowScope implements Scope {
         }
         if (offset == 0 && relations.isEmpty() && !nullExtended) {
             relations.addAll(side.relations);
+            nameHashes = Arrays.copyOf(side.nameHashes, side.nameHashes.length);
             width = side.width;
             joinTree.append(side.joinTree, new JoinTree.Side(0, width), false, UnaryOperator.identity());
             joins.putAll(side.joins);
@@ -361,7 +374,9 @@ public final class RowScope implements Scope {
     public RowScope without(Relation item) {
         RowScope rest = new RowScope();
         rest.append(this, false);
-        rest.relations.remove(relations.indexOf(item));
+        int position = relations.indexOf(item);
+        rest.relations.remove(position);
+        System.arraycopy(nameHashes, position + 1, rest.nameHashes, position, rest.relations.size() - position);
         rest.visible.removeAll(item.columns);
         return rest;
     }
@@ -492,7 +507,7 @@ public final class RowScope implements Scope {
 
     @Nullable
     OutputColumn systemColumn(QualifiedName name) {
-        OutputColumn systemColumn = find(systemColumns, name.last());
+        OutputColumn systemColumn = systemColumns.isEmpty() ? null : find(systemColumns, name.last());
         QualifiedName qualifier = systemColumn == null ? null : name.qualifier();
         return systemColumn != null
                         && (qualifier == null || relations.get(0).matches(qualifier))
@@ -542,8 +557,9 @@ public final class RowScope implements Scope {
     /** Returns the column with a label, or null. Throws AMBIGUOUS_COLUMN if there are several. */
     public static @Nullable OutputColumn find(List<OutputColumn> columns, Identifier name) {
         OutputColumn found = null;
-        for (int i = 0; i < columns.size(); i++) {
-            if (columns.get(i).label().equals(name.text())) {
+        String text = name.text();
+        for (int i = 0, size = columns.size(); i < size; i++) {
+            if (text.equals(columns.get(i).label())) {
                 if (found != null) {
                     throw errorAt(name, ErrorCode.AMBIGUOUS_COLUMN, "column reference \"" + name + "\" is ambiguous");
                 }
@@ -561,8 +577,9 @@ public final class RowScope implements Scope {
     /** Returns the relation that the leading parts of a name denote, or null. */
     private @Nullable Relation relation(QualifiedName name, int count) {
         Relation found = null;
-        for (int i = 0; i < relations.size(); i++) {
-            if (relations.get(i).matches(name.parts(), count)) {
+        int hash = name.parts().get(count - 1).text().hashCode();
+        for (int i = 0, size = relations.size(); i < size; i++) {
+            if (nameHashes[i] == hash && relations.get(i).matches(name.parts(), count)) {
                 if (found != null) {
                     throw errorAt(
                             name,

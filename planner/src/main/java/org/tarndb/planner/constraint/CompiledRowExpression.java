@@ -1,5 +1,6 @@
 package org.tarndb.planner.constraint;
 
+import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.analyzer.Projection;
@@ -36,7 +37,8 @@ public final class CompiledRowExpression implements RowExpression {
     private CompiledRowExpression(CompiledExpr compiled, List<Integer> ordinals) {
         this.compiled = compiled;
         this.ordinals = ordinals;
-        this.columns = ordinals.stream().mapToInt(Integer::intValue).toArray();
+        this.columns = new int[ordinals.size()];
+        Arrays.setAll(columns, ordinals::get);
         this.plainColumn = compiled.source() instanceof ColumnRef column ? columns[column.index()] : -1;
     }
 

@@ -73,11 +73,11 @@ public final class Exprs {
 
     /** Returns a copy of an expression with a function applied to each direct child. */
     public static Expr mapChildren(Expr expr, UnaryOperator<Expr> operator) {
-        if (expr instanceof CompositeExpr composite) {
-            return composite.withChildren(Lists.map(composite.children(), operator));
-        }
         if (expr instanceof Call call) {
             return Call.of(call.function(), call.type(), Lists.map(call.arguments(), operator));
+        }
+        if (expr instanceof CompositeExpr composite) {
+            return composite.withChildren(Lists.map(composite.children(), operator));
         }
         if (expr instanceof CastExpr cast) {
             return new CastExpr(operator.apply(cast.operand()), cast.type(), cast.assignment());
@@ -156,7 +156,7 @@ public final class Exprs {
     }
 
     public static boolean usesColumns(Expr expr) {
-        return contains(expr, part -> part instanceof ColumnRef);
+        return isLeaf(expr) ? expr instanceof ColumnRef : contains(expr, part -> part instanceof ColumnRef);
     }
 
     /** Returns whether an expression might raise an error, so that it must not be evaluated for additional rows. */
@@ -186,7 +186,7 @@ public final class Exprs {
     }
 
     public static boolean isVolatile(Expr expr) {
-        return contains(expr, part -> volatility(part) == Volatility.VOLATILE);
+        return !isLeaf(expr) && contains(expr, part -> volatility(part) == Volatility.VOLATILE);
     }
 
     /** Returns an upper bound for the state that an expression reads besides its row. */

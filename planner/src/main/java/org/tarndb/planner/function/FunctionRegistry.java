@@ -49,7 +49,10 @@ public final class FunctionRegistry {
     private final Index application;
 
     /** The resolved calls by name and argument types. */
-    private final Map<List<Object>, ResolvedCall> resolved = new ConcurrentHashMap<>();
+    private final Map<CallKey, ResolvedCall> resolved = new ConcurrentHashMap<>();
+
+    private record CallKey(
+            String name, @Nullable SqlType first, @Nullable SqlType second) {}
 
     /** Creates a registry of the application's functions and of built-in libraries, the first with the core operators. */
     public FunctionRegistry(List<FunctionLibrary> libraries) {
@@ -84,7 +87,9 @@ public final class FunctionRegistry {
         if (!isCacheable(argumentTypes)) {
             return search(name, argumentTypes);
         }
-        List<Object> key = List.of(name, List.copyOf(argumentTypes));
+        int count = argumentTypes.size();
+        CallKey key =
+                new CallKey(name, count > 0 ? argumentTypes.get(0) : null, count > 1 ? argumentTypes.get(1) : null);
         ResolvedCall call = resolved.get(key);
         if (call == null) {
             call = search(name, argumentTypes);

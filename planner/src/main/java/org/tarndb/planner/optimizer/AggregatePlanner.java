@@ -159,9 +159,12 @@ final class AggregatePlanner {
     /** Plans a count of a whole table beside MIN and MAX of indexed columns. Returns null for other calls. */
     private @Nullable Candidate countWithMinMax(RelNode input, List<AggregateCall> calls) {
         List<AggregateCall> extremes = Lists.filter(calls, AggregatePlanner::isMinOrMax);
+        if (extremes.isEmpty() || extremes.size() != calls.size() - 1) {
+            return null;
+        }
         int position =
                 (int) calls.stream().takeWhile(AggregatePlanner::isMinOrMax).count();
-        Candidate count = extremes.size() == calls.size() - 1 ? countRows(input, calls.get(position)) : null;
+        Candidate count = countRows(input, calls.get(position));
         Candidate others =
                 count == null ? null : minMaxByIndex((Aggregate) Rels.aggregate(input, ImmutableBitSet.of(), extremes));
         if (count == null || others == null) {
@@ -188,7 +191,7 @@ final class AggregatePlanner {
                     : -1;
             input = project.getInput();
         }
-        CatalogTable table = input instanceof TableScan scan ? scan.getTable().unwrap(CatalogTable.class) : null;
+        CatalogTable table = CatalogTable.of(input);
         if (table == null || call.filter() != AggregateCall.NO_FILTER) {
             return null;
         }

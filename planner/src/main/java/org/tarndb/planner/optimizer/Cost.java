@@ -39,7 +39,7 @@ final class Cost {
 
     /** Returns the factor by which cache misses raise the cost of a seek or a fetch in a large table. */
     static double randomAccess(double tableRows) {
-        return Math.min(MAX_RANDOM_ACCESS, log2(tableRows / CACHED_ROWS));
+        return tableRows <= 2 * CACHED_ROWS ? 1 : Math.min(MAX_RANDOM_ACCESS, log2(tableRows / CACHED_ROWS));
     }
 
     /** Returns the cost of a top-N sort, in which most rows need only one comparison with the top of the heap. */

@@ -5,10 +5,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
-import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelNode;
-import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -23,6 +22,7 @@ import org.tarndb.planner.exec.join.GroupJoin;
 import org.tarndb.planner.exec.join.HashJoin;
 import org.tarndb.planner.exec.join.JoinKind;
 import org.tarndb.planner.exec.join.NestedLoopJoin;
+import org.tarndb.planner.exec.scan.KeyLookup;
 import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
@@ -137,7 +137,7 @@ final class JoinPlanner {
 
     Candidate planJoin(Join join, RequiredProperties required) {
         Request request = new Request(join, required, planner.estimator().rows(join));
-        Fallback fallback = fallbacks.get(join);
+        Fallback fallback = fallbacks.isEmpty() ? null : fallbacks.get(join);
         if (fallback != null) {
             return groupJoin(request, fallback);
         }
@@ -190,7 +190,7 @@ final class JoinPlanner {
                 || !Rels.isSingleTable(swap ? request.join.getLeft() : request.join.getRight())) {
             return false;
         }
-        Candidate lookup = lookup(request, swap, kind, 2 * Cost.REOPEN * countLeaves(outer));
+        Candidate lookup = lookup(request, swap, kind, 2 * Cost.REOPEN * Rels.countLeaves(outer));
         if (lookup == null
                 || (!lookup.ordered()
                         && request.required.hasOrder()
@@ -344,7 +344,7 @@ final class JoinPlanner {
      */
     private Candidate planOuter(Request request, boolean swap, @Nullable List<SortKey> order) {
         RelNode side = side(request, swap);
-        List<SortKey> sideOrder = keysOfSide(request, swap, order == null ? List.of() : order);
+        List<SortKey> sideOrder = keysOfSide(request, swap, order == null ? List.of() : order, 0);
         if (!request.required.hasOrder() || (order != null && sideOrder.size() == order.size())) {
             Candidate outer =
                     planner.plan(side, inputProperties(request.required, side, sideOrder, request.fractionRead()));
@@ -365,11 +365,14 @@ final class JoinPlanner {
                         : planner.estimator().rows(input) * fractionRead);
     }
 
-    /** Returns the leading sort keys that belong to one input, in terms of its columns. */
-    private static List<SortKey> keysOfSide(Request request, boolean right, List<SortKey> order) {
+    /** Returns the consecutive sort keys from a position on that belong to one input, in terms of its columns. */
+    private static List<SortKey> keysOfSide(Request request, boolean right, List<SortKey> order, int from) {
+        if (from == order.size()) {
+            return List.of();
+        }
         int offset = right ? request.leftFields() : 0;
         List<SortKey> keys = new ArrayList<>(order.size());
-        for (int i = 0; i < order.size() && (order.get(i).column() >= request.leftFields()) == right; i++) {
+        for (int i = from; i < order.size() && (order.get(i).column() >= request.leftFields()) == right; i++) {
             SortKey key = order.get(i);
             keys.add(new SortKey(key.column() - offset, key.descending(), key.nullsFirst()));
         }
@@ -393,15 +396,18 @@ final class JoinPlanner {
         }
         // If the leading sort keys identify an outer row, its matches can supply the rest of the order.
         List<SortKey> order = request.required.order();
-        List<SortKey> outerOrder = keysOfSide(request, swap, order);
-        List<SortKey> innerOrder = keysOfSide(request, !swap, order.subList(outerOrder.size(), order.size()));
+        List<SortKey> outerOrder = keysOfSide(request, swap, order, 0);
+        List<SortKey> innerOrder = keysOfSide(request, !swap, order, outerOrder.size());
         if (outerOrder.size() + innerOrder.size() < order.size()
                 || (!innerOrder.isEmpty()
                         && !ColumnFacts.isUnique(
-                                side(request, swap), ImmutableBitSet.of(Lists.map(outerOrder, SortKey::column))))) {
+                                side(request, swap),
+                                outerOrder.isEmpty()
+                                        ? ImmutableBitSet.of()
+                                        : ImmutableBitSet.of(Lists.map(outerOrder, SortKey::column))))) {
             innerOrder = List.of();
         }
-        Candidate outer = planOuter(request, swap, order.subList(0, order.size() - innerOrder.size()));
+        Candidate outer = planOuter(request, swap, innerOrder.isEmpty() ? order : order.subList(0, outerOrder.size()));
         numberTables(request);
         if (outer.cost() > maxOuterCost
                 || (innerOrder.isEmpty()
@@ -409,20 +415,25 @@ final class JoinPlanner {
                 || !isWorthSearching(request, swap, outer.rows() * request.fractionRead(outer))) {
             return null;
         }
-        RelNode inner = lookups.matches(request.join, swap, kind);
+        Function<RequiredProperties, Candidate> inner = lookups.matches(request.join, swap, kind);
 
         // Without a key, the first match cannot be expected to come early.
         double rowsNeeded = kind.outputsRight()
                 ? request.required.rows()
                 : request.condition.keys().isEmpty() ? Double.POSITIVE_INFINITY : 1;
-        Candidate matches = planner.plan(
-                inner,
-                outer.ordered() || !kind.outputsRight()
-                        ? new RequiredProperties(innerOrder, rowsNeeded)
-                        : RequiredProperties.NONE);
+        RequiredProperties needed = outer.ordered() || !kind.outputsRight()
+                ? RequiredProperties.NONE.with(innerOrder, rowsNeeded)
+                : RequiredProperties.NONE;
+        Candidate matches = inner.apply(needed);
         // Without a limit, no order can make the search cheaper.
-        boolean cheap = rowsNeeded == Double.POSITIVE_INFINITY && matches.cost() <= MAX_REPEATED_SCAN_COST;
-        if (!cheap && scansRepeatedly(request, swap, inner)) {
+        boolean cheap = matches.plan() instanceof KeyLookup
+                || (rowsNeeded == Double.POSITIVE_INFINITY && matches.cost() <= MAX_REPEATED_SCAN_COST);
+        if (!cheap
+                && scansRepeatedly(
+                        request,
+                        swap,
+                        (needed.equals(RequiredProperties.NONE) ? matches : inner.apply(RequiredProperties.NONE))
+                                .cost())) {
             return null;
         }
         if (!matches.ordered()) {
@@ -432,7 +443,7 @@ final class JoinPlanner {
                 outer.plan(),
                 matches.plan(),
                 kind == JoinKind.NULL_AWARE_ANTI ? JoinKind.ANTI : kind,
-                lookups.variable(request.join.getInput(swap ? 0 : 1)),
+                lookups.variable(swap ? request.join.getLeft() : request.join.getRight()),
                 rows(request, outer, kind));
         double cost =
                 outer.cost() + runs(outer, request.fractionRead(outer)) * (reopenCost(matches.plan()) + matches.cost());
@@ -454,8 +465,7 @@ final class JoinPlanner {
      * Returns whether a lookup would read most of a large input for each of several outer rows. It can seem cheaper than a
      * hash join, but takes quadratic time if there are more outer rows or fewer matches than estimated.
      */
-    private boolean scansRepeatedly(Request request, boolean swap, RelNode matches) {
-        double cost = planner.plan(matches, RequiredProperties.NONE).cost();
+    private boolean scansRepeatedly(Request request, boolean swap, double cost) {
         return !request.condition.keys().isEmpty()
                 && cost > MAX_REPEATED_SCAN_COST
                 && 2 * cost
@@ -488,13 +498,13 @@ final class JoinPlanner {
      * row, which would make the planning time exponential.
      */
     private boolean isWorthSearching(Request request, boolean left, double runs) {
-        RelNode inner = request.join.getInput(left ? 0 : 1);
+        RelNode inner = left ? request.join.getLeft() : request.join.getRight();
         if (Rels.isSingleTable(inner)) {
             return true;
         }
 
-        double estimate =
-                countLeaves(inner) * (runs * Cost.REOPEN + Math.min(request.rows, request.required.rows()) * Cost.SEEK);
+        double estimate = Rels.countLeaves(inner)
+                * (runs * Cost.REOPEN + Math.min(request.rows, request.required.rows()) * Cost.SEEK);
         int offset = left ? 0 : request.leftFields();
         return request.bound > Math.max(MIN_NESTED_LOOKUP_COST, estimate)
                 && Rexes.inputFields(List.of(request.join.getCondition()))
@@ -505,20 +515,6 @@ final class JoinPlanner {
                 && Rels.isRepeatable(inner)
                 && !Rels.isVolatile(request.join)
                 && !lookups.isSearched(inner);
-    }
-
-    private static int countLeaves(RelNode rel) {
-        if (rel instanceof BiRel join) {
-            return countLeaves(join.getLeft()) + countLeaves(join.getRight());
-        }
-        if (rel instanceof SingleRel single) {
-            return countLeaves(single.getInput());
-        }
-        int leaves = 0;
-        for (RelNode input : rel.getInputs()) {
-            leaves += countLeaves(input);
-        }
-        return Math.max(1, leaves);
     }
 
     Candidate planCorrelate(Correlate correlate, RequiredProperties required) {

@@ -6,6 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -15,6 +17,7 @@ import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.rex.RexInputRef;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.join.HashLookup;
@@ -31,6 +34,7 @@ import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
+import org.tarndb.planner.optimizer.rewrite.RelMap;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
@@ -47,7 +51,7 @@ final class LookupPlanner {
     private final LogicalRules rules;
 
     /** The correlation variable through which each inner input reads the outer row. */
-    private final Map<RelNode, Integer> variables = new HashMap<>();
+    private final RelMap<Integer> variables = new RelMap<>();
 
     /** The lowest of those variables. The analyzer has created all lower ones. */
     private int firstVariable = Integer.MAX_VALUE;
@@ -55,8 +59,8 @@ final class LookupPlanner {
     /** The filtered relations. Equal searches share one node, so that it is planned once. */
     private final Map<Map.Entry<RelNode, List<Expr>>, RelNode> searches = new HashMap<>();
 
-    private final Map<Join, RelNode> restrictedLeft = new HashMap<>();
-    private final Map<Join, RelNode> restrictedRight = new HashMap<>();
+    private final RelMap<RelNode> restrictedLeft = new RelMap<>();
+    private final RelMap<RelNode> restrictedRight = new RelMap<>();
 
     LookupPlanner(PhysicalPlanner planner, Cancellation cancellation) {
         this.planner = planner;
@@ -75,27 +79,48 @@ final class LookupPlanner {
 
     /** Returns whether a relation is part of the inner input of a lookup, and is restricted by its outer row. */
     boolean isSearched(RelNode rel) {
-        return !variables.isEmpty() && Rels.contains(rel, this::isVariable);
+        return firstVariable < Integer.MAX_VALUE && Rels.contains(rel, this::isVariable);
     }
 
     private boolean isVariable(Expr expr) {
         return expr instanceof CorrelationRef reference && reference.correlationId() >= firstVariable;
     }
 
-    /** Returns the rows of one join input that match the row of the other input in its {@link #variable}. */
-    RelNode matches(Join join, boolean ofLeft, JoinKind kind) {
-        RelNode inner = join.getInput(ofLeft ? 0 : 1);
+    /** Returns a planner for the rows of one join input that match the other input's row in its {@link #variable}. */
+    Function<RequiredProperties, Candidate> matches(Join join, boolean ofLeft, JoinKind kind) {
+        RelNode inner = ofLeft ? join.getLeft() : join.getRight();
+        if (kind != JoinKind.NULL_AWARE_ANTI
+                && inner instanceof Project project
+                && Rels.selectsColumns(project)
+                && project.getInput() instanceof TableScan scan
+                && CatalogTable.of(scan) != null
+                && LogicalRules.onlyEquatesInputs(join)) {
+            // No rule or hash table applies, so the keys go to the scan without a filter node.
+            List<Expr> keys = Exprs.conjuncts(condition(join, ofLeft, column -> sourceOf(project, column)));
+            return required -> planner.projections().planProjectedScan(project, scan, keys, required);
+        }
+        Expr condition = condition(join, ofLeft, column -> column);
+        RelNode rows = kind == JoinKind.NULL_AWARE_ANTI
+                ? equalOrNull(inner, Exprs.children(condition).get(0))
+                : Rels.isSingleTable(inner) ? filterTable(inner, condition) : search(inner, Exprs.conjuncts(condition));
+        return required -> planner.plan(rows, required);
+    }
+
+    /** Returns a join's condition as a filter for one input, whose columns are renumbered. */
+    private Expr condition(Join join, boolean ofLeft, IntUnaryOperator columns) {
         int leftWidth = Rels.width(join.getLeft());
-        Expr condition = Exprs.replaceColumns(Rexes.toExpr(join.getCondition()), column -> {
+        return Exprs.replaceColumns(Rexes.toExpr(join.getCondition()), column -> {
             boolean right = column.index() >= leftWidth;
             int index = right ? column.index() - leftWidth : column.index();
             return right == ofLeft
-                    ? new CorrelationRef(variable(inner), index, column.type(), true)
-                    : new ColumnRef(index, column.type(), true);
+                    ? new CorrelationRef(
+                            variable(ofLeft ? join.getLeft() : join.getRight()), index, column.type(), true)
+                    : new ColumnRef(columns.applyAsInt(index), column.type(), true);
         });
-        return kind == JoinKind.NULL_AWARE_ANTI
-                ? equalOrNull(inner, Exprs.children(condition).get(0))
-                : Rels.isSingleTable(inner) ? filterTable(inner, condition) : search(inner, Exprs.conjuncts(condition));
+    }
+
+    private static int sourceOf(Project project, int column) {
+        return ((RexInputRef) project.getProjects().get(column)).getIndex();
     }
 
     /** Returns a relation that has rows if an equality is TRUE or NULL for some inner row. */
@@ -126,12 +151,10 @@ final class LookupPlanner {
 
     /** Filters a table, below any projection that only selects columns. */
     private static RelNode filterTable(RelNode rel, Expr condition) {
-        if (!(rel instanceof Project project)
-                || !Lists.allMatch(project.getProjects(), output -> output instanceof RexInputRef)) {
+        if (!(rel instanceof Project project) || !Rels.selectsColumns(project)) {
             return Rels.filter(rel, condition);
         }
-        Expr below = Exprs.remapColumns(
-                condition, column -> ((RexInputRef) project.getProjects().get(column)).getIndex());
+        Expr below = Exprs.remapColumns(condition, column -> sourceOf(project, column));
         return project.copy(project.getTraitSet(), List.of(Rels.filter(project.getInput(), below)));
     }
 
@@ -140,22 +163,31 @@ final class LookupPlanner {
      * {@code b = 1}. They are added only now, because they would distort row estimates and slow down a lookup.
      */
     RelNode restricted(Join join, boolean left) {
-        return (left ? restrictedLeft : restrictedRight).computeIfAbsent(join, unused -> restrict(join, left));
-    }
-
-    private RelNode restrict(Join join, boolean left) {
-        RelNode target = join.getInput(left ? 0 : 1);
+        RelNode target = left ? join.getLeft() : join.getRight();
         JoinRelType type = join.getJoinType();
         if (left ? type.generatesNullsOnRight() || type == JoinRelType.ANTI : type.generatesNullsOnLeft()) {
             return target;
         }
+        RelNode other = left ? join.getRight() : join.getLeft();
+        if ((other instanceof Project project ? project.getInput() : other) instanceof TableScan) {
+            return target; // It has no conditions.
+        }
+        RelMap<RelNode> known = left ? restrictedLeft : restrictedRight;
+        RelNode result = known.get(join);
+        if (result == null) {
+            result = restrict(join, left, target, other);
+            known.put(join, result);
+        }
+        return result;
+    }
+
+    private RelNode restrict(Join join, boolean left, RelNode target, RelNode other) {
         Set<Expr> inherited = new LinkedHashSet<>();
         for (ColumnFacts.Equality key : ColumnFacts.equalities(join)) {
             if (key.isTransitive()) {
                 Expr column =
                         new ColumnRef(left ? key.left() : key.right(), left ? key.leftType() : key.rightType(), true);
-                Set<Expr> tests =
-                        ColumnFacts.comparisons(join.getInput(left ? 1 : 0), left ? key.right() : key.left(), column);
+                Set<Expr> tests = ColumnFacts.comparisons(other, left ? key.right() : key.left(), column);
                 if (!tests.isEmpty()) {
                     tests.removeAll(ColumnFacts.comparisons(target, left ? key.left() : key.right(), column));
                     inherited.addAll(tests);

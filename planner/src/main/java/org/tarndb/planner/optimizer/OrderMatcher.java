@@ -51,7 +51,8 @@ final class OrderMatcher {
     }
 
     private @Nullable ScanOrder match(int ignoredParts) {
-        BitSet settled = (BitSet) fixed.clone();
+        BitSet settled = new BitSet();
+        settled.or(fixed);
         ScanOrder result = null;
         int part = ignoredParts;
         for (SortKey next : order) {

@@ -1,9 +1,7 @@
 package org.tarndb.planner.optimizer;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.Correlate;
@@ -17,6 +15,7 @@ import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
 import org.apache.calcite.rel.logical.LogicalUnion;
 import org.apache.calcite.util.ImmutableBitSet;
+import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.scan.ValuesScan;
@@ -27,6 +26,7 @@ import org.tarndb.planner.exec.setop.UnionAll;
 import org.tarndb.planner.exec.sort.TopN;
 import org.tarndb.planner.exec.window.Window;
 import org.tarndb.planner.expr.Lists;
+import org.tarndb.planner.optimizer.rewrite.RelMap;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.planner.optimizer.statistics.RowEstimator;
 import org.tarndb.planner.optimizer.statistics.TableStatistics;
@@ -52,7 +52,13 @@ public final class PhysicalPlanner {
     private final AggregatePlanner aggregates;
     private final SortPlanner sorts;
     private final Cancellation cancellation;
-    private final Map<Map.Entry<RelNode, RequiredProperties>, Candidate> memo = new HashMap<>();
+    private final RelMap<Winner> memo = new RelMap<>();
+
+    /** The best plan of a node for some properties, and those for earlier requests. */
+    private record Winner(
+            RequiredProperties required,
+            Candidate candidate,
+            @Nullable Winner earlier) {}
 
     public PhysicalPlanner(
             TableStatistics statistics, RowEstimator estimator, AccessPaths allowedPaths, Cancellation cancellation) {
@@ -92,13 +98,14 @@ public final class PhysicalPlanner {
      * Returns the cheapest plan. If {@link Candidate#ordered} is false, the caller must add a sort to get the order.
      */
     Candidate plan(RelNode rel, RequiredProperties required) {
-        Map.Entry<RelNode, RequiredProperties> request = Map.entry(rel, required);
-        Candidate candidate = memo.get(request);
-        if (candidate == null) {
-            cancellation.throwIfCancelled();
-            candidate = choose(rel, required);
-            memo.put(request, candidate);
+        for (Winner known = memo.get(rel); known != null; known = known.earlier) {
+            if (known.required.equals(required)) {
+                return known.candidate;
+            }
         }
+        cancellation.throwIfCancelled();
+        Candidate candidate = choose(rel, required);
+        memo.put(rel, new Winner(required, candidate, memo.get(rel)));
         return candidate;
     }
 

@@ -1,8 +1,11 @@
 package org.tarndb.planner.optimizer;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.IntUnaryOperator;
+import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Project;
@@ -13,6 +16,7 @@ import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.algebra.ScanRel;
 import org.tarndb.planner.algebra.SnapshotRelation;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.exec.Filter;
@@ -55,7 +59,7 @@ final class ProjectFilterPlanner {
         RelNode source = collectFilters(rel, conjuncts);
         if (source instanceof TableScan scan) {
             ImmutableBitSet all = ImmutableBitSet.range(Rels.width(scan));
-            return scan(scan, conjuncts, all.toList(), all, required);
+            return scan(scan, Rexes.toExpr(conjuncts), all.toList(), all, required);
         }
         return filter(rel, source, conjuncts, required);
     }
@@ -99,22 +103,18 @@ final class ProjectFilterPlanner {
      */
     private Candidate scan(
             TableScan scan,
-            List<RexNode> conjuncts,
+            List<Expr> conjuncts,
             List<Integer> fields,
             ImmutableBitSet used,
             RequiredProperties required) {
 
-        SnapshotRelation snapshot = scan.getTable().unwrap(SnapshotRelation.class);
-        if (snapshot != null) {
-            return planner.snapshots().plan(scan, snapshot, conjuncts, fields, required);
+        ScanRel.Source source = Objects.requireNonNull(ScanRel.source(scan));
+        if (source instanceof CatalogTable table) {
+            return planner.scans().plan(planner.scans().request(scan, table, conjuncts, fields, used, required));
         }
-
-        VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
-        if (view != null) {
-            return SystemViewPlanner.plan(planner.estimator(), scan, view, conjuncts, fields, required);
-        }
-        CatalogTable table = scan.getTable().unwrapOrThrow(CatalogTable.class);
-        return planner.scans().plan(planner.scans().request(scan, table, conjuncts, fields, used, required));
+        return source instanceof VirtualTable view
+                ? SystemViewPlanner.plan(planner.estimator(), scan, view, Rexes.toRex(conjuncts), fields, required)
+                : planner.snapshots().plan(scan, (SnapshotRelation) source, Rexes.toRex(conjuncts), fields, required);
     }
 
     /** Returns the cost of a candidate, plus the cost of sorting if it lacks the required order. */
@@ -134,7 +134,7 @@ final class ProjectFilterPlanner {
         List<RexNode> conjuncts = new ArrayList<>(1);
         RelNode source = collectFilters(project.getInput(), conjuncts);
         if (source instanceof TableScan scan) {
-            return planProjectedScan(project, scan, conjuncts, required);
+            return planProjectedScan(project, scan, Rexes.toExpr(conjuncts), required);
         }
         RelNode pushed = required.approximate()
                 ? NearestPlanner.pushDown(project, required.order().get(0).column())
@@ -142,7 +142,7 @@ final class ProjectFilterPlanner {
         if (pushed != null) {
             return planner.plan(pushed, required);
         }
-        List<SortKey> order = orderBelow(project.getProjects(), required.order());
+        List<SortKey> order = required.hasOrder() ? orderBelow(project.getProjects(), required.order()) : List.of();
         Candidate input = planner.plan(project.getInput(), below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         List<Integer> plainColumns = projectedColumns(input.plan());
@@ -173,18 +173,19 @@ final class ProjectFilterPlanner {
         return columns;
     }
 
-    private Candidate planProjectedScan(
-            Project project, TableScan scan, List<RexNode> conjuncts, RequiredProperties required) {
+    /** Plans a projection of the rows of a scan that satisfy some conjuncts. */
+    Candidate planProjectedScan(Project project, TableScan scan, List<Expr> conjuncts, RequiredProperties required) {
         ImmutableBitSet used = Rexes.inputFields(project.getProjects());
-        ImmutableBitSet tested = Rexes.inputFields(conjuncts);
+
         // The scan can output the columns directly if they are distinct and include those that the conjuncts use.
-        boolean direct = used.contains(tested)
+        Predicate<Expr> isOtherColumn = node -> node instanceof ColumnRef column && !used.get(column.index());
+        boolean direct = Rels.selectsColumns(project)
                 && used.cardinality() == project.getProjects().size()
-                && Lists.allMatch(project.getProjects(), output -> output instanceof RexInputRef);
+                && Lists.noneMatch(conjuncts, conjunct -> Exprs.contains(conjunct, isOtherColumn));
         List<Integer> scanFields = direct
                 ? Lists.map(project.getProjects(), output -> ((RexInputRef) output).getIndex())
-                : used.union(tested).toList();
-        CatalogTable table = required.approximate() ? scan.getTable().unwrap(CatalogTable.class) : null;
+                : withColumns(used, conjuncts);
+        CatalogTable table = required.approximate() ? CatalogTable.of(scan) : null;
         if (table != null) {
             Expr distance = Rexes.toExpr(
                     project.getProjects().get(required.order().get(0).column()));
@@ -194,7 +195,7 @@ final class ProjectFilterPlanner {
                 return addProjection(project, nearest, scanFields::indexOf, true, required);
             }
         }
-        List<SortKey> order = orderOfScan(project, scan, required.order());
+        List<SortKey> order = required.hasOrder() ? orderOfScan(project, scan, required.order()) : List.of();
         Candidate input = scan(scan, conjuncts, scanFields, used, below(required, order));
         boolean ordered = !required.hasOrder() || (input.ordered() && !order.isEmpty());
         if (direct) {
@@ -203,9 +204,15 @@ final class ProjectFilterPlanner {
         return addProjection(project, input, scanFields::indexOf, ordered, required);
     }
 
+    private static List<Integer> withColumns(ImmutableBitSet fields, List<Expr> conjuncts) {
+        BitSet all = fields.toBitSet();
+        conjuncts.forEach(conjunct -> Exprs.collectColumns(conjunct, all));
+        return Lists.of(all);
+    }
+
     /** Maps an order to table terms. Returns an empty list if a key is neither a column nor an indexed expression. */
     private List<SortKey> orderOfScan(Project project, TableScan scan, List<SortKey> order) {
-        CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
+        CatalogTable table = CatalogTable.of(scan);
         if (table == null) {
             return orderBelow(project.getProjects(), order);
         }

@@ -26,7 +26,9 @@ record RequiredProperties(List<SortKey> order, double rows, boolean approximate)
     }
 
     RequiredProperties with(List<SortKey> newOrder, double newRows) {
-        return new RequiredProperties(newOrder, newRows, approximate && !newOrder.isEmpty());
+        return newOrder.isEmpty() && newRows == NONE.rows
+                ? NONE
+                : new RequiredProperties(newOrder, newRows, approximate && !newOrder.isEmpty());
     }
 
     boolean hasOrder() {

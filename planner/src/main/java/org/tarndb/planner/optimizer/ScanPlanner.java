@@ -10,11 +10,9 @@ import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.core.TableScan;
-import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
-import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.Plan;
 import org.tarndb.planner.exec.Project;
 import org.tarndb.planner.exec.scan.AdaptiveScan;
@@ -100,6 +98,10 @@ final class ScanPlanner {
         this.allowedPaths = allowedPaths;
     }
 
+    boolean hasLargeValues(TableDef table) {
+        return statistics.hasLargeValues(table);
+    }
+
     boolean hasLargeValues(TableDef table, int ordinal) {
         return statistics.hasLargeValues(table, ordinal);
     }
@@ -177,12 +179,12 @@ final class ScanPlanner {
     Request request(
             TableScan scan,
             CatalogTable table,
-            List<RexNode> conjuncts,
+            List<Expr> conjuncts,
             List<Integer> fields,
             ImmutableBitSet used,
             RequiredProperties required) {
         ToDoubleFunction<List<Expr>> selectivity = conditions -> estimator.selectivity(scan, table.table(), conditions);
-        return new Request(selectivity, table, Rexes.toExpr(conjuncts), fields, used, required);
+        return new Request(selectivity, table, conjuncts, fields, used, required);
     }
 
     /** Returns a path that is nearly sorted by a distance, or null. */
@@ -201,11 +203,13 @@ final class ScanPlanner {
         if (request.table().isPartitioned()) {
             return PartitionPlanner.plan(request, statistics, allowedPaths, null);
         }
-        List<Candidate> paths = new ArrayList<>(List.of(search(request)));
-        for (int i = 0; i < request.conjuncts.size() && paths.get(0).cost() > CHEAP; i++) {
-            if (Lists.noneMatch(request.conjuncts, Exprs::isVolatile)) {
-                addUnions(request, i, branches(request.conjuncts.get(i), terms(request.source)), paths);
-            }
+        Candidate plain = search(request);
+        if (plain.cost() <= CHEAP || Lists.anyMatch(request.conjuncts, Exprs::isVolatile)) {
+            return plain;
+        }
+        List<Candidate> paths = new ArrayList<>(List.of(plain));
+        for (int i = 0; i < request.conjuncts.size(); i++) {
+            addUnions(request, i, branches(request.conjuncts.get(i), terms(request.source)), paths);
         }
         return JoinPlanner.cheapest(paths, request.required);
     }
@@ -215,7 +219,12 @@ final class ScanPlanner {
         // Costs tie when the table is empty. The first path is then taken, which is the most selective.
         List<KeyAccess> searches = statistics.searches(request.table(), request.conjuncts);
         KeyAccess first = searches.get(0);
-        if (first.isUniqueLookup() && (first.index() == null || allowedPaths != AccessPaths.NO_INDEXES)) {
+        if (first.isPrimaryKeyLookup()) {
+            double rows = statistics.rows(request.table());
+            Plan lookup = operators(request, first, false, ScanOrder.FORWARD, Math.min(1, rows));
+            return new Candidate(request.source.applyAsOf(lookup), Cost.SEEK * Cost.randomAccess(rows), true);
+        }
+        if (first.isUniqueLookup() && allowedPaths != AccessPaths.NO_INDEXES) {
             return path(request, first, ScanOrder.FORWARD, 1).build(request);
         }
         double resultRows = statistics.rows(request.table())
@@ -223,13 +232,17 @@ final class ScanPlanner {
         List<Path> paths = new ArrayList<>(searches.size());
         BitSet fixed = fixedTerms(request);
         for (KeyAccess access : searches) {
-            addPaths(request, access, fixed, resultRows, paths);
+            if (paths.isEmpty()
+                    || minCost(request, access) < cheapest(paths, request).costWithSort(request.required)) {
+                addPaths(request, access, fixed, resultRows, paths);
+            }
         }
         InvertedAccess inverted = statistics.invertedSearch(request.table(), request.conjuncts);
         if (inverted != null && allowedPaths == AccessPaths.ALL) {
             paths.add(invertedPath(request, inverted, resultRows));
         }
-        if (cheapest(paths, request).cost > CHEAP) {
+        Path best = cheapest(paths, request);
+        if (best.cost > CHEAP) {
             ScanConditions conditions = ScanConditions.of(request.conjuncts, terms(request.source));
             for (KeyAccess access : searches) {
                 KeyAccess skip = access.unused().isEmpty() ? null : conditions.skipScan(access.table(), access.index());
@@ -237,8 +250,19 @@ final class ScanPlanner {
                     addPaths(request, skip, fixed, resultRows, paths);
                 }
             }
+            best = cheapest(paths, request);
         }
-        return withFallback(request, cheapest(paths, request), paths);
+        return withFallback(request, best, paths);
+    }
+
+    /** Returns a lower bound for the cost of a search, which is useful if the search must read every row. */
+    private double minCost(Request request, KeyAccess access) {
+        IndexDef index = access.index();
+        return access.isBounded()
+                        || (index != null && !index.coversAllRows())
+                        || request.required.rows() < Double.POSITIVE_INFINITY
+                ? 0
+                : Cost.SEEK + statistics.rows(request.table()) * entryCost(request, access);
     }
 
     private static Path cheapest(List<Path> paths, Request request) {
@@ -254,6 +278,7 @@ final class ScanPlanner {
     private static Candidate withFallback(Request request, Path best, List<Path> paths) {
         Candidate chosen = best.build(request);
         if (!best.ordered
+                || best.fullCost < 2 * CHEAP
                 || !(chosen.plan() instanceof org.tarndb.planner.exec.scan.TableScan scan)
                 || scan.filter() == null
                 || Exprs.isVolatile(scan.filter().source())) {
@@ -261,7 +286,7 @@ final class ScanPlanner {
         }
         Path safest = Collections.min(paths, Comparator.comparingDouble(Path::worstCost));
         List<SortKey> order = request.outputOrder();
-        if (best.fullCost < 2 * Math.max(safest.worstCost(), CHEAP) || order == null) {
+        if (best.fullCost < 2 * safest.worstCost() || order == null) {
             return chosen;
         }
         Plan other = safest.build(request).plan();
@@ -327,15 +352,22 @@ final class ScanPlanner {
                 + (direction.reversedParts() > 0 ? SKIP_COST / 2 * random / groupRows(access, direction) : 0);
         double seek = access.isSkipScan() ? SKIP_COST : Cost.SEEK;
         double startup = keys.seeks(access) * seek * random;
-        double cost = startup + (index == null && access.isUniqueLookup() ? 0 : read * perRow);
-        return new Path(cost, result, order != null, startup + scanned * perRow, perRow, () -> {
-            Expr filter = access.residual().isEmpty()
-                    ? null
-                    : Exprs.remapColumns(Logical.and(access.residual()), request.fields::indexOf);
-            return index == null || fetches
-                    ? access.plan(columnsToRead(request, access.residual()), direction, filter, result)
-                    : access.scan(true, request.columnsUsed(access.residual()), direction, filter, result);
-        });
+        return new Path(
+                startup + read * perRow,
+                result,
+                order != null,
+                startup + scanned * perRow,
+                perRow,
+                () -> operators(request, access, index != null && !fetches, direction, result));
+    }
+
+    private Plan operators(Request request, KeyAccess access, boolean indexOnly, ScanOrder order, double rows) {
+        Expr filter = access.residual().isEmpty()
+                ? null
+                : Exprs.remapColumns(Logical.and(access.residual()), request.fields::indexOf);
+        return indexOnly
+                ? access.scan(true, request.columnsUsed(access.residual()), order, filter, rows)
+                : access.plan(columnsToRead(request, access.residual()), order, filter, rows);
     }
 
     /** Returns the cost for each row of the conditions that an inverted index could answer instead. */
@@ -445,6 +477,9 @@ final class ScanPlanner {
 
     /** Returns the columns for a scan of rows, without the large values that are unused or only tested for NULL. */
     private List<Integer> columnsToRead(Request request, List<Expr> filter) {
+        if (!hasLargeValues(request.table())) {
+            return Lists.map(request.fields, request.source::column);
+        }
         BitSet needed = new BitSet();
         for (Expr condition : filter) {
             collectValues(condition, needed);

@@ -7,7 +7,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Sort;
 import org.jspecify.annotations.Nullable;
@@ -48,12 +47,7 @@ final class SortPlanner {
     }
 
     Candidate plan(Sort sort, RequiredProperties required) {
-        List<SortKey> keys = Lists.map(
-                sort.getCollation().getFieldCollations(),
-                key -> new SortKey(
-                        key.getFieldIndex(),
-                        key.getDirection().isDescending(),
-                        key.nullDirection == RelFieldCollation.NullDirection.FIRST));
+        List<SortKey> keys = Rels.sortKeys(sort);
         double offset = sort.offset == null ? 0 : planner.estimator().count(sort.offset);
         double fetch = sort.fetch == null
                 ? Double.POSITIVE_INFINITY
@@ -101,7 +95,8 @@ final class SortPlanner {
      */
     private Plan sortBeforeFetching(Plan input, List<SortKey> keys, BiFunction<Plan, List<SortKey>, Plan> sort) {
         if (!((input instanceof Project project ? project.input() : input) instanceof TableScan scan)
-                || scan.indexOnly()) {
+                || scan.indexOnly()
+                || !planner.scans().hasLargeValues(scan.table())) {
             return sort.apply(input, keys);
         }
         List<Expr> outputs = input instanceof Project project
@@ -242,7 +237,8 @@ final class SortPlanner {
     }
 
     private static boolean isPrefix(RequiredProperties required, List<SortKey> keys) {
-        return required.order().size() <= keys.size()
-                && keys.subList(0, required.order().size()).equals(required.order());
+        return !required.hasOrder()
+                || (required.order().size() <= keys.size()
+                        && keys.subList(0, required.order().size()).equals(required.order()));
     }
 }

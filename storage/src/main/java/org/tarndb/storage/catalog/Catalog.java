@@ -57,6 +57,8 @@ public final class Catalog implements NameSource {
     /** The result of {@link #tables()}, once computed. */
     private volatile @Nullable List<TableDef> tables;
 
+    private volatile @Nullable List<ExtensionDef> extensions;
+
     /** The latest result of {@link SearchPath#lookupOrder}, which each name in a statement needs. */
     volatile Map.@Nullable Entry<SearchPath, List<String>> latestLookupOrder;
     /** The last result of {@link #after}. */
@@ -297,12 +299,17 @@ public final class Catalog implements NameSource {
 
     /** Returns the installed extensions. */
     public List<ExtensionDef> extensions() {
-        List<ObjectAddress> found = find(Namespace.EXTENSION, ExtensionDef.ALL);
-        return found.isEmpty()
-                ? List.of()
-                : found.stream()
-                        .map(address -> (ExtensionDef) containerOf(address))
-                        .toList();
+        List<ExtensionDef> known = extensions;
+        if (known == null) {
+            List<ObjectAddress> found = find(Namespace.EXTENSION, ExtensionDef.ALL);
+            known = found.isEmpty()
+                    ? List.of()
+                    : found.stream()
+                            .map(address -> (ExtensionDef) containerOf(address))
+                            .toList();
+            extensions = known;
+        }
+        return known;
     }
 
     public @Nullable ExtensionDef extension(String name) {

@@ -30,7 +30,9 @@ public record IndexDef(
     public static final long NO_INDEX = 0;
 
     public IndexDef {
-        options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
+        options = options.isEmpty()
+                ? Collections.emptySortedMap()
+                : Collections.unmodifiableSortedMap(new TreeMap<>(options));
     }
 
     public IndexDef(long id, String name, long tableId, IndexShape shape, boolean constraint, IndexState state) {

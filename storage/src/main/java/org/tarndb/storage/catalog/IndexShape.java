@@ -312,7 +312,9 @@ public record IndexShape(
     }
 
     public IndexShape withParts(UnaryOperator<IndexColumn> mapper) {
-        return withColumns(columns.stream().map(mapper).toList());
+        List<IndexColumn> mapped = new ArrayList<>(columns);
+        mapped.replaceAll(mapper);
+        return withColumns(List.copyOf(mapped));
     }
 
     private IndexShape withColumns(List<IndexColumn> changed) {

@@ -142,6 +142,9 @@ public abstract class SqlType {
     private final int precision;
     private final int scale;
 
+    /** Computed on demand. A race only repeats that. */
+    private int hash;
+
     SqlType(TypeKind kind) {
         this(kind, UNSPECIFIED, 0);
     }
@@ -527,7 +530,12 @@ public abstract class SqlType {
 
     @Override
     public final int hashCode() {
-        return ((kind.shortName().hashCode() * 31 + precision) * 31 + scale) * 31 + Objects.hashCode(identity());
+        int known = hash;
+        if (known == 0) {
+            known = ((kind.shortName().hashCode() * 31 + precision) * 31 + scale) * 31 + Objects.hashCode(identity());
+            hash = known;
+        }
+        return known;
     }
 
     /** Returns the type in SQL syntax, as PostgreSQL prints it. */

@@ -103,7 +103,8 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
             return new FromItem(environment.compilation().values(List.of(List.of())), new RowScope(), false);
         }
         TableReference joined = items.get(0);
-        for (TableReference right : items.subList(1, items.size())) {
+        for (int i = 1; i < items.size(); i++) {
+            TableReference right = items.get(i);
             joined = new Join(Join.Type.CROSS, false, joined, right, null, List.of(), right.position());
         }
         return analyze(joined);
@@ -123,7 +124,8 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
 
     @Override
     public FromItem visitNamedTable(NamedTable node) {
-        WriteTarget target = environment.context().targets().get(node);
+        Map<NamedTable, WriteTarget> targets = environment.context().targets();
+        WriteTarget target = targets.isEmpty() ? null : targets.get(node);
         if (target != null) {
             return scan(target, node);
         }
@@ -501,9 +503,12 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
 
     @Override
     public FromItem visitJoin(Join node) {
-        JoinRelType type = node.type() == Join.Type.CROSS
-                ? JoinRelType.INNER
-                : JoinRelType.valueOf(node.type().name());
+        JoinRelType type = switch (node.type()) {
+            case CROSS, INNER -> JoinRelType.INNER;
+            case LEFT -> JoinRelType.LEFT;
+            case RIGHT -> JoinRelType.RIGHT;
+            case FULL -> JoinRelType.FULL;
+        };
         FromItem left = side(lateral, type, type.generatesNullsOnLeft()).analyze(node.left());
         OuterRow leftRow =
                 new OuterRow(new QueryScope(lateral, left.row(), "the FROM clause of their own query level"), true);
@@ -513,10 +518,11 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
 
         int leftWidth = left.row().width();
         // Copying the scope of each join in a chain would take quadratic time.
-        boolean extendsLeft = node.left() instanceof Join
-                && node.on() != null
-                && !type.generatesNullsOnLeft()
-                && !environment.context().tree().isComplete();
+        boolean extendsLeft =
+                (node.left() instanceof Join || environment.context().targets().isEmpty())
+                        && node.on() != null
+                        && !type.generatesNullsOnLeft()
+                        && !environment.context().tree().isComplete();
         RowScope row = extendsLeft ? left.row() : new RowScope();
         List<OutputColumn> leftColumns = extendsLeft ? List.of() : row.append(left.row(), type.generatesNullsOnLeft());
         List<OutputColumn> rightColumns = row.append(right.row(), type.generatesNullsOnRight());

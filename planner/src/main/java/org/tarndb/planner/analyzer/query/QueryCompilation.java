@@ -10,13 +10,10 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.apache.calcite.plan.RelOptCluster;
-import org.apache.calcite.prepare.RelOptTableImpl;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Correlate;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.Union;
-import org.apache.calcite.rel.logical.LogicalTableScan;
-import org.apache.calcite.schema.Table;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.expression.Expression;
 import org.tarndb.parser.ast.expression.Parameter;
@@ -30,7 +27,7 @@ import org.tarndb.parser.ast.query.Values;
 import org.tarndb.parser.print.SqlPrinter;
 import org.tarndb.planner.algebra.AsOfVersion;
 import org.tarndb.planner.algebra.OperatorRel;
-import org.tarndb.planner.algebra.TypeMapping;
+import org.tarndb.planner.algebra.ScanRel;
 import org.tarndb.planner.analyzer.BindContext;
 import org.tarndb.planner.analyzer.ExpressionBinder;
 import org.tarndb.planner.analyzer.IndexTerms;
@@ -196,14 +193,9 @@ public final class QueryCompilation implements QueryPlanner {
         return relations;
     }
 
-    RelNode scan(Table table) {
-        // Calcite identifies a table by name, but two references may read different versions.
-        List<String> name = List.of("table" + countRelation());
-        return new LogicalTableScan(
-                cluster,
-                cluster.traitSet(),
-                List.of(),
-                RelOptTableImpl.create(null, table.getRowType(TypeMapping.FACTORY), name, table, type -> null));
+    RelNode scan(ScanRel.Source table) {
+        countRelation();
+        return new ScanRel(cluster, table);
     }
 
     /**
@@ -294,6 +286,9 @@ public final class QueryCompilation implements QueryPlanner {
                 sources.view(),
                 asOfViews,
                 table -> {
+                    if (table.filledIndexes().isEmpty()) {
+                        return IndexTerms.of(table, names); // The table keeps these.
+                    }
                     TableTerms found = known.get(table);
                     if (found == null) {
                         found = IndexTerms.of(table, names);

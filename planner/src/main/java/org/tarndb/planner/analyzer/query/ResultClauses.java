@@ -25,7 +25,6 @@ import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.analyzer.RowScope;
 import org.tarndb.planner.analyzer.StatementErrors;
-import org.tarndb.planner.api.ResultColumn;
 import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.setop.DistinctOn;
 import org.tarndb.planner.exec.sort.SortKey;
@@ -93,7 +92,7 @@ final class ResultClauses {
     }
 
     private void addOrder(OrderKey key) {
-        if (!OrderKey.exprs(order).contains(key.expr())) {
+        if (order.isEmpty() || !OrderKey.exprs(order).contains(key.expr())) {
             order.add(key);
         }
     }
@@ -124,15 +123,14 @@ final class ResultClauses {
     }
 
     AnalyzedQuery apply(SelectPipeline pipeline) {
-        List<OutputColumn> columns = new ArrayList<>(outputs.columns());
-        columns.replaceAll(column -> column.withExpr(pipeline.resolve(column.expr())));
+        List<OutputColumn> columns = pipeline.resolve(outputs.columns());
         if (!distinct && order.isEmpty() && clauses.limit() == null && locking.isEmpty()) {
             return new AnalyzedQuery(pipeline.rel(), columns);
         }
         Projection input = new Projection();
         Set<Expr> unclaimedKeys = new HashSet<>(Lists.map(order, key -> pipeline.resolve(key.expr())));
-        columns.replaceAll(
-                column -> column.withExpr(project(column.expr(), unclaimedKeys.remove(column.expr()), input)));
+        columns = Lists.map(
+                columns, column -> column.withExpr(project(column.expr(), unclaimedKeys.remove(column.expr()), input)));
         List<SortKey> keys = OrderKey.toSortKeys(order, key -> input.add(pipeline.resolve(key)));
         LockRows.Locks locks = locking.resolve(row, environment.context(), input);
         RelNode rel = environment.subqueries().project(pipeline.rel(), input.expressions());
@@ -168,7 +166,7 @@ final class ResultClauses {
         Expr fetch = limit == null || limit.count() instanceof NullLiteral ? null : rowCount(limit.count(), "LIMIT");
         List<SortKey> pending = sorted ? List.of() : keys;
         boolean isVolatile = limit != null && Lists.anyMatch(OutputColumn.exprs(query.columns()), Exprs::isVolatile);
-        List<ResultColumn> columns = OutputColumn.columns(query.columns());
+
         if (limit != null && isVolatile && offset != null) { // PostgreSQL also evaluates the rows that OFFSET skips.
             if (limit.withTies()) {
                 throw StatementErrors.unsupported("a volatile select item with OFFSET and WITH TIES", limit);
@@ -176,7 +174,7 @@ final class ResultClauses {
             RelNode items = environment
                     .subqueries()
                     .project(Rels.sort(query.input(), pending, null, null), OutputColumn.exprs(query.columns()));
-            return AnalyzedQuery.of(Rels.sort(items, List.of(), offset, fetch), columns);
+            return AnalyzedQuery.of(Rels.sort(items, List.of(), offset, fetch), OutputColumn.columns(query.columns()));
         }
         AnalyzedQuery limited = new AnalyzedQuery(
                 limit != null && limit.withTies()
@@ -186,7 +184,8 @@ final class ResultClauses {
         // The extra node keeps the conditions of an outer query from rejecting rows before the items are evaluated.
         return isVolatile
                 ? AnalyzedQuery.of(
-                        OperatorRel.streaming(limited.toRel(environment.subqueries()), plan -> plan), columns)
+                        OperatorRel.streaming(limited.toRel(environment.subqueries()), plan -> plan),
+                        OutputColumn.columns(query.columns()))
                 : limited;
     }
 

@@ -15,6 +15,7 @@ import org.apache.calcite.rel.core.JoinRelType;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.analyzer.CallKind;
+import org.tarndb.planner.analyzer.OutputColumn;
 import org.tarndb.planner.analyzer.Projection;
 import org.tarndb.planner.exec.aggregate.Aggregate;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
@@ -65,6 +66,10 @@ final class SelectPipeline {
     /** Resolves a window's key, which denotes a constant grouping key if it equals one. */
     private Expr resolveKey(Expr key) {
         return resolve(computed.containsKey(Grouping.output(key)) ? Grouping.output(key) : key);
+    }
+
+    List<OutputColumn> resolve(List<OutputColumn> columns) {
+        return computed.isEmpty() ? columns : Lists.map(columns, column -> column.withExpr(resolve(column.expr())));
     }
 
     void filter(Expr condition) {

@@ -294,7 +294,7 @@ public final class TableLinks {
     }
 
     private List<Column> scan(TableScan scan) {
-        CatalogTable stored = scan.getTable().unwrap(CatalogTable.class);
+        CatalogTable stored = CatalogTable.of(scan);
         if (stored == null) {
             blockingReason = "It reads a system view or a table snapshot.";
             return Collections.nCopies(Rels.width(scan), Column.OPAQUE);

@@ -71,6 +71,9 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
 
     /** Returns the bound for {@code key >= value} or {@code key > value}. */
     static Bound lower(SqlType part, SqlType from, Object value, boolean inclusive) {
+        if (isInnerInteger(part, value)) {
+            return at((Long) value + (inclusive ? 0 : 1), true);
+        }
         if (isExact(part)) {
             return fromUnits(part, firstMatchingUnit(part, from, value, inclusive), true);
         }
@@ -80,6 +83,9 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
 
     /** Returns the bound for {@code key <= value} or {@code key < value}. */
     static Bound upper(SqlType part, SqlType from, Object value, boolean inclusive) {
+        if (isInnerInteger(part, value)) {
+            return at((Long) value - (inclusive ? 0 : 1), true);
+        }
         if (isExact(part)) {
             BigInteger firstAbove = firstMatchingUnit(part, from, value, !inclusive);
             return fromUnits(part, firstAbove.subtract(BigInteger.ONE), false);
@@ -168,5 +174,13 @@ record Bound(Kind kind, @Nullable Object value, boolean inclusive) {
             return Double.isFinite(real) ? new BigDecimal(real) : NonFinite.of(real);
         }
         return part.kind().isApproximate() ? (Object) Numbers.toDouble(value) : value;
+    }
+
+    /** Returns whether a value and both its neighbors belong to an integer type. */
+    private static boolean isInnerInteger(SqlType part, Object value) {
+        return part.kind().isInteger()
+                && value instanceof Long number
+                && number > Numbers.min(part.kind())
+                && number < Numbers.max(part.kind());
     }
 }

@@ -35,12 +35,19 @@ public record KeyAccess(
         List<Expr> unused) {
     /** Returns whether the bounds fix a whole unique key, so that at most one row matches. */
     public boolean isUniqueLookup() {
+        if (bounds.isEmpty()) {
+            return false;
+        }
         for (int i = 0; i < bounds.size(); i++) {
             if (!bounds.get(i).isPoint()) {
                 return false;
             }
         }
         return listsUniqueKeys();
+    }
+
+    public boolean isPrimaryKeyLookup() {
+        return index == null && isUniqueLookup();
     }
 
     /** Returns whether at most one row matches each combination of the values in the bounds. */
@@ -156,7 +163,7 @@ public record KeyAccess(
 
     /** Creates a plan that reads table rows. {@code filter} refers to the output {@code columns}. */
     public Plan plan(List<Integer> columns, ScanOrder order, @Nullable Expr filter, double estimatedRows) {
-        if (index != null || !isUniqueLookup()) {
+        if (!isPrimaryKeyLookup()) {
             return scan(false, columns, order, filter, estimatedRows);
         }
         Plan lookup = KeyLookup.of(

@@ -220,6 +220,10 @@ public final class TableTerms {
         return equalityTerms.isEmpty() ? term : equalityTerms.getOrDefault(term, term);
     }
 
+    public boolean hasExpressions() {
+        return !termsByExpression.isEmpty();
+    }
+
     /** Returns the normal forms of the indexed expressions. */
     public Set<Expr> expressions() {
         return Collections.unmodifiableSet(termsByExpression.keySet());
@@ -227,7 +231,7 @@ public final class TableTerms {
 
     /** Returns the term number of an index key part. */
     public int term(IndexDef index, int part) {
-        int[] partTerms = termsByIndex.get(index.id());
+        int[] partTerms = termsByIndex.isEmpty() ? null : termsByIndex.get(index.id());
         return partTerms == null ? index.columns().get(part).orderedColumn(columns::get) : partTerms[part];
     }
 

@@ -120,13 +120,19 @@ public final class ColumnFacts {
             return false;
         }
         if (rel instanceof TableScan scan) {
-            CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
+            CatalogTable table = CatalogTable.of(scan);
             return table != null && hasKey(table.table(), columns, notNull) && table.hasValidKeys();
         }
         if (rel instanceof Filter filter) {
-            ImmutableBitSet fixed = ImmutableBitSet.of(Lists.filter(
-                    Lists.map(Rels.conjuncts(filter.getCondition()), ColumnFacts::fixedColumn), column -> column >= 0));
-            return isUnique(filter.getInput(), columns.union(fixed), notNull.union(fixed));
+            ImmutableBitSet.Builder found = ImmutableBitSet.builder();
+            for (Expr conjunct : Rels.conjuncts(filter.getCondition())) {
+                int column = fixedColumn(conjunct);
+                if (column >= 0) {
+                    found.set(column);
+                }
+            }
+            ImmutableBitSet fixed = found.build();
+            return isUnique(filter.getInput(), union(columns, fixed), union(notNull, fixed));
         }
         if (rel instanceof OperatorRel operator && operator.isBarrier()) {
             return isUnique(operator.getInput(0), columns, notNull);
@@ -153,14 +159,18 @@ public final class ColumnFacts {
         ImmutableBitSet right = Rels.rightFields(columns, width);
         ImmutableBitSet rightKeys = matchedColumns(join, true);
         if (!join.getJoinType().generatesNullsOnLeft()
-                && isUnique(join.getRight(), right.union(rightKeys), rightKeys)
+                && isUnique(join.getRight(), union(right, rightKeys), rightKeys)
                 && isUnique(join.getLeft(), left, Rels.leftFields(notNull, width))) {
             return true;
         }
         ImmutableBitSet leftKeys = matchedColumns(join, false);
         return !join.getJoinType().generatesNullsOnRight()
                 && isUnique(join.getRight(), right, ImmutableBitSet.of())
-                && isUnique(join.getLeft(), left.union(leftKeys), leftKeys);
+                && isUnique(join.getLeft(), union(left, leftKeys), leftKeys);
+    }
+
+    private static ImmutableBitSet union(ImmutableBitSet first, ImmutableBitSet second) {
+        return first.isEmpty() ? second : first.union(second);
     }
 
     private static boolean hasKey(TableDef table, ImmutableBitSet columns, ImmutableBitSet notNull) {
@@ -187,7 +197,7 @@ public final class ColumnFacts {
     /** Returns the input columns that a projection passes on as the given outputs. */
     private static ImmutableBitSet sources(Project project, ImmutableBitSet outputs) {
         ImmutableBitSet.Builder sources = ImmutableBitSet.builder();
-        for (int output : outputs) {
+        for (int output = outputs.nextSetBit(0); output >= 0; output = outputs.nextSetBit(output + 1)) {
             if (project.getProjects().get(output) instanceof RexInputRef input) {
                 sources.set(input.getIndex());
             }

@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.function.IntUnaryOperator;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.rel.BiRel;
-import org.apache.calcite.rel.RelCollations;
-import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Aggregate;
 import org.apache.calcite.rel.core.AggregateCall;
@@ -18,12 +16,12 @@ import org.apache.calcite.rel.core.Project;
 import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.core.Union;
-import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.tarndb.planner.algebra.OpaqueAggregate;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.ColumnRef;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
@@ -90,7 +88,7 @@ public final class ColumnPruner {
         if (rel instanceof OperatorRel operator && operator.readColumns() != null) {
             return operator(operator, operator.readColumns(), used);
         }
-        return new Pruned(Rels.select(Rels.mapInputs(rel, ColumnPruner::prune), used.toList()), used);
+        return new Pruned(Rels.select(Rels.mapInputs(rel, ColumnPruner::prune), used), used);
     }
 
     private RelNode exactly(RelNode rel, ImmutableBitSet used) {
@@ -124,13 +122,13 @@ public final class ColumnPruner {
             columns.set(i, needed.get(i) ? new ColumnRef(pruned.kept.indexOf(i), type, true) : Literal.ofNull(type));
         }
         RelNode rel = operator.copy(operator.getTraitSet(), List.of(Rels.project(pruned.rel, columns)));
-        return new Pruned(Rels.select(rel, used.toList()), used);
+        return new Pruned(Rels.select(rel, used), used);
     }
 
     private Pruned filter(Filter filter, ImmutableBitSet needed) {
         if (filter.getInput() instanceof TableScan && !Rels.isVolatile(filter)) {
             // The filter stays next to the scan, where it can become key bounds.
-            return new Pruned(Rels.select(filter, needed.toList()), needed);
+            return new Pruned(Rels.select(filter, needed), needed);
         }
         Pruned input = prune(filter.getInput(), needed);
         return new Pruned(
@@ -140,18 +138,15 @@ public final class ColumnPruner {
 
     private Pruned project(Project project, ImmutableBitSet used) {
         List<RexNode> all = project.getProjects();
-        ImmutableBitSet.Builder fields = ImmutableBitSet.builder();
-        List<RexNode> kept = new ArrayList<>(all.size());
-        for (int field = 0; field < all.size(); field++) {
-            if (used.get(field) || Rexes.isVolatile(all.get(field))) {
-                fields.set(field);
-                kept.add(all.get(field));
-            }
+        ImmutableBitSet fields = used;
+        for (int field = 0; Rels.isVolatile(project) && field < all.size(); field++) {
+            fields = Rexes.isVolatile(all.get(field)) ? fields.set(field) : fields;
         }
+        List<RexNode> kept = fields.cardinality() == all.size() ? all : Lists.map(fields.toList(), all::get);
         Pruned input = prune(project.getInput(), Rexes.inputFields(kept));
         IntUnaryOperator positions = Rels.positionsIn(input.kept);
-        kept.replaceAll(output -> Rels.remapFields(output, positions));
-        return new Pruned(Rels.projectNodes(input.rel, kept), fields.build());
+        return new Pruned(
+                Rels.projectNodes(input.rel, Lists.map(kept, output -> Rels.remapFields(output, positions))), fields);
     }
 
     private Pruned join(BiRel rel, ImmutableBitSet needed) {
@@ -212,17 +207,21 @@ public final class ColumnPruner {
             Pruned rows = prune(sort.getInput(), used);
             return sort.offset == null && sort.fetch == null
                     ? rows
-                    : new Pruned(LogicalSort.create(rows.rel, RelCollations.EMPTY, sort.offset, sort.fetch), rows.kept);
+                    : new Pruned(sort.copy(sort.getTraitSet(), rows.rel, Rels.collation(List.of())), rows.kept);
         }
-        Pruned input = prune(
-                sort.getInput(),
-                used.union(ImmutableBitSet.of(sort.getCollation().getKeys())));
+        ImmutableBitSet needed = used;
+        for (SortKey key : Rels.sortKeys(sort)) {
+            needed = needed.get(key.column())
+                    ? needed
+                    : needed.rebuild().set(key.column()).build();
+        }
+        Pruned input = prune(sort.getInput(), needed);
         if (input.kept.length() == input.kept.cardinality()) { // No key has moved.
             return new Pruned(sort.copy(sort.getTraitSet(), List.of(input.rel)), input.kept);
         }
-        List<RelFieldCollation> keys = Lists.map(
-                sort.getCollation().getFieldCollations(),
-                key -> key.withFieldIndex(input.kept.indexOf(key.getFieldIndex())));
-        return new Pruned(LogicalSort.create(input.rel, RelCollations.of(keys), sort.offset, sort.fetch), input.kept);
+        List<SortKey> keys = Lists.map(
+                Rels.sortKeys(sort),
+                key -> new SortKey(input.kept.indexOf(key.column()), key.descending(), key.nullsFirst()));
+        return new Pruned(sort.copy(sort.getTraitSet(), input.rel, Rels.collation(keys)), input.kept);
     }
 }

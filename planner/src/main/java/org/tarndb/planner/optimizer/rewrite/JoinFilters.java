@@ -40,18 +40,26 @@ final class JoinFilters {
         JoinFilters inputs = new JoinFilters(Rels.width(join.getLeft()));
         JoinRelType type = inputs.reduce(join, above);
         List<RexNode> written = Rexes.conjuncts(join.getCondition());
-        List<RexNode> within = new ArrayList<>(written);
-        within.replaceAll(conjunct -> collapse(conjunct, join));
+        boolean onlyKeys = LogicalRules.onlyEquatesInputs(join);
+        List<RexNode> within = onlyKeys ? written : Lists.map(written, conjunct -> collapse(conjunct, join));
         boolean collapsed = !within.equals(written);
         List<RexNode> remaining = new ArrayList<>();
-        for (RexNode condition : above) {
-            RexNode conjunct = collapse(condition, join);
-            if (inputs.take(conjunct, type.canPushLeftFromAbove(), type.canPushRightFromAbove())) {
-                continue;
+        for (int i = 0; i < above.size(); i++) {
+            RexNode conjunct = collapse(above.get(i), join);
+            if (!inputs.take(conjunct, type.canPushLeftFromAbove(), type.canPushRightFromAbove())) {
+                remaining.add(conjunct);
             }
-            (type.canPushIntoFromAbove() ? within : remaining).add(conjunct);
         }
-        within.removeIf(conjunct -> inputs.take(conjunct, type.canPushLeftFromWithin(), type.canPushRightFromWithin()));
+        if (!remaining.isEmpty() && type.canPushIntoFromAbove()) {
+            within = Lists.concat(within, remaining);
+            remaining = List.of();
+            onlyKeys = false;
+        }
+        if (!onlyKeys) {
+            within = Lists.filter(
+                    within,
+                    conjunct -> !inputs.take(conjunct, type.canPushLeftFromWithin(), type.canPushRightFromWithin()));
+        }
         if (!collapsed
                 && inputs.left.isEmpty()
                 && inputs.right.isEmpty()
@@ -59,13 +67,9 @@ final class JoinFilters {
                 && type == join.getJoinType()) {
             return null;
         }
-        return filter(
-                Rels.join(
-                        below(join.getLeft(), inputs.left),
-                        below(join.getRight(), inputs.right),
-                        Rexes.and(within),
-                        type),
-                remaining);
+        RelNode left = below(join.getLeft(), inputs.left);
+        RelNode right = below(join.getRight(), inputs.right);
+        return filter(join.copy(join.getTraitSet(), Rexes.and(within), left, right, type, false), remaining);
     }
 
     /** Turns {@code a = b OR (a IS NULL AND b IS NULL)} into a comparison that can be a join key. */

@@ -79,7 +79,7 @@ public final class JoinOrder {
                     || (join.getJoinType() != JoinRelType.FULL && !Rels.isVolatile(join));
         }
         boolean transparent = rel instanceof Project project
-                ? Lists.allMatch(project.getProjects(), RexInputRef.class::isInstance)
+                ? Rels.selectsColumns(project)
                 : rel instanceof Filter && !Rels.isVolatile(rel);
         return transparent && isReorderable(rel.getInput(0));
     }

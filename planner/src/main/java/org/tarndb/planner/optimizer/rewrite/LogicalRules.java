@@ -1,18 +1,16 @@
 package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptUtil;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.core.Join;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.logical.LogicalProject;
-import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +44,7 @@ import org.tarndb.storage.type.SqlType;
 public final class LogicalRules {
     private final Cancellation cancellation;
     /** The result for each visited node. A node to which no rule applies is its own result. */
-    private final Map<RelNode, RelNode> results = new HashMap<>();
+    private final RelMap<RelNode> results = new RelMap<>();
 
     private final UnaryOperator<RelNode> self = this::apply;
 
@@ -55,7 +53,7 @@ public final class LogicalRules {
     }
 
     /** Returns whether each conjunct of a join equates a column of each input, so that no rule applies. */
-    static boolean onlyEquatesInputs(Join join) {
+    public static boolean onlyEquatesInputs(Join join) {
         return ColumnFacts.equalities(join).size()
                 == Rexes.conjuncts(join.getCondition()).size();
     }
@@ -86,7 +84,7 @@ public final class LogicalRules {
         if (rel instanceof LogicalFilter filter) {
             return push(filter);
         }
-        if (rel instanceof LogicalProject project) {
+        if (rel instanceof Project project) {
             return merge(project);
         }
         if (!(rel instanceof Join join) || onlyEquatesInputs(join) || Rels.isVolatile(join)) {
@@ -96,11 +94,11 @@ public final class LogicalRules {
         return pushed != null ? pushed : JoinFilters.projectKeys(join);
     }
 
-    private static @Nullable RelNode merge(LogicalProject project) {
+    private static @Nullable RelNode merge(Project project) {
         if (Rels.isIdentity(project.getProjects(), project.getInput())) {
             return project.getInput();
         }
-        if (!(project.getInput() instanceof LogicalProject below) || Rels.isVolatile(below)) {
+        if (!(project.getInput() instanceof Project below) || Rels.isVolatile(below)) {
             return null;
         }
         List<RexNode> merged =
@@ -113,7 +111,7 @@ public final class LogicalRules {
         if (input instanceof TableScan) {
             return null;
         }
-        if (!(input instanceof LogicalProject || input instanceof LogicalFilter || input instanceof Join)
+        if (!(input instanceof Project || input instanceof LogicalFilter || input instanceof Join)
                 && splitsEqualValues(filter)) {
             return null;
         }
@@ -124,7 +122,7 @@ public final class LogicalRules {
                 return pushed;
             }
         }
-        if (input instanceof LogicalProject project && Rels.isVolatile(project)) {
+        if (input instanceof Project project && Rels.isVolatile(project)) {
             return pushBelowVolatileColumns(filter, project);
         }
         if (input instanceof OperatorRel operator) {
@@ -140,7 +138,7 @@ public final class LogicalRules {
         } else if (input instanceof LogicalFilter below) {
             return Rels.filter(
                     below.getInput(), List.of(Rexes.and(List.of(below.getCondition(), filter.getCondition()))));
-        } else if (input instanceof LogicalProject project) {
+        } else if (input instanceof Project project) {
             List<RexNode> pushed = RelOptUtil.pushPastProjectUnlessBloat(conjuncts, project, RelOptUtil.DEFAULT_BLOAT);
             return pushed == null
                     ? null
@@ -148,7 +146,7 @@ public final class LogicalRules {
         }
         if (input instanceof LogicalAggregate aggregate) {
             return pushBelowAggregate(conjuncts, aggregate);
-        } else if (input instanceof LogicalSort sort && (sort.offset != null || sort.fetch != null)) {
+        } else if (input instanceof Sort sort && (sort.offset != null || sort.fetch != null)) {
             return null;
         }
         Clusters.builder(filter.getCluster());
@@ -181,7 +179,7 @@ public final class LogicalRules {
     }
 
     /** Moves the conditions that use no volatile value below a projection, so that it skips rows as in PostgreSQL. */
-    private static @Nullable RelNode pushBelowVolatileColumns(LogicalFilter filter, LogicalProject project) {
+    private static @Nullable RelNode pushBelowVolatileColumns(LogicalFilter filter, Project project) {
         List<RexNode> below = new ArrayList<>();
         List<RexNode> above = new ArrayList<>();
         for (RexNode conjunct : Rexes.conjuncts(filter.getCondition())) {
@@ -227,7 +225,7 @@ public final class LogicalRules {
         if (rel instanceof OperatorRel lock && lock.isFilterableLock()) {
             return pushBelowOperator(Rexes.toRex(List.of(condition)), lock);
         }
-        if (!(rel instanceof LogicalProject project) || Rels.isVolatile(project)) {
+        if (!(rel instanceof Project project) || Rels.isVolatile(project)) {
             return null;
         }
         RelNode input = pushBelowLock(

@@ -2,6 +2,7 @@ package org.tarndb.planner.optimizer.rewrite;
 
 import java.util.BitSet;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.core.Filter;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinRelType;
@@ -30,8 +31,12 @@ public final class OuterJoins {
     }
 
     private static boolean hasOuterJoin(RelNode rel) {
-        return (rel instanceof Join join && join.getJoinType().isOuterJoin())
-                || Lists.anyMatch(rel.getInputs(), OuterJoins::hasOuterJoin);
+        if (rel instanceof Join join) {
+            return join.getJoinType().isOuterJoin() || hasOuterJoin(join.getLeft()) || hasOuterJoin(join.getRight());
+        }
+        return rel instanceof SingleRel single
+                ? hasOuterJoin(single.getInput())
+                : !(rel instanceof TableScan) && Lists.anyMatch(rel.getInputs(), OuterJoins::hasOuterJoin);
     }
 
     /** Rewrites a relation whose consumers ignore the rows with a NULL in any of the {@code required} columns. */
@@ -45,7 +50,7 @@ public final class OuterJoins {
         ImmutableBitSet.Builder below = ImmutableBitSet.builder();
         if (rel instanceof Filter filter && !Rels.isVolatile(filter)) {
             below.addAll(required).addAll(rejectedNulls(filter.getCondition()));
-        } else if (rel instanceof Project project && !Rels.isVolatile(project)) {
+        } else if (!required.isEmpty() && rel instanceof Project project && !Rels.isVolatile(project)) {
             for (int column : required) {
                 if (project.getProjects().get(column) instanceof RexInputRef input) {
                     below.set(input.getIndex());

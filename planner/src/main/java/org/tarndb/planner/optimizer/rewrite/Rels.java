@@ -3,6 +3,7 @@ package org.tarndb.planner.optimizer.rewrite;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
@@ -11,8 +12,11 @@ import java.util.function.UnaryOperator;
 import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.BiRel;
-import org.apache.calcite.rel.RelCollations;
+import org.apache.calcite.rel.RelCollation;
+import org.apache.calcite.rel.RelCollationImpl;
 import org.apache.calcite.rel.RelFieldCollation;
+import org.apache.calcite.rel.RelFieldCollation.Direction;
+import org.apache.calcite.rel.RelFieldCollation.NullDirection;
 import org.apache.calcite.rel.RelNode;
 import org.apache.calcite.rel.SingleRel;
 import org.apache.calcite.rel.core.Correlate;
@@ -20,11 +24,11 @@ import org.apache.calcite.rel.core.CorrelationId;
 import org.apache.calcite.rel.core.Join;
 import org.apache.calcite.rel.core.JoinInfo;
 import org.apache.calcite.rel.core.JoinRelType;
+import org.apache.calcite.rel.core.Project;
+import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
-import org.apache.calcite.rel.logical.LogicalProject;
-import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexCall;
@@ -39,10 +43,12 @@ import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OpaqueAggregate;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.algebra.ScanRel;
 import org.tarndb.planner.algebra.TypeMapping;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.exec.aggregate.AggregateCall;
 import org.tarndb.planner.exec.sort.SortKey;
+import org.tarndb.planner.expr.Call;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Exprs;
 import org.tarndb.planner.expr.Lists;
@@ -100,9 +106,7 @@ public final class Rels {
     }
 
     static RelNode newProject(RelNode input, List<? extends RexNode> nodes) {
-        RelOptCluster cluster = input.getCluster();
-        return new LogicalProject(
-                cluster, cluster.traitSet(), List.of(), input, nodes, TypeMapping.rowTypeOf(nodes), Set.of());
+        return new ProjectRel(input, ImmutableList.copyOf(nodes));
     }
 
     /** Projects the columns with the given indexes. */
@@ -114,8 +118,22 @@ public final class Rels {
                         indexes, index -> Rexes.reference(index, row.get(index).getType())));
     }
 
+    /** Projects some columns in their original order. */
+    static RelNode select(RelNode input, ImmutableBitSet indexes) {
+        RexNode[] nodes = new RexNode[indexes.cardinality()];
+        if (nodes.length == width(input)) {
+            return input;
+        }
+        List<RelDataTypeField> row = input.getRowType().getFieldList();
+        for (int i = 0, index = -1; i < nodes.length; i++) {
+            index = indexes.nextSetBit(index + 1);
+            nodes[i] = Rexes.reference(index, row.get(index).getType());
+        }
+        return new ProjectRel(input, ImmutableList.copyOf(nodes));
+    }
+
     public static RelNode firstColumns(RelNode input, int count) {
-        return select(input, ImmutableBitSet.range(count).toList());
+        return select(input, ImmutableBitSet.range(count));
     }
 
     /** Adds a filter unless the condition is TRUE. */
@@ -131,14 +149,22 @@ public final class Rels {
         if (conjuncts.size() == 1
                 && conjuncts.get(0) instanceof RexCall call
                 && !call.getOperands().isEmpty()
-                && RexUtil.isFlat(call)) {
+                && isFlat(call)) {
             return new LogicalFilter(input.getCluster(), input.getCluster().traitSet(), input, call, ImmutableSet.of());
         }
         return filter(input, Logical.and(Rexes.toExpr(conjuncts)));
     }
 
+    private static boolean isFlat(RexCall call) {
+        return call.nodeCount() == 1 + call.operands.size() || RexUtil.isFlat(call);
+    }
+
     public static RelNode join(RelNode left, RelNode right, Expr condition, JoinRelType type) {
-        return join(left, right, Rexes.and(Rexes.toRex(Exprs.conjuncts(condition))), type);
+        return join(
+                left,
+                right,
+                condition instanceof Call ? Rexes.toRex(condition) : Rexes.and(Rexes.toRex(Exprs.conjuncts(condition))),
+                type);
     }
 
     public static RelNode join(RelNode left, RelNode right, RexNode condition, JoinRelType type) {
@@ -184,21 +210,25 @@ public final class Rels {
         if (keys.isEmpty() && offset == null && fetch == null) {
             return input;
         }
-        List<RelFieldCollation> order = Lists.map(
-                keys,
-                key -> new RelFieldCollation(
-                        key.column(),
-                        key.descending()
-                                ? RelFieldCollation.Direction.DESCENDING
-                                : RelFieldCollation.Direction.ASCENDING,
-                        key.nullsFirst()
-                                ? RelFieldCollation.NullDirection.FIRST
-                                : RelFieldCollation.NullDirection.LAST));
-        return LogicalSort.create(
+        return new SortRel(
                 input,
-                RelCollations.of(order),
+                collation(keys),
                 offset == null ? null : Rexes.toRex(offset),
                 fetch == null ? null : Rexes.toRex(fetch));
+    }
+
+    /** Returns Calcite's form of an order. A column that occurs again adds nothing. */
+    static RelCollation collation(List<SortKey> keys) {
+        List<SortKey> distinct = keys;
+        if (keys.size() > 1) {
+            Set<Integer> seen = new HashSet<>();
+            distinct = Lists.filter(keys, key -> seen.add(key.column()));
+        }
+        return new Order(List.copyOf(distinct));
+    }
+
+    public static List<SortKey> sortKeys(Sort sort) {
+        return ((Order) sort.getCollation()).keys;
     }
 
     public static RelNode limit(RelNode input, long rows) {
@@ -280,7 +310,7 @@ public final class Rels {
     }
 
     private static List<RexNode> nodes(RelNode rel) {
-        if (rel instanceof LogicalProject project) {
+        if (rel instanceof Project project) {
             return project.getProjects();
         }
         if (rel instanceof Join join) {
@@ -290,19 +320,24 @@ public final class Rels {
             return List.of(filter.getCondition());
         }
         List<RexNode> counts = new ArrayList<>(0);
-        if (rel instanceof LogicalSort sort && sort.offset != null) {
+        if (rel instanceof Sort sort && sort.offset != null) {
             counts.add(sort.offset);
         }
-        if (rel instanceof LogicalSort sort && sort.fetch != null) {
+        if (rel instanceof Sort sort && sort.fetch != null) {
             counts.add(sort.fetch);
         }
         return counts;
     }
 
+    /** Returns whether a projection computes nothing. */
+    public static boolean selectsColumns(Project project) {
+        return ((ProjectRel) project).selectsColumns;
+    }
+
     /** Returns whether one node evaluates a volatile expression. */
     public static boolean isVolatile(RelNode rel) {
-        if (rel instanceof LogicalProject project) {
-            return Lists.anyMatch(project.getProjects(), Rexes::isVolatile);
+        if (rel instanceof Project) {
+            return ((ProjectRel) rel).isVolatile;
         }
         return rel instanceof Join join
                 ? Rexes.isVolatile(join.getCondition())
@@ -311,7 +346,7 @@ public final class Rels {
 
     /** Returns whether a relation can run any number of times, or only in part, without another visible effect. */
     public static boolean isRepeatable(RelNode rel) {
-        boolean repeatable = rel instanceof OperatorRel || rel instanceof LogicalSort
+        boolean repeatable = rel instanceof OperatorRel || rel instanceof Sort
                 ? Lists.noneMatch(expressions(rel), Exprs::isVolatile)
                 : !isVolatile(rel);
         return repeatable
@@ -324,28 +359,21 @@ public final class Rels {
      * expressions.
      */
     public static boolean isSingleTable(RelNode rel) {
-        if (!(withoutCalculations(rel) instanceof TableScan scan)) {
-            return false;
-        }
-        VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
-        return view == null
-                ? scan.getTable().unwrap(CatalogTable.class) != null
-                : !view.keys().isEmpty();
+        ScanRel.Source source = ScanRel.source(withoutCalculations(rel));
+        return source instanceof CatalogTable
+                || (source instanceof VirtualTable view && !view.keys().isEmpty());
     }
 
     /** Returns whether a relation only filters and projects a small catalog with OIDs, such as {@code pg_am}. */
     public static boolean isSmallCatalog(RelNode rel) {
-        VirtualTable view = withoutCalculations(rel) instanceof TableScan scan
-                ? scan.getTable().unwrap(VirtualTable.class)
-                : null;
-        return view != null
+        return ScanRel.source(withoutCalculations(rel)) instanceof VirtualTable view
                 && view.keys().isEmpty()
                 && view.columns().get(0).name().equals("oid");
     }
 
     public static RelNode withoutCalculations(RelNode rel) {
         RelNode node = rel;
-        while ((node instanceof LogicalFilter || node instanceof LogicalProject) && !isVolatile(node)) {
+        while ((node instanceof LogicalFilter || node instanceof Project) && !isVolatile(node)) {
             node = ((SingleRel) node).getInput();
         }
         return node;
@@ -355,7 +383,7 @@ public final class Rels {
     public static boolean dependsOnInputOrder(RelNode rel) {
         boolean depends = rel instanceof LogicalAggregate aggregate
                 ? !Lists.allMatch(OpaqueAggregate.calls(aggregate), call -> ORDER_INDEPENDENT.contains(call.function()))
-                : rel instanceof LogicalSort sort
+                : rel instanceof Sort sort
                         ? sort.offset != null || sort.fetch != null
                         : rel instanceof OperatorRel && !rel.getInputs().isEmpty();
         return depends || Lists.anyMatch(rel.getInputs(), Rels::dependsOnInputOrder);
@@ -384,6 +412,22 @@ public final class Rels {
                 || Lists.anyMatch(rel.getInputs(), input -> contains(input, test));
     }
 
+    public static int countLeaves(RelNode rel) {
+        if (rel instanceof JoinRel join) {
+            return join.leaves;
+        }
+        if (rel instanceof SingleRel single) {
+            return countLeaves(single.getInput());
+        }
+        int leaves = 0;
+        if (!(rel instanceof ScanRel)) {
+            for (RelNode input : rel.getInputs()) {
+                leaves += countLeaves(input);
+            }
+        }
+        return Math.max(1, leaves);
+    }
+
     public static boolean hasNode(RelNode rel, Class<? extends RelNode> type) {
         return type.isInstance(rel) || Lists.anyMatch(rel.getInputs(), input -> hasNode(input, type));
     }
@@ -392,7 +436,66 @@ public final class Rels {
     public static boolean hasOneRow(RelNode rel) {
         return rel instanceof LogicalAggregate aggregate
                 ? aggregate.getGroupSet().isEmpty()
-                : rel instanceof LogicalProject project && hasOneRow(project.getInput());
+                : rel instanceof Project project && hasOneRow(project.getInput());
+    }
+
+    /** A projection that examines its expressions only once. */
+    static final class ProjectRel extends Project {
+
+        final boolean isVolatile;
+        final boolean selectsColumns;
+
+        ProjectRel(RelNode input, ImmutableList<RexNode> nodes) {
+            super(
+                    input.getCluster(),
+                    input.getTraitSet(),
+                    ImmutableList.of(),
+                    input,
+                    nodes,
+                    TypeMapping.rowTypeOf(nodes),
+                    ImmutableSet.of());
+            this.selectsColumns = Lists.allMatch(nodes, node -> node instanceof RexInputRef);
+            this.isVolatile = !selectsColumns && Lists.anyMatch(nodes, Rexes::isVolatile);
+        }
+
+        @Override
+        public Project copy(RelTraitSet traits, RelNode input, List<RexNode> nodes, RelDataType rowType) {
+            return new ProjectRel(input, ImmutableList.copyOf(nodes));
+        }
+    }
+
+    /** A sort whose order is not a trait. Calcite would intern the order in a table that all threads share. */
+    private static final class SortRel extends Sort {
+
+        SortRel(RelNode input, RelCollation order, @Nullable RexNode offset, @Nullable RexNode fetch) {
+            super(input.getCluster(), input.getTraitSet(), ImmutableList.of(), input, order, offset, fetch);
+        }
+
+        @Override
+        public Sort copy(
+                RelTraitSet traits,
+                RelNode input,
+                RelCollation order,
+                @Nullable RexNode offset,
+                @Nullable RexNode fetch) {
+            return new SortRel(input, order, offset, fetch);
+        }
+    }
+
+    @SuppressWarnings("unchecked") // Calcite's getTraitDef returns a raw type.
+    private static final class Order extends RelCollationImpl {
+
+        private final List<SortKey> keys;
+
+        Order(List<SortKey> keys) {
+            super(ImmutableList.copyOf(Lists.map(
+                    keys,
+                    key -> new RelFieldCollation(
+                            key.column(),
+                            key.descending() ? Direction.DESCENDING : Direction.ASCENDING,
+                            key.nullsFirst() ? NullDirection.FIRST : NullDirection.LAST))));
+            this.keys = keys;
+        }
     }
 
     /**
@@ -401,14 +504,24 @@ public final class Rels {
      */
     static final class JoinRel extends Join {
         private final RexNode test;
+        private final int leaves;
 
         /** The result of {@link ColumnFacts#equalities}, or null until it is needed. */
         @Nullable
         List<ColumnFacts.Equality> equalities;
 
         JoinRel(RelNode left, RelNode right, RexNode condition, JoinRelType type) {
-            super(left.getCluster(), left.getCluster().traitSet(), List.of(), left, right, Rexes.TRUE, Set.of(), type);
+            super(
+                    left.getCluster(),
+                    left.getTraitSet(),
+                    ImmutableList.of(),
+                    left,
+                    right,
+                    Rexes.TRUE,
+                    ImmutableSet.of(),
+                    type);
             this.test = condition;
+            this.leaves = countLeaves(left) + countLeaves(right);
         }
 
         @Override
@@ -429,7 +542,9 @@ public final class Rels {
         @Override
         public Join copy(
                 RelTraitSet traits, RexNode condition, RelNode left, RelNode right, JoinRelType type, boolean done) {
-            return new JoinRel(left, right, condition, type);
+            JoinRel copy = new JoinRel(left, right, condition, type);
+            copy.equalities = condition == test && width(left) == width(this.left) ? equalities : null;
+            return copy;
         }
 
         @Override

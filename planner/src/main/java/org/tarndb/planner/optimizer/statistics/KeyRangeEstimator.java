@@ -33,6 +33,12 @@ public final class KeyRangeEstimator {
 
     /** Estimates the number of rows that a search reads. */
     public double rows(KeyAccess access) {
+        if (access.isPrimaryKeyLookup()) {
+            return Math.min(1, statistics.rows(access.table()));
+        }
+        if (!access.isBounded() && access.index() != null && access.index().coversAllRows()) {
+            return statistics.rows(access.table());
+        }
         Double rows = estimates.get(access);
         if (rows == null) {
             rows = estimate(access);
@@ -51,9 +57,7 @@ public final class KeyRangeEstimator {
                 || (!access.isBounded() && index == null)) {
             return guess(access);
         }
-        if (!access.isBounded() && index != null && index.coversAllRows()) {
-            return statistics.rows(table);
-        }
+
         KeyBounds bounds = access.keyBounds();
         boolean usesParameters = access.anyValue(PlanGuards::usesParameters);
         return statistics.observe(

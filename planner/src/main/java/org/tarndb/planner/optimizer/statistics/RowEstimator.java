@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalDouble;
 import java.util.stream.IntStream;
 import org.apache.calcite.rel.BiRel;
@@ -27,18 +28,20 @@ import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.algebra.Rexes;
+import org.tarndb.planner.algebra.ScanRel;
 import org.tarndb.planner.algebra.SnapshotRelation;
 import org.tarndb.planner.algebra.VirtualTable;
 import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
+import org.tarndb.planner.optimizer.rewrite.RelMap;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.view.ReadView;
 
 /** Cardinality estimation for relational nodes. Each instance serves one statement and is not thread-safe. */
 public final class RowEstimator {
-    /** The estimate for a relation without statistics. */
+    /** The estimate for a LIMIT or OFFSET that cannot be observed. */
     private static final double DEFAULT_ROWS = 100;
 
     /** A cap that keeps products of estimates finite. */
@@ -51,7 +54,7 @@ public final class RowEstimator {
     private final KeyRangeEstimator keys;
     private final Selectivity selectivity;
     private final Map<ReadView, RowEstimator> partitionEstimators = new HashMap<>(0);
-    private final Map<RelNode, Double> cache = new HashMap<>();
+    private final RelMap<Double> cache = new RelMap<>();
 
     public RowEstimator(TableStatistics statistics) {
         this.statistics = statistics;
@@ -70,6 +73,9 @@ public final class RowEstimator {
     }
 
     public double rows(RelNode rel) {
+        if (rel instanceof Project project) {
+            return rows(project.getInput());
+        }
         Double rows = cache.get(rel);
         if (rows == null) {
             rows = Math.min(estimate(rel), MAX_ROWS);
@@ -90,16 +96,12 @@ public final class RowEstimator {
 
     private double estimate(RelNode rel) {
         if (rel instanceof TableScan scan) {
-            CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
+            CatalogTable table = CatalogTable.of(scan);
             if (table != null) {
                 return statistics.rows(table.table());
             }
-            SnapshotRelation snapshot = scan.getTable().unwrap(SnapshotRelation.class);
-            VirtualTable view = scan.getTable().unwrap(VirtualTable.class);
-            if (view != null) {
-                return view.estimatedRows();
-            }
-            return snapshot != null ? snapshot.rowCount() : DEFAULT_ROWS;
+            ScanRel.Source source = Objects.requireNonNull(ScanRel.source(scan));
+            return source instanceof VirtualTable view ? view.estimatedRows() : ((SnapshotRelation) source).rowCount();
         }
         if (rel instanceof Filter filter) {
             return rows(filter.getInput()) * selectivity(filter.getInput(), filter.getCondition());
@@ -239,7 +241,7 @@ public final class RowEstimator {
     /** A column or indexed expression of a scanned table. {@code table} is null for a system view. */
     record Origin(TableScan rel, @Nullable TableDef table, int term) {
         VirtualTable view() {
-            return rel.getTable().unwrapOrThrow(VirtualTable.class);
+            return (VirtualTable) Objects.requireNonNull(ScanRel.source(rel));
         }
     }
 
@@ -247,8 +249,8 @@ public final class RowEstimator {
     @Nullable
     Origin origin(RelNode rel, int field) {
         if (rel instanceof TableScan scan) {
-            CatalogTable table = scan.getTable().unwrap(CatalogTable.class);
-            return table == null && scan.getTable().unwrap(VirtualTable.class) == null
+            CatalogTable table = CatalogTable.of(scan);
+            return ScanRel.source(scan) instanceof SnapshotRelation
                     ? null
                     : new Origin(scan, table == null ? null : table.table(), field);
         }
@@ -287,9 +289,7 @@ public final class RowEstimator {
         while (node instanceof Filter) {
             node = node.getInput(0);
         }
-        CatalogTable table = node instanceof TableScan && node.getTable() != null
-                ? node.getTable().unwrap(CatalogTable.class)
-                : null;
+        CatalogTable table = CatalogTable.of(node);
         if (table == null) {
             return null;
         }

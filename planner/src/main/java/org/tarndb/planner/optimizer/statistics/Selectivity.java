@@ -47,7 +47,7 @@ final class Selectivity {
     }
 
     double of(RelNode rel, RexNode condition) {
-        CatalogTable table = rel instanceof TableScan scan ? scan.getTable().unwrap(CatalogTable.class) : null;
+        CatalogTable table = CatalogTable.of(rel);
         return table == null
                 ? withoutIndex(rel, condition)
                 : ofScan(rel, table.table(), Rexes.toExpr(Rexes.conjuncts(condition)));
@@ -67,9 +67,7 @@ final class Selectivity {
             }
             double product = 1;
             double measured = 1;
-            TableDef scanned = Objects.requireNonNull(scan.getTable())
-                    .unwrapOrThrow(CatalogTable.class)
-                    .table();
+            TableDef scanned = Objects.requireNonNull(CatalogTable.of(scan)).table();
             for (RexNode conjunct : Rexes.toRex(PartitionPruning.translate(conjuncts, table, scanned))) {
                 double factor = withoutIndex(scan, conjunct);
                 product *= factor;
@@ -142,7 +140,7 @@ final class Selectivity {
 
     private double equality(RelNode rel, RexCall call) {
         for (RexNode operand : call.getOperands()) {
-            if (!Rexes.inputFields(List.of(operand)).isEmpty()) {
+            if (Rexes.usesFields(operand, 0, Integer.MAX_VALUE)) {
                 // Each candidate for a lookup join has such a comparison, which does not justify reading rows.
                 return 1
                         / distinct(rel, operand, !Exprs.contains(Rexes.toExpr(call), CorrelationRef.class::isInstance));
@@ -213,7 +211,12 @@ final class Selectivity {
 
     /** Estimates the number of values that two joined columns take before any filter. A column without an index is assumed to reference one that has an index. */
     private static double distinctKeys(JoinColumn a, JoinColumn b) {
-        double indexed = Math.max(a.indexedValues(), b.indexedValues());
+        JoinColumn larger = a.maxValues > b.maxValues ? a : b;
+        JoinColumn smaller = larger == a ? b : a;
+        double indexed = larger.indexedValues();
+        if (indexed < smaller.maxValues) {
+            indexed = Math.max(indexed, smaller.indexedValues());
+        }
         return indexed > 0 ? indexed : Math.max(a.sampledValues(), b.sampledValues());
     }
 
@@ -222,10 +225,15 @@ final class Selectivity {
         private final int field;
         private final RowEstimator.@Nullable Origin origin;
 
+        /** An upper bound for {@link #indexedValues}, which needs no sample. */
+        final double maxValues;
+
         JoinColumn(RelNode rel, int field) {
             this.rel = rel;
             this.field = field;
             this.origin = estimator.origin(rel, field);
+            TableDef table = origin == null ? null : origin.table();
+            this.maxValues = table == null ? Double.POSITIVE_INFINITY : Math.max(1, statistics.rows(table));
         }
 
         RelNode source() {

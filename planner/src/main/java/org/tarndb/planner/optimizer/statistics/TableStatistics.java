@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +45,7 @@ import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.tree.KeyRange;
 import org.tarndb.storage.type.SqlType;
 import org.tarndb.storage.type.TypeOids;
+import org.tarndb.storage.version.LargeValues;
 import org.tarndb.txn.view.ReadView;
 import org.tarndb.txn.view.RowCursor;
 import org.tarndb.txn.view.TableView;
@@ -75,14 +75,24 @@ public final class TableStatistics {
     private final PlanGuards guards;
     private final List<ReadView> earlier;
     private final Function<TableDef, TableTerms> terms;
-    private final Map<TableDef, TableTerms> usableTerms = new HashMap<>();
-    private final Map<TableDef, Double> counts = new HashMap<>();
-    private final Map<TableDef, Double> rowBytes = new HashMap<>();
+    private final Map<TableDef, TableFacts> tables = new HashMap<>();
     private final Map<PrefixKey, Double> rowsPerValue = new HashMap<>();
 
     private final Map<Map.Entry<TableDef, Integer>, Double> sampledValues = new HashMap<>();
 
     private final Map<Map.Entry<TableDef, List<Expr>>, List<KeyAccess>> searches = new HashMap<>();
+
+    /** The facts about one table, which are null or negative until they are needed. */
+    private static final class TableFacts {
+        @Nullable
+        TableTerms terms;
+
+        @Nullable
+        TableView view;
+
+        double rows = -1;
+        double rowBytes = -1;
+    }
 
     private record PrefixKey(long tableId, long indexId, int parts) {}
 
@@ -105,12 +115,20 @@ public final class TableStatistics {
 
     /** Returns the columns and indexed expressions of a table. */
     public TableTerms terms(TableDef table) {
-        TableTerms usable = usableTerms.get(table);
-        if (usable == null) {
-            usable = terms.apply(table).usable(requirement -> guards.decideBySession(requirement, requirement));
-            usableTerms.put(table, usable);
+        TableFacts known = facts(table);
+        if (known.terms == null) {
+            known.terms = terms.apply(table).usable(requirement -> guards.decideBySession(requirement, requirement));
         }
-        return usable;
+        return known.terms;
+    }
+
+    private TableFacts facts(TableDef table) {
+        TableFacts known = tables.get(table);
+        if (known == null) {
+            known = new TableFacts();
+            tables.put(table, known);
+        }
+        return known;
     }
 
     /**
@@ -161,7 +179,7 @@ public final class TableStatistics {
     private List<KeyAccess> findSearches(TableDef table, List<Expr> conjuncts) {
         TableTerms known = terms(table);
         ScanConditions conditions = ScanConditions.of(
-                known.expressions().isEmpty()
+                !known.hasExpressions()
                         ? conjuncts
                         : Lists.map(conjuncts, conjunct -> matchExpressions(conjunct, known)),
                 known);
@@ -183,10 +201,15 @@ public final class TableStatistics {
                 if (access.isUniqueLookup()) {
                     return List.of(access, primary);
                 }
-                all.add(access);
+                int position = all.size();
+                while (position > 0
+                        && all.get(position - 1).unused().size()
+                                > access.unused().size()) {
+                    position--;
+                }
+                all.add(position, access);
             }
         }
-        all.sort(Comparator.comparingInt(access -> access.unused().size()));
         return all;
     }
 
@@ -239,7 +262,7 @@ public final class TableStatistics {
 
     /** Replaces a call such as {@code data ->> ?} with the indexed expression that it equals for the current values. */
     private Expr matchExpressions(Expr expr, TableTerms known) {
-        if (known.expressions().isEmpty()
+        if (!known.hasExpressions()
                 || !Exprs.usesColumns(expr)
                 || !Exprs.contains(expr, ParameterRef.class::isInstance)) {
             return expr;
@@ -307,21 +330,29 @@ public final class TableStatistics {
     }
 
     private TableView view(TableDef table) {
-        ReadView view = viewOf(table);
-        return view == current ? view.statistics(table) : view.table(table);
+        TableFacts known = facts(table);
+        if (known.view == null) {
+            ReadView view = viewOf(table);
+            known.view = view == current ? view.statistics(table) : view.table(table);
+        }
+        return known.view;
     }
 
     public double rows(TableDef table) {
-        Double rows = counts.get(table);
-        if (rows == null) {
-            rows = table.isPartitioned()
+        TableFacts known = facts(table);
+        if (known.rows < 0) {
+            known.rows = table.isPartitioned()
                     ? viewOf(table).catalog().partitionsOf(table).stream()
                             .mapToDouble(this::rows)
                             .sum()
                     : view(table).estimate();
-            counts.put(table, rows);
         }
-        return rows;
+        return known.rows;
+    }
+
+    /** Returns false if no column has values that are stored outside their rows. */
+    public boolean hasLargeValues(TableDef table) {
+        return view(table).largeValues() != LargeValues.NONE;
     }
 
     /** Returns whether a column has values that are stored outside their rows. */
@@ -349,15 +380,14 @@ public final class TableStatistics {
 
     /** Returns the size of a table's last row in bytes, as an estimate for all. */
     public double rowBytes(TableDef table) {
-        Double bytes = rowBytes.get(table);
-        if (bytes == null) {
-            bytes = unlessCorrupted(() -> {
+        TableFacts known = facts(table);
+        if (known.rowBytes < 0) {
+            known.rowBytes = unlessCorrupted(() -> {
                 RowCursor cursor = view(table).scan(KeyRange.all(), true);
                 return cursor.next() ? cursor.row().length : 0;
             });
-            rowBytes.put(table, bytes);
         }
-        return bytes;
+        return known.rowBytes;
     }
 
     /** Returns the size of an index, or of the table if {@code index} is null. A partial index may be smaller. */
