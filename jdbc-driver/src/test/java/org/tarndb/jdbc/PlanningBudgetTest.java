@@ -41,7 +41,7 @@ class PlanningBudgetTest {
     void joinOfThreeTables() throws SQLException {
         createTables(3);
         assertBudget(
-                84_000,
+                76_000,
                 1,
                 a -> "SELECT " + a + ".name, b.name, c.amount FROM t0 " + a + " JOIN t1 b ON " + a + ".parent = b.id"
                         + " LEFT JOIN t2 c ON c.parent = " + a + ".id WHERE " + a + ".id = ? ORDER BY c.id");
@@ -50,8 +50,8 @@ class PlanningBudgetTest {
     @Test
     void joinsAlongKeys() throws SQLException {
         createTables(25);
-        assertBudget(204_000, 1, alias -> chain(9, "JOIN", 2, alias));
-        assertBudget(838_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
+        assertBudget(178_000, 1, alias -> chain(9, "JOIN", 2, alias));
+        assertBudget(782_000, 1, alias -> chain(25, "LEFT JOIN", COLUMNS.size(), alias));
     }
 
     @Test

@@ -72,14 +72,29 @@ class StartupTest {
         }
     }
 
+    /** Many statements that do not need the optimizer. */
+    static final class Migration {
+        /** A class whose loading marks the end of the first statements in the log. */
+        static final class Started {}
+
+        public static void main(String[] args) throws SQLException {
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:"); Statement statement = connection.createStatement()) { for (int i = 0; i < 32; i++) {
+                    Object unused = i == 20 ? new Started() : null;
+                    statement.execute("CREATE TABLE t" + i + " (id int)");
+                }
+            }
+        }
+    }
+
     /** Runs a program with assertions, as Surefire does, and returns its classes in the order of loading. */
-    private static List<String> loadedClasses(Class<?> program) throws IOException, InterruptedException {
+    private static List<String> loadedClasses(Class<?> program, int processors)
+            throws IOException, InterruptedException {
         String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                 .filter(entry -> !new File(entry).getName().matches("(slf4j-nop|h2|postgresql)-.*"))
                 .collect(Collectors.joining(File.pathSeparator));
         // With one processor, no other thread loads classes. The verifier loads many, so it must be on.
         Process process = ChildJvm.of(
-                        "-XX:ActiveProcessorCount=1",
+                        "-XX:ActiveProcessorCount=" + processors,
                         "-XX:+BytecodeVerificationRemote",
                         "-ea",
                         "-Xlog:class+load:stdout:tags",
@@ -107,7 +122,7 @@ class StartupTest {
 
     @Test
     void everydayStatementsLoadOnlyWhatTheyUse() throws IOException, InterruptedException {
-        List<String> classes = loadedClasses(Application.class);
+        List<String> classes = loadedClasses(Application.class, 1);
         assertTrue(
                 classes.indexOf("org.tarndb.planner.optimizer.PhysicalPlanner")
                         > classes.indexOf(Application.Migrated.class.getName()),
@@ -117,7 +132,7 @@ class StartupTest {
 
     @Test
     void firstStatementsLoadFewClassesAndPrintNothing() throws IOException, InterruptedException {
-        List<String> classes = loadedClasses(Program.class);
+        List<String> classes = loadedClasses(Program.class, 1);
         List<String> firstRow = classes.subList(0, classes.indexOf(Program.FirstRow.class.getName()));
         assertEquals(
                 List.of(),
@@ -133,6 +148,15 @@ class StartupTest {
         assertTrue(
                 firstRow.size() < FIRST_ROW_CLASSES && classes.size() < FIRST_JOIN_CLASSES + fallbackClasses(),
                 firstRow.size() + " classes for the first row, and " + classes.size() + " for the first join");
+    }
+
+    /** The JVM exits right after the last statement, so Calcite is complete only if closing the database waits. */
+    @Test
+    void loadsCalciteInBackgroundAfterFirstStatements() throws IOException, InterruptedException {
+        List<String> classes = loadedClasses(Migration.class, 2);
+        int started = classes.indexOf(Migration.Started.class.getName());
+        assertTrue(classes.indexOf("org.apache.calcite.plan.RelOptCluster") > started);
+        assertTrue(classes.contains("org.tarndb.planner.algebra.Rexes"));
     }
 
     /** Later JDKs need the constructor of Calcite's cluster, which loads its operators and metadata provider. */

@@ -72,7 +72,6 @@ public final class SqlParser {
     public Program parseProgram(String code, Runnable poll) {
         SqlTokens tokens = new SqlTokens(code);
         SourceText source = tokens.source();
-
         PlParser parser = new PlParser(new BoundedTokenStream(PlTokens.convert(tokens.list()), poll));
         ProgramBuilder builder = new ProgramBuilder(source, sql -> parseEmbedded(sql, poll));
         return run(

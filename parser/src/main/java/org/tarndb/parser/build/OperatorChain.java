@@ -173,7 +173,6 @@ final class OperatorChain {
         if (following == null) {
             return;
         }
-
         if (level >= Precedence.TRUTH_TEST
                 && level <= Precedence.RANGE
                 && level(following) == level
@@ -253,7 +252,6 @@ final class OperatorChain {
     /** Builds a whole run of AND or OR, which continues a parenthesized run on its left, as in PostgreSQL. */
     private Expression logical(Expression left, LogicalOperationContext first, int level) {
         LogicalOperator operator = first.AND() == null ? LogicalOperator.OR : LogicalOperator.AND;
-
         List<Expression> operands = new ArrayList<>(flatten(left, operator));
         operands.add(operand(first.operand(), level));
         while (peek() instanceof LogicalOperationContext more && level(more) == level) {

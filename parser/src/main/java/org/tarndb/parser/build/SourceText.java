@@ -46,7 +46,7 @@ public final class SourceText {
         }
     }
 
-    /** Returns a keyword, an unquoted identifier or an operator. The token must be from this text. */
+    /** Returns a keyword, an unquoted identifier or an operator of this text, together with its folded form. */
     Word word(Token token) {
         int start = token.getStartIndex();
         int length = token.getStopIndex() - start + 1;

@@ -1,7 +1,6 @@
 package org.tarndb.parser.grammar;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.antlr.v4.runtime.ParserRuleContext;
 import org.antlr.v4.runtime.tree.ParseTree;
@@ -16,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public class CompactContext extends ParserRuleContext {
     private static final ParseTree[] NONE = {};
 
-    private ParseTree[] nodes = NONE;
+    private @Nullable ParseTree first;
+    private ParseTree[] others = NONE;
     private int count;
 
     /** Whether this is a labeled alternative, whose class extends that of its rule. */
@@ -42,14 +42,17 @@ public class CompactContext extends ParserRuleContext {
 
     @Override
     public <T extends ParseTree> T addAnyChild(T child) {
-        if (count == nodes.length) {
-            ParseTree[] larger = new ParseTree[2 + 2 * count];
-            if (count > 0) {
-                System.arraycopy(nodes, 0, larger, 0, count);
+        if (count == 0) {
+            first = child;
+        } else {
+            if (count > others.length) {
+                ParseTree[] larger = new ParseTree[2 * count];
+                System.arraycopy(others, 0, larger, 0, others.length);
+                others = larger;
             }
-            nodes = larger;
+            others[count - 1] = child;
         }
-        nodes[count++] = child;
+        count++;
         return child;
     }
 
@@ -65,19 +68,23 @@ public class CompactContext extends ParserRuleContext {
 
     @Override
     public @Nullable ParseTree getChild(int index) {
-        return index >= 0 && index < count ? nodes[index] : null;
+        return index < 0 || index >= count ? null : index == 0 ? first : others[index - 1];
     }
 
-    /** Returns the children, which the caller must not modify. */
+    /** Returns a new list of the children. */
     public List<ParseTree> children() {
-        return Arrays.asList(nodes).subList(0, count);
+        List<ParseTree> all = new ArrayList<>(count);
+        for (int i = 0; i < count; i++) {
+            all.add(getChild(i));
+        }
+        return all;
     }
 
     @Override
     @SuppressWarnings("unchecked") // isRule checks the class.
     public <T extends ParseTree> @Nullable T getChild(Class<? extends T> type, int index) {
         for (int i = 0, found = 0; i < count; i++) {
-            ParseTree child = nodes[i];
+            ParseTree child = i == 0 ? first : others[i - 1];
             if (isRule(child, type) && found++ == index) {
                 return (T) child;
             }
@@ -88,7 +95,9 @@ public class CompactContext extends ParserRuleContext {
     @Override
     public @Nullable TerminalNode getToken(int type, int index) {
         for (int i = 0, found = 0; i < count; i++) {
-            if (nodes[i] instanceof TerminalNodeImpl token && token.symbol.getType() == type && found++ == index) {
+            if ((i == 0 ? first : others[i - 1]) instanceof TerminalNodeImpl token
+                    && token.symbol.getType() == type
+                    && found++ == index) {
                 return token;
             }
         }
@@ -99,7 +108,7 @@ public class CompactContext extends ParserRuleContext {
     public List<TerminalNode> getTokens(int type) {
         List<TerminalNode> found = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            if (nodes[i] instanceof TerminalNodeImpl token && token.symbol.getType() == type) {
+            if ((i == 0 ? first : others[i - 1]) instanceof TerminalNodeImpl token && token.symbol.getType() == type) {
                 found.add(token);
             }
         }
@@ -110,7 +119,7 @@ public class CompactContext extends ParserRuleContext {
     public <T extends ParserRuleContext> List<T> getRuleContexts(Class<? extends T> type) {
         List<T> found = List.of();
         for (int i = 0; i < count; i++) {
-            ParseTree child = nodes[i];
+            ParseTree child = i == 0 ? first : others[i - 1];
             if (isRule(child, type)) {
                 found = found.isEmpty() ? new ArrayList<>(count - i) : found;
                 found.add(type.cast(child));

@@ -9,8 +9,8 @@ import org.antlr.v4.runtime.tree.TerminalNodeImpl;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The base class of the generated parsers, which limits rule nesting to prevent stack overflow. It always builds a tree,
- * and omits ANTLR's steps for parse listeners and error recovery, which would run for every rule and token.
+ * The base class of the generated parsers, which limits rule nesting to prevent stack overflow. It always builds a
+ * tree, and omits ANTLR's steps for parse listeners and error recovery, which would run for every rule and token.
  */
 public abstract class NestingLimitedParser extends LazyLoadingParser<CompactContext> {
 

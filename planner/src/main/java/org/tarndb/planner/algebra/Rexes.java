@@ -180,9 +180,11 @@ public final class Rexes {
 
     /** Returns whether an expression reads a field in a range, whose end is exclusive. */
     public static boolean usesFields(RexNode node, int from, int to) {
-        for (int i = 0; node instanceof RexCall call && i < call.operands.size(); i++) {
-            if (usesFields(call.operands.get(i), from, to)) {
-                return true;
+        if (node instanceof RexCall call) {
+            for (int i = 0; i < call.operands.size(); i++) {
+                if (usesFields(call.operands.get(i), from, to)) {
+                    return true;
+                }
             }
         }
         return node instanceof RexInputRef input && input.getIndex() >= from && input.getIndex() < to;

@@ -58,7 +58,7 @@ public final class TypeMapping {
     /** Calcite compares types by identity. An entry lasts as long as its value, which refers to the key. */
     private static final Map<Object, WeakReference<OpaqueType>> OPAQUE = new WeakHashMap<>();
 
-    /** Some entries of that map by hash code, which can be read without its lock. */
+    /** A lock-free cache of {@link #OPAQUE}, indexed by hash code. */
     private static final AtomicReferenceArray<@Nullable WeakReference<?>> RECENT = new AtomicReferenceArray<>(256);
 
     /** The number of leading positions whose fields and references are shared by all relations. */
@@ -103,7 +103,7 @@ public final class TypeMapping {
     }
 
     public static SqlType fromCalcite(RelDataType type) {
-        return type instanceof OpaqueType opaque ? opaque.type : SqlType.BOOLEAN;
+        return type.getSqlTypeName() == SqlTypeName.BOOLEAN ? SqlType.BOOLEAN : ((OpaqueType) type).type;
     }
 
     static Position position(int index, RelDataType type) {
@@ -184,8 +184,8 @@ public final class TypeMapping {
     }
 
     /**
-     * The type of a relation. Calcite's factory would hash, print and index the fields of each one to share it. This type
-     * can list its fields on demand, because most callers only count them.
+     * The type of a relation. Calcite's factory would hash, print and index the fields of each one to share it. This
+     * type can list its fields on demand, because most callers only count them.
      */
     private static final class RowType extends RelDataTypeImpl {
 
@@ -256,7 +256,7 @@ public final class TypeMapping {
         /** Distinguishes types of the same name in different databases. */
         private final long id = NEXT_ID.getAndIncrement();
 
-        /** Keeps the entry in the map. */
+        /** The key in {@link #OPAQUE}. This reference keeps the entry alive. */
         private final Object version;
 
         private final Positions positions = new Positions();

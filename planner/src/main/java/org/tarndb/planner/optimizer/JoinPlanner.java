@@ -425,7 +425,7 @@ final class JoinPlanner {
                 ? RequiredProperties.NONE.with(innerOrder, rowsNeeded)
                 : RequiredProperties.NONE;
         Candidate matches = inner.apply(needed);
-        // Without a limit, no order can make the search cheaper.
+        // A key lookup never scans. Without a limit, no order can make another search cheaper.
         boolean cheap = matches.plan() instanceof KeyLookup
                 || (rowsNeeded == Double.POSITIVE_INFINITY && matches.cost() <= MAX_REPEATED_SCAN_COST);
         if (!cheap
@@ -464,6 +464,8 @@ final class JoinPlanner {
     /**
      * Returns whether a lookup would read most of a large input for each of several outer rows. It can seem cheaper than a
      * hash join, but takes quadratic time if there are more outer rows or fewer matches than estimated.
+     *
+     * @param cost the cost of finding all matches of one outer row
      */
     private boolean scansRepeatedly(Request request, boolean swap, double cost) {
         return !request.condition.keys().isEmpty()

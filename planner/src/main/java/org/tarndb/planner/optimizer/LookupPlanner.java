@@ -19,6 +19,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.algebra.RelMap;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.join.HashLookup;
 import org.tarndb.planner.exec.join.JoinKind;
@@ -34,7 +35,6 @@ import org.tarndb.planner.expr.Subquery;
 import org.tarndb.planner.function.Intrinsic;
 import org.tarndb.planner.optimizer.rewrite.ColumnFacts;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
-import org.tarndb.planner.optimizer.rewrite.RelMap;
 import org.tarndb.planner.optimizer.rewrite.Rels;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.type.SqlType;
@@ -170,7 +170,7 @@ final class LookupPlanner {
         }
         RelNode other = left ? join.getRight() : join.getLeft();
         if ((other instanceof Project project ? project.getInput() : other) instanceof TableScan) {
-            return target; // It has no conditions.
+            return target; // The other input has no conditions to inherit.
         }
         RelMap<RelNode> known = left ? restrictedLeft : restrictedRight;
         RelNode result = known.get(join);

@@ -176,7 +176,6 @@ final class ProjectFilterPlanner {
     /** Plans a projection of the rows of a scan that satisfy some conjuncts. */
     Candidate planProjectedScan(Project project, TableScan scan, List<Expr> conjuncts, RequiredProperties required) {
         ImmutableBitSet used = Rexes.inputFields(project.getProjects());
-
         // The scan can output the columns directly if they are distinct and include those that the conjuncts use.
         Predicate<Expr> isOtherColumn = node -> node instanceof ColumnRef column && !used.get(column.index());
         boolean direct = Rels.selectsColumns(project)

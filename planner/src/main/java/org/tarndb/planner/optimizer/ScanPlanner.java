@@ -231,10 +231,14 @@ final class ScanPlanner {
                 * (request.conjuncts.isEmpty() ? 1 : request.selectivity.applyAsDouble(request.conjuncts));
         List<Path> paths = new ArrayList<>(searches.size());
         BitSet fixed = fixedTerms(request);
+        double bound = Double.POSITIVE_INFINITY;
         for (KeyAccess access : searches) {
-            if (paths.isEmpty()
-                    || minCost(request, access) < cheapest(paths, request).costWithSort(request.required)) {
+            int known = paths.size();
+            if (known == 0 || minCost(request, access) < bound) {
                 addPaths(request, access, fixed, resultRows, paths);
+            }
+            for (int i = known; i < paths.size(); i++) {
+                bound = Math.min(bound, paths.get(i).costWithSort(request.required));
             }
         }
         InvertedAccess inverted = statistics.invertedSearch(request.table(), request.conjuncts);

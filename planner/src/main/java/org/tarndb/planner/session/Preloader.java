@@ -19,8 +19,8 @@ final class Preloader implements AutoCloseable {
     private static final AtomicBoolean STARTED = new AtomicBoolean();
 
     /**
-     * The statements that remain to be planned before Calcite is loaded on two processors. The JIT compiler occupies the
-     * second one, so loading at once would delay the first row.
+     * The statements that remain to be planned before Calcite is loaded on two processors. The JIT compiler occupies
+     * the second one, so loading at once would delay the first row.
      */
     private static final AtomicInteger UNTIL_CALCITE = new AtomicInteger(32);
     /** The wait is limited because the closing thread may hold a lock that the class loader or the logging library needs. */

@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
@@ -97,10 +98,10 @@ public final class Sealer {
     }
 
     /**
-     * Calls that make the JIT compile the cipher. The JDK uses the processor's AES instructions only in methods that have
-     * been called thousands of times, and is 20 times slower before, so large messages alone would stay slow for
-     * seconds. The calls accompany the first real messages. If they all came first, the JVM would cancel the queued
-     * compilations as unused, or discard the code when a real message takes another branch.
+     * Calls that make the JIT compile the cipher. The JDK uses the processor's AES instructions only in methods that
+     * have been called thousands of times, and is 20 times slower before, so large messages alone would stay slow for
+     * seconds. The calls accompany the first real messages. If they all came first, the JVM would discard the compiled
+     * code as soon as a real message takes another branch.
      */
     private static final class WarmUp {
 
@@ -110,19 +111,26 @@ public final class Sealer {
         /** Smaller messages cause enough calls themselves. */
         private static final int MIN_MESSAGE_BYTES = 1024;
 
+        private static final ReentrantLock LOCK = new ReentrantLock();
+
         /** Encrypts zeros with a key of zeros, and shares no state with a real cipher. */
-        @GuardedBy("WarmUp.class")
+        @GuardedBy("LOCK")
         private static @Nullable Cipher cipher;
 
         private static volatile int remainingCalls = 400_000;
 
         static void before(int messageBytes) {
-            if (messageBytes >= MIN_MESSAGE_BYTES && remainingCalls > 0) {
-                run(Math.min(messageBytes / BYTES_PER_CALL, MAX_CALLS_PER_MESSAGE));
+            if (messageBytes >= MIN_MESSAGE_BYTES && remainingCalls > 0 && LOCK.tryLock()) {
+                try {
+                    run(Math.min(messageBytes / BYTES_PER_CALL, MAX_CALLS_PER_MESSAGE));
+                } finally {
+                    LOCK.unlock();
+                }
             }
         }
 
-        private static synchronized void run(int calls) {
+        @GuardedBy("LOCK")
+        private static void run(int calls) {
             remainingCalls -= calls;
             byte[] block = new byte[TAG_BYTES];
             byte[] discarded = new byte[2 * TAG_BYTES];

@@ -142,7 +142,7 @@ public abstract class SqlType {
     private final int precision;
     private final int scale;
 
-    /** Computed on demand. A race only repeats that. */
+    /** The cached hash code, or 0. Races are harmless. */
     private int hash;
 
     SqlType(TypeKind kind) {

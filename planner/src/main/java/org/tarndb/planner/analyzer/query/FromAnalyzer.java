@@ -518,6 +518,7 @@ record FromAnalyzer(Environment environment, Environment lateral, Environment ou
 
         int leftWidth = left.row().width();
         // Copying the scope of each join in a chain would take quadratic time.
+        // The scope of a table that the statement modifies must stay unchanged.
         boolean extendsLeft =
                 (node.left() instanceof Join || environment.context().targets().isEmpty())
                         && node.on() != null

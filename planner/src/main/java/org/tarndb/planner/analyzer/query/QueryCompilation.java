@@ -186,11 +186,10 @@ public final class QueryCompilation implements QueryPlanner {
         return workTables++;
     }
 
-    /** Counts a relation and returns the total. The total is limited because nested views can expand exponentially. */
-    int countRelation() {
+    /** Counts a relation. The total is limited because nested views can expand exponentially. */
+    void countRelation() {
         context.cancellation().throwIfCancelled();
         BindContext.checkLimit(++relations, BindContext.MAX_EXPANSION, "relational operations");
-        return relations;
     }
 
     RelNode scan(ScanRel.Source table) {
@@ -287,7 +286,7 @@ public final class QueryCompilation implements QueryPlanner {
                 asOfViews,
                 table -> {
                     if (table.filledIndexes().isEmpty()) {
-                        return IndexTerms.of(table, names); // The table keeps these.
+                        return IndexTerms.of(table, names); // The table definition caches its terms.
                     }
                     TableTerms found = known.get(table);
                     if (found == null) {

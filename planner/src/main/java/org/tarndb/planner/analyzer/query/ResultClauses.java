@@ -166,7 +166,6 @@ final class ResultClauses {
         Expr fetch = limit == null || limit.count() instanceof NullLiteral ? null : rowCount(limit.count(), "LIMIT");
         List<SortKey> pending = sorted ? List.of() : keys;
         boolean isVolatile = limit != null && Lists.anyMatch(OutputColumn.exprs(query.columns()), Exprs::isVolatile);
-
         if (limit != null && isVolatile && offset != null) { // PostgreSQL also evaluates the rows that OFFSET skips.
             if (limit.withTies()) {
                 throw StatementErrors.unsupported("a volatile select item with OFFSET and WITH TIES", limit);

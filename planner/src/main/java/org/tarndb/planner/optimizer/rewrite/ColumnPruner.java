@@ -139,8 +139,10 @@ public final class ColumnPruner {
     private Pruned project(Project project, ImmutableBitSet used) {
         List<RexNode> all = project.getProjects();
         ImmutableBitSet fields = used;
-        for (int field = 0; Rels.isVolatile(project) && field < all.size(); field++) {
-            fields = Rexes.isVolatile(all.get(field)) ? fields.set(field) : fields;
+        if (Rels.isVolatile(project)) {
+            for (int field = 0; field < all.size(); field++) {
+                fields = Rexes.isVolatile(all.get(field)) ? fields.set(field) : fields;
+            }
         }
         List<RexNode> kept = fields.cardinality() == all.size() ? all : Lists.map(fields.toList(), all::get);
         Pruned input = prune(project.getInput(), Rexes.inputFields(kept));
@@ -209,19 +211,17 @@ public final class ColumnPruner {
                     ? rows
                     : new Pruned(sort.copy(sort.getTraitSet(), rows.rel, Rels.collation(List.of())), rows.kept);
         }
-        ImmutableBitSet needed = used;
-        for (SortKey key : Rels.sortKeys(sort)) {
-            needed = needed.get(key.column())
-                    ? needed
-                    : needed.rebuild().set(key.column()).build();
+        List<SortKey> order = Rels.sortKeys(sort);
+        ImmutableBitSet.Builder needed = used.rebuild();
+        for (SortKey key : order) {
+            needed.set(key.column());
         }
-        Pruned input = prune(sort.getInput(), needed);
+        Pruned input = prune(sort.getInput(), needed.build());
         if (input.kept.length() == input.kept.cardinality()) { // No key has moved.
             return new Pruned(sort.copy(sort.getTraitSet(), List.of(input.rel)), input.kept);
         }
         List<SortKey> keys = Lists.map(
-                Rels.sortKeys(sort),
-                key -> new SortKey(input.kept.indexOf(key.column()), key.descending(), key.nullsFirst()));
+                order, key -> new SortKey(input.kept.indexOf(key.column()), key.descending(), key.nullsFirst()));
         return new Pruned(sort.copy(sort.getTraitSet(), input.rel, Rels.collation(keys)), input.kept);
     }
 }

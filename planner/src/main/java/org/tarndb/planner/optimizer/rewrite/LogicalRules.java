@@ -15,6 +15,7 @@ import org.apache.calcite.rex.RexNode;
 import org.apache.calcite.util.ImmutableBitSet;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.algebra.RelMap;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.exec.modify.LockRows;
 import org.tarndb.planner.exec.sort.SortKey;

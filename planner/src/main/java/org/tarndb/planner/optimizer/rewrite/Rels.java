@@ -3,7 +3,6 @@ package org.tarndb.planner.optimizer.rewrite;
 import com.google.common.collect.ImmutableList;
 import com.google.common.collect.ImmutableSet;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.IntUnaryOperator;
@@ -13,7 +12,7 @@ import org.apache.calcite.plan.RelOptCluster;
 import org.apache.calcite.plan.RelTraitSet;
 import org.apache.calcite.rel.BiRel;
 import org.apache.calcite.rel.RelCollation;
-import org.apache.calcite.rel.RelCollationImpl;
+import org.apache.calcite.rel.RelCollations;
 import org.apache.calcite.rel.RelFieldCollation;
 import org.apache.calcite.rel.RelFieldCollation.Direction;
 import org.apache.calcite.rel.RelFieldCollation.NullDirection;
@@ -29,6 +28,7 @@ import org.apache.calcite.rel.core.Sort;
 import org.apache.calcite.rel.core.TableScan;
 import org.apache.calcite.rel.logical.LogicalAggregate;
 import org.apache.calcite.rel.logical.LogicalFilter;
+import org.apache.calcite.rel.logical.LogicalSort;
 import org.apache.calcite.rel.type.RelDataType;
 import org.apache.calcite.rel.type.RelDataTypeField;
 import org.apache.calcite.rex.RexCall;
@@ -210,25 +210,30 @@ public final class Rels {
         if (keys.isEmpty() && offset == null && fetch == null) {
             return input;
         }
-        return new SortRel(
+        return LogicalSort.create(
                 input,
                 collation(keys),
                 offset == null ? null : Rexes.toRex(offset),
                 fetch == null ? null : Rexes.toRex(fetch));
     }
 
-    /** Returns Calcite's form of an order. A column that occurs again adds nothing. */
+    /** Returns Calcite's form of an order. */
     static RelCollation collation(List<SortKey> keys) {
-        List<SortKey> distinct = keys;
-        if (keys.size() > 1) {
-            Set<Integer> seen = new HashSet<>();
-            distinct = Lists.filter(keys, key -> seen.add(key.column()));
-        }
-        return new Order(List.copyOf(distinct));
+        return RelCollations.of(Lists.map(
+                keys,
+                key -> new RelFieldCollation(
+                        key.column(),
+                        key.descending() ? Direction.DESCENDING : Direction.ASCENDING,
+                        key.nullsFirst() ? NullDirection.FIRST : NullDirection.LAST)));
     }
 
     public static List<SortKey> sortKeys(Sort sort) {
-        return ((Order) sort.getCollation()).keys;
+        return Lists.map(
+                sort.getCollation().getFieldCollations(),
+                key -> new SortKey(
+                        key.getFieldIndex(),
+                        key.getDirection().isDescending(),
+                        key.nullDirection == NullDirection.FIRST));
     }
 
     public static RelNode limit(RelNode input, long rows) {
@@ -461,40 +466,6 @@ public final class Rels {
         @Override
         public Project copy(RelTraitSet traits, RelNode input, List<RexNode> nodes, RelDataType rowType) {
             return new ProjectRel(input, ImmutableList.copyOf(nodes));
-        }
-    }
-
-    /** A sort whose order is not a trait. Calcite would intern the order in a table that all threads share. */
-    private static final class SortRel extends Sort {
-
-        SortRel(RelNode input, RelCollation order, @Nullable RexNode offset, @Nullable RexNode fetch) {
-            super(input.getCluster(), input.getTraitSet(), ImmutableList.of(), input, order, offset, fetch);
-        }
-
-        @Override
-        public Sort copy(
-                RelTraitSet traits,
-                RelNode input,
-                RelCollation order,
-                @Nullable RexNode offset,
-                @Nullable RexNode fetch) {
-            return new SortRel(input, order, offset, fetch);
-        }
-    }
-
-    @SuppressWarnings("unchecked") // Calcite's getTraitDef returns a raw type.
-    private static final class Order extends RelCollationImpl {
-
-        private final List<SortKey> keys;
-
-        Order(List<SortKey> keys) {
-            super(ImmutableList.copyOf(Lists.map(
-                    keys,
-                    key -> new RelFieldCollation(
-                            key.column(),
-                            key.descending() ? Direction.DESCENDING : Direction.ASCENDING,
-                            key.nullsFirst() ? NullDirection.FIRST : NullDirection.LAST))));
-            this.keys = keys;
         }
     }
 

@@ -57,7 +57,6 @@ public final class KeyRangeEstimator {
                 || (!access.isBounded() && index == null)) {
             return guess(access);
         }
-
         KeyBounds bounds = access.keyBounds();
         boolean usesParameters = access.anyValue(PlanGuards::usesParameters);
         return statistics.observe(

@@ -27,6 +27,7 @@ import org.apache.calcite.rex.RexNode;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.planner.algebra.CatalogTable;
 import org.tarndb.planner.algebra.OperatorRel;
+import org.tarndb.planner.algebra.RelMap;
 import org.tarndb.planner.algebra.Rexes;
 import org.tarndb.planner.algebra.ScanRel;
 import org.tarndb.planner.algebra.SnapshotRelation;
@@ -35,7 +36,6 @@ import org.tarndb.planner.expr.CastExpr;
 import org.tarndb.planner.expr.Expr;
 import org.tarndb.planner.expr.Lists;
 import org.tarndb.planner.optimizer.predicate.TableTerms;
-import org.tarndb.planner.optimizer.rewrite.RelMap;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.txn.view.ReadView;
 

@@ -1,15 +1,15 @@
-package org.tarndb.planner.optimizer.rewrite;
+package org.tarndb.planner.algebra;
 
 import org.apache.calcite.rel.RelNode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An identity map from relational nodes. It hashes their IDs, because the first identity hash code of each object needs
- * a call into the JVM. Not thread-safe.
+ * An identity map keyed by relational nodes. It hashes their IDs, because the first identity hash code of each object
+ * needs a call into the JVM. Not thread-safe.
  */
 public final class RelMap<V> {
 
-    /** Keys and values in turn, with linear probing. The length is a power of two. */
+    /** Alternating keys and values, with linear probing. The length is a power of two. */
     private @Nullable Object[] slots = new Object[32];
 
     private int size;
