@@ -94,12 +94,13 @@ abstract class BackupCommand extends BaseCommand {
     /** Names the databases of the server that a backup or a dump omits. */
     static void warnAboutOtherDatabases(Connection connection, PrintWriter err) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet rows = statement.executeQuery("SELECT datname FROM pg_catalog.pg_database WHERE datname <>"
-                        + " current_database() AND (oid > 16384 OR pg_database_size(oid) > 0) ORDER BY 1")) {
+                ResultSet rows =
+                        statement.executeQuery("SELECT datname, oid FROM pg_catalog.pg_database WHERE datname <>"
+                                + " current_database() AND (oid > 16384 OR pg_database_size(oid) > 0) ORDER BY 1")) {
             while (rows.next()) {
                 err.printf(
-                        "Warning: database \"%s\" is not included; connect to it and use BACKUP TO or pg_dump%n",
-                        rows.getString(1));
+                        "Warning: database \"%s\" is not included; its directory is databases/%s%n",
+                        rows.getString(1), rows.getString(2));
             }
         }
     }

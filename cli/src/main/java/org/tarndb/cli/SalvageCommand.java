@@ -5,6 +5,8 @@ import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.Console;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.txn.Databases;
 import org.tarndb.txn.backup.Salvage;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
@@ -26,10 +28,25 @@ final class SalvageCommand extends BaseCommand {
 
     @Override
     public Integer call() {
+        Path directory = Commands.expandHome(source);
+        Path copy = Commands.expandHome(target);
+        boolean complete = salvage(directory, copy);
+        for (Path other : Databases.directories(Env.system().files(), directory)) {
+            try {
+                complete &= salvage(other, copy.resolve(directory.relativize(other)));
+            } catch (TarnException e) {
+                console().println("LOST     database %s: %s", other.getFileName(), e.getMessage());
+                complete = false;
+            }
+        }
+        return complete ? ExitCode.OK : 1;
+    }
+
+    /** Copies one database and prints its report. Returns whether nothing was lost. */
+    private boolean salvage(Path directory, Path copy) {
         Salvage.Report report;
         try {
-            Path directory = Commands.expandHome(source);
-            report = Salvage.run(CheckCommand.unlock(Env.system(), directory), directory, Commands.expandHome(target));
+            report = Salvage.run(CheckCommand.unlock(Env.system(), directory), directory, copy);
         } catch (OutOfMemoryError e) {
             throw new IllegalStateException(
                     "out of memory; increase the heap size, for example with TARN_JAVA_OPTS=-Xmx4g", e);
@@ -41,7 +58,7 @@ final class SalvageCommand extends BaseCommand {
         if (!report.ranges().isEmpty()) {
             console.println("Rows in a suspect range may be missing, outdated, or present although they were deleted.");
         }
-        console.println("Salvaged %s to %s", report.point(), target);
-        return report.ranges().isEmpty() && report.losses().isEmpty() ? ExitCode.OK : 1;
+        console.println("Salvaged %s to %s", report.point(), copy);
+        return report.ranges().isEmpty() && report.losses().isEmpty();
     }
 }

@@ -144,8 +144,10 @@ class DumpAndBackupTest {
                 "add",
                 path("main"),
                 path("new"));
+        assertExits(1, "database \"shop\" is missing", "1", "check", path("new"));
         assertEquals(0, tarn("backup", path("db" + other), path("other")));
         assertExits(0, "Restored", "1", "restore", "--encryption", "add", path("other"), path("new" + other));
+        assertExits(0, "No problems", "1", "check", path("new"));
 
         String key = ";encryption_key=" + "1".repeat(64);
         for (String server : List.of(path("db"), path("new") + key)) {
@@ -156,6 +158,9 @@ class DumpAndBackupTest {
                 Statement statement = shop.createStatement()) {
             assertEquals(1, statement.executeUpdate("DELETE FROM t WHERE n = 7"));
         }
+
+        assertExits(0, path("salvaged" + other), "1", "salvage", path("new"), path("salvaged"));
+        assertExits(0, "No problems", "1", "check", path("salvaged"));
     }
 
     @Test

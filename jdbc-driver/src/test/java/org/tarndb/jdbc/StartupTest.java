@@ -78,7 +78,9 @@ class StartupTest {
         static final class Started {}
 
         public static void main(String[] args) throws SQLException {
-            try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:"); Statement statement = connection.createStatement()) { for (int i = 0; i < 32; i++) {
+            try (Connection connection = DriverManager.getConnection("jdbc:tarn:mem:");
+                    Statement statement = connection.createStatement()) {
+                for (int i = 0; i < 32; i++) {
                     Object unused = i == 20 ? new Started() : null;
                     statement.execute("CREATE TABLE t" + i + " (id int)");
                 }

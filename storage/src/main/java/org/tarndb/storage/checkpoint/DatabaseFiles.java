@@ -2,9 +2,14 @@ package org.tarndb.storage.checkpoint;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+import org.tarndb.storage.catalog.Catalog;
+import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.FileHandle;
@@ -422,5 +427,31 @@ public final class DatabaseFiles implements AutoCloseable {
     @Override
     public void close() {
         lease.close();
+    }
+
+    /** Returns the main database's directory if a directory has the place of a server's other database, or null. */
+    static @Nullable Path mainDirectoryOf(Path directory) {
+        Path root = directory.toAbsolutePath().normalize().getParent();
+        return root == null || !root.endsWith(DATABASES_NAME) ? null : root.getParent();
+    }
+
+    /**
+     * Returns the absent directories of the other databases that a main database lists, by database name. Every database
+     * of a server has that list, so the result is empty for any but the main one.
+     */
+    public static Map<String, Path> missingDatabases(FileSystem files, Path directory, Catalog catalog) {
+        Map<String, Path> missing = new TreeMap<>();
+        for (DatabaseDef other : catalog.access().shared().databases().values()) {
+            String oid = Long.toString(other.oid());
+            if (mainDirectoryOf(directory) != null
+                    && directory.toAbsolutePath().normalize().endsWith(oid)) {
+                return Map.of();
+            }
+            Path path = directory.resolve(DATABASES_NAME).resolve(oid);
+            if (!other.isMain() && !other.isCreatedOnDemand() && !files.exists(path)) {
+                missing.put(other.name(), path);
+            }
+        }
+        return missing;
     }
 }

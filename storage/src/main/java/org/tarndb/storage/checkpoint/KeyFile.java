@@ -43,7 +43,10 @@ public final class KeyFile {
                 DatabaseFiles.requireExists(files, directory);
             }
             DatabaseFiles.requireFinished(files, directory);
-            throw Encryption.notEncrypted(subject(directory)).withDetail("File \"" + path + "\" does not exist.");
+            throw Encryption.notEncrypted(subject(directory))
+                    .withDetail(
+                            "File \"" + path + "\" does not exist. If the database is encrypted and has lost this file,"
+                                    + " copy encryption/" + FILE_NAME + " from a backup.");
         }
 
         Encryption encryption = Encryption.unwrap(
@@ -111,8 +114,7 @@ public final class KeyFile {
 
     /** Returns the main database's directory for another database of an encrypted server, or else the argument. */
     private static Path keyDirectory(FileSystem files, Path directory) {
-        Path root = directory.toAbsolutePath().normalize().getParent();
-        Path main = root == null || !root.endsWith(DatabaseFiles.DATABASES_NAME) ? null : root.getParent();
+        Path main = DatabaseFiles.mainDirectoryOf(directory);
         return main != null && exists(files, main) && !exists(files, directory) ? main : directory;
     }
 

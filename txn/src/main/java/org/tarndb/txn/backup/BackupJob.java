@@ -16,7 +16,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
-import org.tarndb.storage.catalog.DatabaseDef;
 import org.tarndb.storage.check.CheckResult;
 import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.CheckpointStore;
@@ -190,20 +189,10 @@ final class BackupJob implements AutoCloseable {
                 Recovery recovery = new Recovery(maintenance, sorts, false);
                 replay(backup.info(), target, recovery, maintenance, sorts);
                 recovery.checkpointCopy(recovery.version());
-                for (DatabaseDef other : recovery.version()
-                        .catalog()
-                        .access()
-                        .shared()
-                        .databases()
-                        .values()) {
-                    if (!other.isMain() && !other.isCreatedOnDemand()) {
-                        warnings.accept("database \"" + other.name()
-                                + "\" is not included; restore its own backup to \""
-                                + directory
-                                        .resolve(DatabaseFiles.DATABASES_NAME)
-                                        .resolve(Long.toString(other.oid())) + "\"");
-                    }
-                }
+                DatabaseFiles.missingDatabases(
+                                env.files(), directory, recovery.version().catalog())
+                        .forEach((name, path) -> warnings.accept("database \"" + name
+                                + "\" is not included; restore its own backup to \"" + path + "\""));
                 reached[0] = CommitPoint.of(recovery.version());
                 return reached[0].csn();
             }

@@ -145,6 +145,9 @@ public final class DirectoryCheck {
         Recovery.RecoveredState recovered = Recovery.run(env, files, maintenance, temporary, () -> {});
         reportJournalEnd(recovered.journalEnd(), recovered.records());
         DatabaseVersion version = recovered.state().version();
+        DatabaseFiles.missingDatabases(env.files(), files.directory(), version.catalog())
+                .forEach((name, path) -> report.problem(
+                        "database \"" + name + "\" is missing; restore it to \"" + path + "\", or drop it"));
         for (TableDef table : version.usableCatalog().tables()) {
             for (CheckResult result : TableCheck.check(version, table, Cancellation.never())) {
                 String line = describe(table, result);
