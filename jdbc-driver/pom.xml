@@ -73,6 +73,27 @@
         <artifactId>tarn-desugar</artifactId>
       </plugin>
       <plugin>
+        <artifactId>maven-dependency-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>notices</id>
+            <phase>none</phase>
+          </execution>
+          <!-- StartupTest also runs with the version of SLF4J that HikariCP 5 selects. -->
+          <execution>
+            <id>slf4j-1</id>
+            <phase>generate-test-resources</phase>
+            <goals>
+              <goal>copy</goal>
+            </goals>
+            <configuration>
+              <artifact>org.slf4j:slf4j-api:1.7.36</artifact>
+              <outputDirectory>${project.build.directory}/slf4j-1</outputDirectory>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
           <!-- Otherwise a second build would add the module descriptor to a jar that has one. -->

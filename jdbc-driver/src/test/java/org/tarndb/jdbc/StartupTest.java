@@ -1,6 +1,7 @@
 package org.tarndb.jdbc;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
@@ -11,6 +12,7 @@ import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -91,7 +93,13 @@ class StartupTest {
     /** Runs a program with assertions, as Surefire does, and returns its classes in the order of loading. */
     private static List<String> loadedClasses(Class<?> program, int processors)
             throws IOException, InterruptedException {
+        return loadedClasses(program, processors, UnaryOperator.identity());
+    }
+
+    private static List<String> loadedClasses(Class<?> program, int processors, UnaryOperator<String> replaceJar)
+            throws IOException, InterruptedException {
         String classPath = Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
+                .map(replaceJar)
                 .filter(entry -> !new File(entry).getName().matches("(slf4j-nop|h2|postgresql)-.*"))
                 .collect(Collectors.joining(File.pathSeparator));
         // With one processor, no other thread loads classes. The verifier loads many, so it must be on.
@@ -150,6 +158,14 @@ class StartupTest {
         assertTrue(
                 firstRow.size() < FIRST_ROW_CLASSES && classes.size() < FIRST_JOIN_CLASSES + fallbackClasses(),
                 firstRow.size() + " classes for the first row, and " + classes.size() + " for the first join");
+    }
+
+    @Test
+    void printsNothingWithSlf4j1() throws IOException, InterruptedException {
+        List<String> classes =
+                loadedClasses(Program.class, 1, jar -> jar.contains("slf4j-api") ? "target/slf4j-1/*" : jar);
+        assertTrue(classes.contains("org.slf4j.LoggerFactory"));
+        assertFalse(classes.contains("org.slf4j.spi.SLF4JServiceProvider"), "The program has used SLF4J 2.");
     }
 
     /** The JVM exits right after the last statement, so Calcite is complete only if closing the database waits. */
