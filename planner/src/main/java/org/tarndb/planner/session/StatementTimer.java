@@ -5,6 +5,7 @@ import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.env.Signal;
+import org.tarndb.storage.env.Threads;
 import org.tarndb.storage.env.Waits;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -27,7 +28,7 @@ final class StatementTimer implements AutoCloseable {
     private Signal changed = new Signal();
 
     @GuardedBy("this")
-    private boolean started;
+    private Threads.@Nullable Handle thread;
 
     @GuardedBy("this")
     private boolean closed;
@@ -44,10 +45,9 @@ final class StatementTimer implements AutoCloseable {
      */
     synchronized Cancellation.Registration schedule(Cancellation cancellation, long timeoutNanos) {
         Entry entry = new Entry(env.clock().nanoTime() + timeoutNanos, timeoutNanos, cancellation);
-        if (!started) {
+        if (thread == null) {
             // If the thread cannot start, this statement fails and the next one tries again.
-            env.threads().start("tarn " + databaseName + " statement timer", this::run);
-            started = true;
+            thread = env.threads().start("tarn " + databaseName + " statement timer", this::run);
         }
         queue.add(entry);
         if (queue.peek() == entry) {
@@ -102,9 +102,16 @@ final class StatementTimer implements AutoCloseable {
     }
 
     @Override
-    public synchronized void close() {
-        closed = true;
-        changed.set();
+    public void close() {
+        Threads.Handle running;
+        synchronized (this) {
+            closed = true;
+            changed.set();
+            running = thread;
+        }
+        if (running != null) {
+            env.waits().awaitUninterruptibly(running.ended());
+        }
     }
 
     private record Entry(long deadlineNanos, long timeoutNanos, Cancellation cancellation) {}

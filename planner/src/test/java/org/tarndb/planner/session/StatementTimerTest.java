@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -81,6 +83,23 @@ class StatementTimerTest {
             timer.schedule(statement, SECOND).close();
             sleep(scheduler, 5 * SECOND);
             assertFalse(statement.isCancelled());
+        }
+    }
+
+    @Test
+    void closeWaitsForTimerThread() {
+        try (DeterministicScheduler scheduler = new DeterministicScheduler(4)) {
+            List<Threads.Handle> started = new ArrayList<>();
+            Threads threads = (name, body) -> {
+                started.add(scheduler.start(name, body));
+                return started.get(0);
+            };
+            Env system = Env.system();
+            Env env = new Env(system.files(), scheduler, scheduler, threads, system.entropy());
+            try (StatementTimer timer = new StatementTimer(env, "test")) {
+                timer.schedule(new Cancellation(), SECOND);
+            }
+            assertTrue(started.get(0).ended().isSet());
         }
     }
 }

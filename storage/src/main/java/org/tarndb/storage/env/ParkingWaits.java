@@ -26,6 +26,11 @@ final class ParkingWaits implements Waits {
                 if (Thread.interrupted()) {
                     throw new InterruptedException();
                 }
+                Thread exiting = signal.exitingThread();
+                if (exiting != null) {
+                    exiting.join();
+                    continue;
+                }
                 if (deadlineNanos == NO_DEADLINE) {
                     LockSupport.park(signal);
                     continue;

@@ -18,6 +18,8 @@ public final class Signal {
 
     private volatile boolean set;
 
+    private volatile @Nullable Thread exitingThread;
+
     /** Sets the signal and wakes all waiters. Idempotent and non-blocking. */
     public void set() {
         set = true;
@@ -28,7 +30,22 @@ public final class Signal {
     }
 
     public boolean isSet() {
-        return set;
+        if (!set) {
+            return false;
+        }
+        Thread exiting = exitingThread;
+        return exiting == null || !exiting.isAlive();
+    }
+
+    /** Delays the effect of {@link #set} until the calling thread has terminated. That thread must not block again. */
+    void deferUntilExit() {
+        exitingThread = Thread.currentThread();
+    }
+
+    /** Returns the thread that a waiter must join instead of parking, or null. */
+    @Nullable
+    Thread exitingThread() {
+        return exitingThread;
     }
 
     void addWaiter(Thread thread) {

@@ -15,7 +15,10 @@ public interface Threads {
 
     /** A started thread. */
     interface Handle {
-        /** Returns a signal that is set when the task returns or throws. */
+        /**
+         * Returns a signal that is set when the thread has terminated. If the task throws, it is set before the
+         * uncaught exception handler runs, because the handler may wait for the database to close.
+         */
         Signal ended();
 
         /** Returns whether a simulation has suspended the thread. Other threads must not do its work meanwhile. */
@@ -33,6 +36,7 @@ public interface Threads {
                     () -> {
                         try {
                             body.run();
+                            ended.deferUntilExit();
                         } finally {
                             ended.set();
                         }
