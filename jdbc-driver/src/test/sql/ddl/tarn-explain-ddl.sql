@@ -56,3 +56,36 @@ ALTER TABLE t DROP CONSTRAINT t_pkey;
 COMMIT;
 SHOW online_ddl;
 --> require
+-- LOCK TABLE is blocking if its mode excludes writers. EXPLAIN does not take the lock.
+CREATE TABLE locked (id int PRIMARY KEY, a int);
+CREATE VIEW locked_view AS TABLE locked;
+CREATE TEMPORARY TABLE unshared (id int);
+BEGIN;
+SET LOCAL online_ddl = require;
+EXPLAIN LOCK locked_view, locked IN SHARE MODE /* ORDER BY */;
+--> LOCK TABLE
+-->   Method: blocking
+-->   Reason: The lock blocks writers during all later statements of the transaction.
+-->   Lock: SHARE on view "locked_view"
+-->   Lock: SHARE on table "locked"
+-->   Writers: wait from this statement until the transaction ends
+EXPLAIN LOCK locked IN SHARE UPDATE EXCLUSIVE MODE /* ORDER BY */;
+--> LOCK TABLE
+-->   Method: instant
+-->   Lock: SHARE UPDATE EXCLUSIVE on table "locked"
+-->   Writers: do not wait
+EXPLAIN LOCK unshared /* ORDER BY */;
+--> LOCK TABLE
+-->   Method: instant
+-->   Writers: do not wait
+CREATE INDEX ON locked (a);
+ROLLBACK;
+-- The writers of a locked table wait for a data statement that could otherwise run online.
+BEGIN;
+SET LOCAL online_ddl = require;
+LOCK locked;
+EXPLAIN (COSTS OFF) DELETE FROM locked /* ORDER BY */;
+--> Delete locked
+-->   TableScan locked (<key>, <row>)
+-->   Writers: wait until the transaction ends. The transaction already makes writers wait.
+ROLLBACK;

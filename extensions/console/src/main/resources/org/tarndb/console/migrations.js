@@ -60,7 +60,6 @@ async function parse(script) {
  */
 async function check(steps) {
   let skipped = false;
-  let locked = false;
   for (const step of steps) {
     if (canceled) throw new Error('The check was canceled.');
     const label = (method, note = '') => {
@@ -74,15 +73,11 @@ async function check(steps) {
       const field = name => lines.filter(line => line.startsWith(`${name}: `)).map(line => line.slice(name.length + 2));
       const [[method], [writers], [reason]] = ['Method', 'Writers', 'Reason'].map(field);
       const deferred = /^do not wait|the cut-over/.test(writers);
-      const locks = /^lock\b(?![^]*\bin\s+(access\s+share|row|share\s+update)\b)/i.test(step.text);
-      locked = locks || (locked && !/^(commit|end)\b/i.test(step.text));
       if (/^(commit|end)\b/i.test(step.text)) label('commit', 'Catches up with the writers, and cuts over.');
-      else if (/^(begin|start|set|reset|savepoint|release)\b/i.test(step.text)) label('instant');
-      else if (locks) label('blocking', 'Writers wait until the transaction ends.');
+      else if (/^(begin|start|set|reset|savepoint|release|rollback)\b/i.test(step.text)) label('instant');
       else if (!writers && !method) label('unknown', 'Whether writers wait is decided when the statement runs.');
       else if (method === 'rejected' && step.online) label('error', reason);
       else if (!deferred || /rejected|blocking/.test(method)) label('blocking', reason ?? `Writers ${writers}`);
-      else if (locked && method !== 'instant') label('blocking', 'Writers wait for the earlier LOCK TABLE.');
       else label(method ?? 'online', field('Work').join('\n'));
 
       const setsPath = /^set\s+(local\s+|session\s+)?(search_path|schema)\b/i.test(step.text);

@@ -82,6 +82,8 @@ public record ExplainPlan(Explain options, StatementPlan explained, String name,
         List<String> lines = new ArrayList<>();
         if (explained instanceof DdlCommand ddl) {
             lines.addAll(ddl.explain(session, options.costs()));
+        } else if (explained instanceof LockTablesPlan lock) {
+            lines.addAll(lock.explain(session));
         } else if (explained instanceof OnlineDmlPlan online) {
             lines.add(online.explainWriters(session));
         } else if (explained instanceof CreateTableAsPlan

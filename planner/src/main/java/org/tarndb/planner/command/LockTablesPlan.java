@@ -1,7 +1,11 @@
 package org.tarndb.planner.command;
 
+import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.parser.ast.QualifiedName;
 import org.tarndb.parser.ast.statement.LockTables;
@@ -34,10 +38,47 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
             do { // The name can refer to another object after a wait.
                 locks.releaseTransactionLocksAfter(lockCount);
                 relation = resolve(session, name);
-                lock(session, relation, session.authorizer(), node.only().contains(name));
+                visit(
+                        session,
+                        relation,
+                        session.authorizer(),
+                        node.only().contains(name),
+                        object -> session.lock(object.id(), mode(), node.nowait()));
             } while (resolve(session, name).id() != relation.id());
         }
         return null;
+    }
+
+    /** Returns the lines of EXPLAIN output that follow the command's name. Takes no locks. */
+    List<String> explain(SessionControl session) {
+        Catalog committed = session.database().confirmedVersion().catalog();
+        Set<String> locks = new LinkedHashSet<>();
+        for (QualifiedName name : node.tables()) {
+            visit(
+                    session,
+                    resolve(session, name),
+                    session.authorizer(),
+                    node.only().contains(name),
+                    object -> {
+                        if (committed.object(object.id()) != null
+                                && !object.name().isTemporary()) {
+                            locks.add("  Lock: " + mode() + " on " + object.describe());
+                        }
+                    });
+        }
+        boolean blocks = mode().excludesWriters() && !locks.isEmpty();
+        List<String> lines = new ArrayList<>();
+        lines.add("  Method: " + (blocks ? "blocking" : "instant"));
+        if (blocks) {
+            lines.add("  Reason: The lock blocks writers during all later statements of the transaction.");
+        }
+        lines.addAll(locks);
+        lines.add("  Writers: " + (blocks ? "wait from this statement until the transaction ends" : "do not wait"));
+        return lines;
+    }
+
+    private LockMode mode() {
+        return LockMode.valueOf(node.mode().name());
     }
 
     /** Uses the newest catalog, so that the transaction takes its read snapshot only after it has the locks. */
@@ -53,23 +94,35 @@ public record LockTablesPlan(LockTables node) implements CommandPlan {
         return relation;
     }
 
-    private void lock(SessionControl session, SchemaObject relation, Authorizer user, boolean only) {
+    /** Checks the privileges, and applies an action to each object that locking a relation covers. */
+    private void visit(
+            SessionControl session,
+            SchemaObject relation,
+            Authorizer user,
+            boolean only,
+            Consumer<SchemaObject> action) {
         user.requireAny(relation, sufficientPrivileges());
-        lock(session, relation, only);
+        visit(session, relation, only, action);
         if (relation instanceof ViewDef view) {
             view.query().uses().stream().map(ObjectAddress::id).distinct().forEach(id -> {
                 SchemaObject used = catalog(session).object(id);
                 if (used != null && (used instanceof ViewDef || used.kind() == ObjectKind.TABLE)) {
-                    lock(session, used, view.isSecurityInvoker() ? session.authorizer() : user.asOwnerOf(view), false);
+                    visit(
+                            session,
+                            used,
+                            view.isSecurityInvoker() ? session.authorizer() : user.asOwnerOf(view),
+                            false,
+                            action);
                 }
             });
         }
     }
 
-    private void lock(SessionControl session, SchemaObject relation, boolean only) {
-        session.lock(relation.id(), LockMode.valueOf(node.mode().name()), node.nowait());
+    private static void visit(
+            SessionControl session, SchemaObject relation, boolean only, Consumer<SchemaObject> action) {
+        action.accept(relation);
         if (!only && relation instanceof TableDef table) {
-            catalog(session).partitionsOf(table).forEach(partition -> lock(session, partition, false));
+            catalog(session).partitionsOf(table).forEach(partition -> visit(session, partition, false, action));
         }
     }
 

@@ -55,6 +55,8 @@ final class SessionBackfills {
     /** The estimated number of changed rows up to which a statement first runs as usual, however many it reads. */
     private static final int FEW_ROWS = 100;
 
+    private static final String ALREADY_BLOCKING = "The transaction already makes writers wait.";
+
     private static final Pattern DDL = Pattern.compile("(?i)\\b(alter|create|drop)\\s+(table|index|unique|type)\\b");
 
     private final DefaultSession session;
@@ -388,6 +390,10 @@ final class SessionBackfills {
                         && explain.explained() instanceof CreateTableAsPlan copy
                 ? blockingReason(copy, prepared, context)
                 : blockingReason(scope -> stages.split(statement, prepared, scope.view()), false, prepared, context);
+        if (reason == null
+                && tablesOf(prepared.planned()).map(TableDef::id).anyMatch(transaction.blockedTableIds()::contains)) {
+            reason = ALREADY_BLOCKING;
+        }
         return reason == null ? "  Writers: do not wait" : "  Writers: wait until the transaction ends. " + reason;
     }
 
@@ -407,7 +413,7 @@ final class SessionBackfills {
             return null;
         }
         if (!needsStage(prepared.planned())) {
-            return "The transaction already makes writers wait.";
+            return ALREADY_BLOCKING;
         }
         AtomicBoolean exists = new AtomicBoolean();
         String reason = blockingReason(
