@@ -222,7 +222,7 @@ public final class DatabaseFiles implements AutoCloseable {
         KeyFile.writeIfMain(files, directory);
         files.createDirectories(journalDirectory());
         files.createDirectories(checkpointDirectory());
-        FileJournal.create(env, journalDirectory(), databaseId, checkpointWriter.applyAsLong(this));
+        FileJournal.createForCopy(env, journalFiles(), checkpointWriter.applyAsLong(this));
         DatabaseIdentity.create(files, directory, databaseId);
         files.delete(directory.resolve(UNFINISHED_NAME));
         files.syncDirectory(directory);
@@ -236,7 +236,8 @@ public final class DatabaseFiles implements AutoCloseable {
                     DatabaseIdentity.FILE_NAME,
                     DatabaseIdentity.TEMPORARY_NAME,
                     KeyFile.FILE_NAME,
-                    KeyFile.TEMPORARY_NAME)) {
+                    KeyFile.TEMPORARY_NAME,
+                    WATERMARK_NAME)) {
                 deleteTree(files, directory.resolve(name));
             }
             files.syncDirectory(directory);
@@ -256,6 +257,9 @@ public final class DatabaseFiles implements AutoCloseable {
     private static void requireKey(FileSystem files, Path directory) {
         if (lacksKey(files, directory)) {
             throw Encryption.invalidKey(KeyFile.subject(directory), null);
+        }
+        if (files.encryption() == null) {
+            KeyFile.requireNotLost(files, directory);
         }
     }
 

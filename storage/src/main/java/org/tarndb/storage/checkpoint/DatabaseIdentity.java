@@ -1,11 +1,15 @@
 package org.tarndb.storage.checkpoint;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.UUID;
+import org.tarndb.storage.env.Encryption;
 import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
+import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.format.FileSection;
 import org.tarndb.storage.format.SectionType;
 
@@ -29,6 +33,25 @@ final class DatabaseIdentity {
         ByteBuffer body = ByteBuffer.allocate(BODY_BYTES);
         body.putLong(id.getMostSignificantBits()).putLong(id.getLeastSignificantBits());
         DatabaseFiles.writeAtomically(files, directory, FILE_NAME, FileSection.encode(SECTION_TYPE, body.array()));
+    }
+
+    /** Returns whether the file has the size of an encrypted identity and lacks the magic number. Needs no key. */
+    static boolean isEncrypted(FileSystem files, Path directory) {
+        Path path = directory.resolve(FILE_NAME);
+        if (!files.exists(path)) {
+            return false;
+        }
+        try (FileHandle file = files.open(path, OpenMode.READ)) {
+            if (file.size() != Encryption.storedBytes(BODY_BYTES + FileSection.OVERHEAD_BYTES)) {
+                return false;
+            }
+            byte[] start = new byte[SECTION_TYPE.magic().length()];
+            file.read(0, start, 0, start.length);
+            return !SECTION_TYPE.magic().equals(new String(start, StandardCharsets.US_ASCII));
+        } catch (TarnException e) {
+            FileErrors.requireDamage(e); // Salvage does not need this file.
+            return false;
+        }
     }
 
     static UUID read(FileSystem files, Path directory) {

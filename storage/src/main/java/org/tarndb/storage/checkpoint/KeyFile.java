@@ -11,6 +11,7 @@ import org.tarndb.storage.env.FileHandle;
 import org.tarndb.storage.env.FileLease;
 import org.tarndb.storage.env.FileSystem;
 import org.tarndb.storage.env.FileSystem.OpenMode;
+import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.FileErrors;
 import org.tarndb.storage.format.FileSection;
@@ -43,6 +44,7 @@ public final class KeyFile {
                 DatabaseFiles.requireExists(files, directory);
             }
             DatabaseFiles.requireFinished(files, directory);
+            requireNotLost(files, directory);
             throw Encryption.notEncrypted(subject(directory))
                     .withDetail(
                             "File \"" + path + "\" does not exist. If the database is encrypted and has lost this file,"
@@ -56,6 +58,16 @@ public final class KeyFile {
                 env.entropy(),
                 keys -> write(files, directory, keys));
         return env.withFiles(encryption.protect(files));
+    }
+
+    /** Throws INVALID_ENCRYPTION_KEY if a database that has no key file is encrypted. */
+    static void requireNotLost(FileSystem files, Path directory) {
+        if (DatabaseIdentity.isEncrypted(files, directory)) {
+            throw new TarnException(
+                            ErrorCode.INVALID_ENCRYPTION_KEY,
+                            subject(directory) + " is encrypted, but its key file is missing")
+                    .withHint("Copy encryption/" + FILE_NAME + " from a backup to the main database's directory.");
+        }
     }
 
     private static byte[] read(FileSystem files, Path path) {

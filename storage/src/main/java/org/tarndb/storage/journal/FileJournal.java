@@ -133,6 +133,14 @@ public final class FileJournal implements Journal {
         SegmentWriter.create(files, directory, header).close();
     }
 
+    /** Behaves like {@link #create}, and also writes the watermark, without which salvage suspects a lost tail. */
+    public static void createForCopy(Env env, JournalFiles location, long csn) {
+        create(env, location.directory(), location.databaseId(), csn);
+        try (Watermark watermark = new Watermark(env.files(), location.watermark(), location.databaseId())) {
+            watermark.advance(1, csn, true);
+        }
+    }
+
     /** Throws FILE_CORRUPTED if the directory has no segment. A journal always keeps at least one. */
     public static void requireSegment(FileSystem files, Path directory) {
         if (SegmentName.list(files, directory).isEmpty()) {

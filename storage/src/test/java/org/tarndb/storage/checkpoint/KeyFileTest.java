@@ -107,4 +107,18 @@ class KeyFileTest {
         assertFails(ErrorCode.INVALID_ENCRYPTION_KEY, () -> open(files, OLD));
         assertTrue(!files.exists(FILE), "a new key must not replace a lost one");
     }
+
+    @Test
+    void reportsLostKeyFile() {
+        SimulatedFileSystem files = new SimulatedFileSystem();
+        open(files, OLD);
+        files.delete(FILE);
+        for (Executable action : List.<Executable>of(
+                () -> open(files, OLD),
+                () -> DatabaseFiles.open(files.env(1), DIRECTORY),
+                () -> DatabaseFiles.openDamaged(files, DIRECTORY))) {
+            String message = assertThrows(TarnException.class, action).primaryMessage();
+            assertTrue(message.endsWith("is encrypted, but its key file is missing"), message);
+        }
+    }
 }
