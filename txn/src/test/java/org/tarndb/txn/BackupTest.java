@@ -141,7 +141,8 @@ class BackupTest {
             source.pass(1);
             BackupInfo full = source.backUp(null);
             assertTrue(full.copiedBytes() > 0 && full.copiedBytes() == full.sizeBytes(), full::toString);
-            assertEquals(0, source.backUp(null).copiedBytes());
+            long manifestBytes = full.sizeBytes() - runBytes(source);
+            assertEquals(manifestBytes, source.backUp(null).copiedBytes());
             source.write(15, 1 << 20);
             long copiedBytes = source.backUp(null).copiedBytes();
             assertTrue(storage == TestStorage.MEMORY || copiedBytes < full.sizeBytes() / 10, "copied " + copiedBytes);
@@ -165,11 +166,7 @@ class BackupTest {
             BackupInfo last = source.backUp(new RetentionPolicy(1, null));
             assertEquals(List.of(last), source.list());
             assertEquals(List.of(), filesIn(source, "archive"));
-            assertEquals(
-                    last.sizeBytes(),
-                    filesIn(source, "runs").stream()
-                            .mapToLong(run -> contentBytes(source, run))
-                            .sum());
+            assertEquals(last.sizeBytes() - last.copiedBytes(), runBytes(source));
             assertEquals(source.csn(), source.restore(RecoveryTarget.LATEST));
         }
     }
@@ -666,5 +663,11 @@ class BackupTest {
                 assertEquals(expected, BackupFixture.read(TestDatabase.withTemporaryDirectory(node.files), target));
             }
         }
+    }
+
+    private long runBytes(BackupFixture source) {
+        return filesIn(source, "runs").stream()
+                .mapToLong(run -> contentBytes(source, run))
+                .sum();
     }
 }

@@ -27,6 +27,7 @@ import org.tarndb.storage.env.TimeSlice;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
+import org.tarndb.storage.format.ByteWriter;
 import org.tarndb.storage.journal.JournalRecord;
 import org.tarndb.storage.lsm.StorageOptions;
 import org.tarndb.storage.lsm.StoreMaintenance;
@@ -121,9 +122,16 @@ final class BackupJob implements AutoCloseable {
                             .max()
                             .orElse(0)
                     + 1;
-            BackupInfo backup =
-                    new BackupInfo(id, createdMicros, CommitPoint.of(version), checkpoint.sizeBytes(), doneBytes.get());
-            repository.putDescriptor(backup, names, checkpoint);
+            ByteWriter out = new ByteWriter();
+            checkpoint.write(out);
+            byte[] manifest = out.toBytes();
+            BackupInfo backup = new BackupInfo(
+                    id,
+                    createdMicros,
+                    CommitPoint.of(version),
+                    checkpoint.sizeBytes() + manifest.length,
+                    doneBytes.get() + manifest.length);
+            repository.putDescriptor(backup, names, manifest);
             return backup;
         } finally {
             scratch.directory().close(List.of());

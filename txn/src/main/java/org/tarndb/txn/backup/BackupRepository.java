@@ -22,7 +22,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.checkpoint.Checkpoint;
 import org.tarndb.storage.checkpoint.DatabaseFiles;
 import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.Encryption;
@@ -320,11 +319,11 @@ final class BackupRepository implements AutoCloseable {
     }
 
     /** Commits a backup whose runs have been stored. */
-    void putDescriptor(BackupInfo backup, Map<Long, String> runNames, Checkpoint checkpoint) {
+    void putDescriptor(BackupInfo backup, Map<Long, String> runNames, byte[] manifest) {
         ByteWriter out = new ByteWriter().putVarint(backup.sizeBytes()).putVarint(backup.copiedBytes());
         out.putVarint(runNames.size());
         runNames.forEach((number, name) -> out.putVarint(number).putString(name));
-        checkpoint.write(out);
+        out.putRaw(manifest);
         requireLock();
         String key = keyOf(backup);
         byte[] body = encryption == null ? out.toBytes() : encryption.seal(key, out.toBytes());

@@ -282,8 +282,9 @@ class S3SqlTest {
                     "SET DATABASE archive " + location,
                     "CHECKPOINT",
                     "BACKUP TO " + location + with);
-            assertEquals(
-                    List.of("0"), sql.column("copied_bytes", "BACKUP TO " + location + " RETAIN 1 VERSIONS" + with));
+            String copied = sql.column("copied_bytes", "BACKUP TO " + location + " RETAIN 1 VERSIONS" + with)
+                    .get(0);
+            assertTrue(Long.parseLong(copied) < 2000, "expected only the manifest, but copied " + copied);
             assertEquals(List.of("2"), sql.column("backup", "SHOW BACKUPS FROM " + location + with));
             sql.run("DELETE FROM t WHERE n > 4000");
         }
