@@ -1,6 +1,8 @@
 package org.tarndb.cli;
 
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -21,6 +23,7 @@ import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.parser.print.SqlPrinter;
+import org.tarndb.storage.checkpoint.DatabaseFiles;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -94,13 +97,19 @@ abstract class BackupCommand extends BaseCommand {
     /** Names the databases of the server that a backup or a dump omits. */
     static void warnAboutOtherDatabases(Connection connection, PrintWriter err) throws SQLException {
         try (Statement statement = connection.createStatement();
-                ResultSet rows =
-                        statement.executeQuery("SELECT datname, oid FROM pg_catalog.pg_database WHERE datname <>"
+                ResultSet rows = statement.executeQuery(
+                        "SELECT datname, oid, (SELECT directory FROM information_schema.tarn_database)"
+                                + " FROM pg_catalog.pg_database WHERE datname <>"
                                 + " current_database() AND (oid > 16384 OR pg_database_size(oid) > 0) ORDER BY 1")) {
             while (rows.next()) {
-                err.printf(
-                        "Warning: database \"%s\" is not included; its directory is databases/%s%n",
-                        rows.getString(1), rows.getString(2));
+                // A directory databases/OID that is opened directly lists databases that it does not contain.
+                String directory = rows.getString(3);
+                if (directory == null
+                        || Files.exists(Path.of(directory, DatabaseFiles.DATABASES_NAME, rows.getString(2)))) {
+                    err.printf(
+                            "Warning: database \"%s\" is not included; its directory is databases/%s%n",
+                            rows.getString(1), rows.getString(2));
+                }
             }
         }
     }

@@ -83,7 +83,9 @@ public final class Databases implements AutoCloseable {
                             warnings.addAll(get(database).recoveryWarnings());
                         }
                     } catch (TarnException e) {
-                        warnings.add("database \"" + database.name() + "\" is unavailable: " + e.primaryMessage());
+                        if (isExpectedHere(database)) {
+                            warnings.add("database \"" + database.name() + "\" is unavailable: " + e.primaryMessage());
+                        }
                     }
                 }
             }
@@ -97,6 +99,15 @@ public final class Databases implements AutoCloseable {
         } finally {
             lock.unlock();
         }
+    }
+
+    /** Returns false for the databases of the surrounding server if {@code databases/OID} was opened directly. */
+    private boolean isExpectedHere(DatabaseDef database) {
+        Path opened = Objects.requireNonNull(main.runtime.files).directory();
+        return files.exists(directory(database.oid()))
+                || DatabaseFiles.missingDatabases(
+                                files, opened, main.confirmedVersion().catalog())
+                        .containsKey(database.name());
     }
 
     private Map<Long, DatabaseDef> listed() {
