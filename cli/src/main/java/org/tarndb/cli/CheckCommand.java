@@ -7,6 +7,7 @@ import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.EncryptionKey;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Plurals;
 import org.tarndb.txn.Databases;
 import org.tarndb.txn.check.CheckReport;
 import org.tarndb.txn.check.DirectoryCheck;
@@ -49,7 +50,7 @@ final class CheckCommand extends BaseCommand {
             console.println("No problems found.");
             return ExitCode.OK;
         }
-        console.println("%d %s found.", problems, problems == 1 ? "problem" : "problems");
+        console.println("%s found.", Plurals.count(problems, "problem"));
         return CORRUPT;
     }
 

@@ -13,6 +13,7 @@ import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.DatabaseUrl;
 import org.tarndb.cli.support.TemporaryDirectory;
+import org.tarndb.storage.error.Plurals;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.ExitCode;
 import picocli.CommandLine.Option;
@@ -75,7 +76,10 @@ final class MigrateCommand extends BaseCommand {
                     }
                 }
                 if (run.blockingStatements() > 0) {
-                    console().println("BLOCKING: writers would wait for %d statement(s).", run.blockingStatements());
+                    console()
+                            .println(
+                                    "BLOCKING: writers would wait for %s.",
+                                    Plurals.count(run.blockingStatements(), "statement"));
                     return WRITERS_WAIT;
                 }
             }

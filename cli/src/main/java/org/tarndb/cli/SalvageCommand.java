@@ -5,6 +5,7 @@ import org.tarndb.cli.support.BaseCommand;
 import org.tarndb.cli.support.Commands;
 import org.tarndb.cli.support.Console;
 import org.tarndb.storage.env.Env;
+import org.tarndb.storage.error.Plurals;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.txn.Databases;
 import org.tarndb.txn.backup.Salvage;
@@ -52,7 +53,9 @@ final class SalvageCommand extends BaseCommand {
                     "out of memory; increase the heap size, for example with TARN_JAVA_OPTS=-Xmx4g", e);
         }
         Console console = console();
-        report.rows().forEach((table, rows) -> console.println("copied   table \"%s\": %,d rows", table, rows));
+        report.rows()
+                .forEach((table, rows) ->
+                        console.println("copied   table \"%s\": %s", table, Plurals.count(rows, "row")));
         report.ranges().forEach(range -> console.println("SUSPECT  %s", range.description()));
         report.losses().forEach(loss -> console.println("LOST     %s", loss));
         if (!report.ranges().isEmpty()) {

@@ -12,6 +12,7 @@ import org.tarndb.storage.checkpoint.KeyFile;
 import org.tarndb.storage.env.Env;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
+import org.tarndb.storage.error.Plurals;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.journal.JournalEnd;
 import org.tarndb.storage.journal.JournalReader;
@@ -104,7 +105,7 @@ public final class DirectoryCheck {
         }
         if (intact) {
             report.checked("checkpoint: CSN " + checkpoint.csn() + ", "
-                    + checkpoint.runs().size() + " runs, " + entries + " entries");
+                    + Plurals.count(checkpoint.runs().size(), "run") + ", " + Plurals.count(entries, "entry"));
         }
         return intact;
     }
@@ -120,7 +121,8 @@ public final class DirectoryCheck {
     }
 
     private void reportJournalEnd(JournalEnd end, long records) {
-        report.checked("journal: " + records + " records after the checkpoint, up to CSN " + end.lastCsn());
+        report.checked(
+                "journal: " + Plurals.count(records, "record") + " after the checkpoint, up to CSN " + end.lastCsn());
         end.tornTail().ifPresent(tail -> report.note(tail.describe()));
     }
 
@@ -130,15 +132,7 @@ public final class DirectoryCheck {
         String remarks = result.detail().substring(kind.length());
         String subject = (kind.equals("rows") ? "" : kind + " \"" + result.object() + "\" on ") + "table \""
                 + table.name() + "\"";
-        return subject + ": "
-                + (kind.endsWith("index")
-                        ? count(result.entries(), "entry", "entries")
-                        : count(result.entries(), "row", "rows"))
-                + remarks;
-    }
-
-    private static String count(long number, String singular, String plural) {
-        return number + " " + (number == 1 ? singular : plural);
+        return subject + ": " + Plurals.count(result.entries(), kind.endsWith("index") ? "entry" : "row") + remarks;
     }
 
     private void checkRecovery(DatabaseFiles files, StoreMaintenance maintenance, SortFiles temporary) {

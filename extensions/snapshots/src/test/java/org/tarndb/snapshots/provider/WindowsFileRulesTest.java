@@ -128,7 +128,7 @@ class WindowsFileRulesTest {
         assertEquals(List.of(), report.problems());
         // All files but the manifest are runs that the checkpoint refers to.
         int runs = env.files().list(directory.resolve("checkpoint")).size() - 1;
-        assertTrue(report.checked().toString().contains(", " + runs + " runs,"), report::toString);
+        assertTrue(report.checked().toString().contains(", " + runs + " run"), report::toString);
     }
 
     private void verify(Env env, String name) {
