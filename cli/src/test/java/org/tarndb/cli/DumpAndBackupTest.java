@@ -3,6 +3,7 @@ package org.tarndb.cli;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.tarndb.cli.ShellRun.csv;
 
@@ -161,6 +162,81 @@ class DumpAndBackupTest {
 
         assertExits(0, path("salvaged" + other), "1", "salvage", path("new"), path("salvaged"));
         assertExits(0, "No problems", "1", "check", path("salvaged"));
+    }
+
+    /** Runs a command, and returns its output and its warnings. */
+    private static String output(int code, String... args) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text);
+        assertEquals(
+                code, Commands.create(new TarnCommand()).setOut(out).setErr(out).execute(args), text::toString);
+        return text.toString();
+    }
+
+    /** Copies the main database of server "a", and returns the suffix for the directory of the copy. */
+    private String createDatabase(String name) {
+        csv("CREATE DATABASE " + name + " TEMPLATE tarn", path("a"));
+        return "/databases/"
+                + csv("SELECT oid FROM pg_database WHERE datname = '" + name + "'", path("a"))
+                        .lines()
+                        .toList()
+                        .get(1);
+    }
+
+    @Test
+    void salvagesCopiesThatWereNeverOpened() {
+        csv("CREATE TABLE t AS SELECT 7 AS n", path("a"));
+        output(0, "backup", path("a"), path("backups"));
+        output(0, "restore", path("backups"), path("b"));
+        output(0, "salvage", path("b"), path("c"));
+        output(0, "salvage", path("c"), path("d"));
+        assertEquals("n\n7\n", csv("TABLE t", path("d")));
+    }
+
+    @Test
+    void salvageContinuesAfterDamagedDatabase() throws IOException, SQLException {
+        csv("CREATE TABLE t AS SELECT 7 AS n", path("a"));
+        String lost = createDatabase("lost");
+        String damaged = createDatabase("damaged");
+        for (String part : List.of(lost, damaged + "/journal")) {
+            for (Path file : contentsOf("a" + part).keySet()) {
+                Files.write(file, new byte[100]);
+            }
+        }
+        String report = output(1, "salvage", path("a"), path("b"));
+        assertTrue(report.contains("LOST     database " + Path.of(lost).getFileName()), report);
+        assertTrue(report.contains("the journal is damaged"), report);
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + path("b"));
+                Statement statement = connection.createStatement()) {
+            assertTrue(String.valueOf(connection.getWarnings()).contains("\"lost\" is unavailable"));
+            statement.execute("DROP DATABASE lost");
+        }
+        output(0, "check", path("b"));
+        assertEquals("n\n7\n", csv("TABLE t", path("b" + damaged)));
+    }
+
+    @Test
+    void reportsUseSingularForOne() {
+        csv("CREATE TABLE t AS SELECT 7 AS n; CHECKPOINT", path("a"));
+        String report = output(0, "salvage", path("a"), path("b")) + output(0, "check", path("b"));
+        assertTrue(report.contains("1 run, 1 entry") && !report.contains("1 rows"), report);
+    }
+
+    @Test
+    void backupWithoutRunsHasSize() {
+        csv("CREATE TABLE t (n int)", path("a"));
+        String report = output(0, "backup", path("a"), path("backups"));
+        assertFalse(report.contains(" 0 bytes") || report.contains(" 0 copied"), report);
+    }
+
+    @Test
+    void opensOtherDatabaseDirectlyWithoutWarnings() throws SQLException {
+        String shop = path("a" + createDatabase("shop"));
+        try (Connection connection = DriverManager.getConnection("jdbc:tarn:" + shop)) {
+            assertNull(connection.getWarnings());
+        }
+        String report = output(0, "backup", shop, path("backups")) + output(0, "dump", shop, "-o", path("dump"));
+        assertFalse(report.contains("Warning"), report);
     }
 
     @Test
