@@ -24,7 +24,7 @@ import org.objectweb.asm.tree.MethodNode;
 /**
  * A rewriter that replaces the {@code invokedynamic} instructions of lambdas, and of the {@code equals} and {@code
  * hashCode} methods of records, with ordinary bytecode. Lambdas that need bridge methods or further interfaces,
- * such as {@code Serializable}, are not rewritten.
+ * such as {@code Serializable}, are not rewritten. It also applies the {@link InliningLimit}.
  */
 final class Desugarer {
     private static final String LAMBDA = "$$Lambda";
@@ -66,7 +66,9 @@ final class Desugarer {
                 Files.delete(root.resolve(node.name + SUFFIX));
             }
         }
+        nodes.removeIf(node -> node.name.contains(LAMBDA));
         nodes.forEach(this::rewrite);
+        InliningLimit.apply(nodes, changed::add);
         // In this order, no class refers to a missing one, so the next run completes an interrupted run.
         List<ClassNode> ordered = new ArrayList<>(changed);
         ordered.sort(

@@ -22,7 +22,6 @@ import org.tarndb.storage.catalog.IndexDef;
 import org.tarndb.storage.catalog.IndexState;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.env.Entropy;
-import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
@@ -341,7 +340,7 @@ public final class ExecutionContext implements PooledContext {
         Map<Plan, Object> shared = bindings.shared;
         Object state = shared.get(subPlan);
         if (state == null) {
-            state = NotInlined.get(factory);
+            state = factory.get();
             shared.put(subPlan, state);
         }
         return type.cast(state);

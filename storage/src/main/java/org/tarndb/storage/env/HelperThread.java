@@ -99,7 +99,7 @@ public final class HelperThread {
     /** Calls {@link #join}, and runs a task in the calling thread. */
     public void run(Runnable body) {
         join();
-        NotInlined.run(() -> runAndRecord(body));
+        runAndRecord(body);
         join();
     }
 

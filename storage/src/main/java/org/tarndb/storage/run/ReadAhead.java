@@ -2,7 +2,6 @@ package org.tarndb.storage.run;
 
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.env.Encryption;
-import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.error.TarnException;
 
 /**
@@ -39,8 +38,7 @@ final class ReadAhead {
             bufferOffset = handle.offset();
             bufferEnd = (int) Math.min(((long) bufferOffset + BUFFER_BYTES) & -Encryption.PAGE_BYTES, run.sizeBytes());
             try {
-                NotInlined.run(() -> run.directory.read(
-                        run.file, bufferOffset + kept, buffer, kept, bufferEnd - bufferOffset - kept));
+                run.directory.read(run.file, bufferOffset + kept, buffer, kept, bufferEnd - bufferOffset - kept);
             } catch (TarnException e) {
                 streak = 0;
                 return null; // Damage to a later page must not fail this one.

@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
-import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.error.ErrorCode;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.format.ByteReader;
@@ -265,12 +264,11 @@ public final class Run {
     }
 
     private Block readBlock(PageHandle handle, int handlesPerEntry, @Nullable ReadAhead ahead, boolean isTransient) {
-        return NotInlined.get(() -> {
-            StoredPage page = readStored(handle, ahead);
-            int length = page.contentLength();
-            byte[] buffer = isTransient && ahead != null ? ahead.pageBuffer(length) : null;
-            return new Block(buffer == null ? page.decompress() : page.decompress(buffer), length, handlesPerEntry);
-        });
+
+        StoredPage page = readStored(handle, ahead);
+        int length = page.contentLength();
+        byte[] buffer = isTransient && ahead != null ? ahead.pageBuffer(length) : null;
+        return new Block(buffer == null ? page.decompress() : page.decompress(buffer), length, handlesPerEntry);
     }
 
     /** Passes each data block to an action as it is stored, in key order. Verifies the checksums. */

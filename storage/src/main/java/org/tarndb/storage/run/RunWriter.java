@@ -6,7 +6,6 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.codec.KeyCodec;
 import org.tarndb.storage.env.HelperThread;
-import org.tarndb.storage.env.NotInlined;
 
 /**
  * A writer that splits sorted entries into runs of bounded size. It collects them in batches, which a second thread
@@ -57,7 +56,7 @@ public final class RunWriter implements AutoCloseable {
     public void add(byte[] key, int start, int end, byte[] value) {
         batch.add(key, start, end, value == tombstone ? Run.TOMBSTONE : value);
         if (batch.heapBytes >= (usesHelper ? HELPER_BATCH_BYTES : BATCH_BYTES)) {
-            boolean isAvailable = NotInlined.get(helper::isAvailable);
+            boolean isAvailable = helper.isAvailable();
             submit(usesHelper && isAvailable);
             setUsesHelper(isAvailable);
         }

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.env.NotInlined;
 
 /**
  * The part of a store below its memtable, shared by all versions of the store between two dumps. Its content never
@@ -57,10 +56,7 @@ final class LayerStack {
 
     /** Returns the newest value or tombstone for the key, or null. */
     byte @Nullable [] get(byte[] key) {
-        return NotInlined.get(() -> search(key));
-    }
 
-    private byte @Nullable [] search(byte[] key) {
         List<Layer> current = layers;
         for (int i = 0; i < current.size(); i++) {
             byte[] value = current.get(i).get(key);

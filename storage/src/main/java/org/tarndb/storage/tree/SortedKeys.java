@@ -2,7 +2,6 @@ package org.tarndb.storage.tree;
 
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.env.NotInlined;
 
 /**
  * The sorted, distinct keys of a node, stored either as separate arrays or as {@link PackedKeys}.
@@ -278,12 +277,7 @@ abstract class SortedKeys {
         }
     }
 
-    /** An insertion has many paths to these loops. Compiling a copy for each takes the JIT compiler half a second. */
     private void computePrefixes() {
-        NotInlined.run(this::recomputePrefixes);
-    }
-
-    private void recomputePrefixes() {
         uniformLength = keyCount == 0 || keyLength(0) > Short.MAX_VALUE ? VARIABLE_LENGTH : (short) keyLength(0);
         for (int i = 1; i < keyCount; i++) {
             if (keyLength(i) != uniformLength) {

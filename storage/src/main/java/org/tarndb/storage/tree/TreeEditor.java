@@ -1,9 +1,7 @@
 package org.tarndb.storage.tree;
 
 import java.util.Objects;
-import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.tree.Node.Owner;
 
 /**
@@ -110,10 +108,7 @@ public final class TreeEditor<V> {
         int depth = path.depth();
         Split split = leafSplit;
         while (split != null && depth > 0) {
-            int parent = --depth;
-            Split child = split;
-            split = NotInlined.get(() -> Optional.ofNullable(insertChild(parent, child)))
-                    .orElse(null);
+            split = insertChild(--depth, split);
         }
         path.countInsertion(depth);
         if (split != null) {

@@ -18,7 +18,6 @@ import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.catalog.TypeDef;
 import org.tarndb.storage.env.Env;
-import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.env.Signal;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.ErrorCode;
@@ -850,7 +849,7 @@ public final class RunningStatement {
         if (transaction.hasBatch(table.id()) || !putWithoutBatch(table, key, oldRow, row)) {
             WriteSet.Editor batch = transaction.batch(table.id());
             if (batch.put(key, oldRow, row).heapBytes() > batchBytes) {
-                NotInlined.run(() -> endFullBatch(batch));
+                endFullBatch(batch);
             }
             transaction.reserveMemory(0);
         }

@@ -20,7 +20,6 @@ import org.tarndb.storage.catalog.SequenceDef;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.catalog.TableEngine;
 import org.tarndb.storage.codec.RowLayout;
-import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.error.Cancellation;
 import org.tarndb.storage.error.TarnException;
 import org.tarndb.storage.index.KeyDictionary;
@@ -260,7 +259,7 @@ public final class TransactionState extends ActiveTransaction {
     /** Returns all changes so far. This ends the batch, so a call for each row makes a large statement slower. */
     public Changes changes() {
         if (batch != null) {
-            changes = changes.withWriteSet(NotInlined.get(batch::build));
+            changes = changes.withWriteSet(batch.build());
             batch = null;
         }
         return changes;

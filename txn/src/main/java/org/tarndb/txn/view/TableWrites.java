@@ -4,7 +4,6 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.tarndb.storage.catalog.TableDef;
 import org.tarndb.storage.codec.LargeValue;
-import org.tarndb.storage.env.NotInlined;
 import org.tarndb.storage.store.SortedStore;
 import org.tarndb.storage.store.StoreEditor;
 import org.tarndb.storage.tree.Cursor;
@@ -164,7 +163,7 @@ public final class TableWrites {
     /** Returns the changes as a store. */
     public SortedStore rows() {
         SortedStore rows = store;
-        return rows != null ? rows : NotInlined.get(this::buildStore);
+        return rows != null ? rows : buildStore();
     }
 
     private SortedStore buildStore() {
