@@ -1,9 +1,11 @@
 package org.tarndb.storage.env;
 
+import com.google.errorprone.annotations.concurrent.GuardedBy;
 import java.nio.ByteBuffer;
 import java.security.GeneralSecurityException;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
 import javax.crypto.AEADBadTagException;
 import javax.crypto.Cipher;
 import javax.crypto.SecretKey;
@@ -22,15 +24,11 @@ public final class Sealer {
     private static final int NONCE_BYTES = 12;
     private static final int TAG_BYTES = 16;
     private static final int TAG_BITS = TAG_BYTES * Byte.SIZE;
-    private static final int WARM_UP_CALLS = 20_000;
+
     private static final String ALGORITHM = "AES/GCM/NoPadding";
 
     /** The number of bytes by which a sealed message exceeds its content. */
     public static final int OVERHEAD_BYTES = NONCE_BYTES + TAG_BYTES;
-
-    static {
-        warmUp();
-    }
 
     /** The first key seals, and any of them opens. */
     private final List<SecretKey> keys;
@@ -49,26 +47,9 @@ public final class Sealer {
         }
     }
 
-    /**
-     * Makes the JIT compile the cipher. The JDK uses the processor's AES instructions only in methods that have been
-     * called thousands of times, and is 20 times slower before. Calls with one block get there with the least work.
-     */
-    private static void warmUp() {
-        byte[] block = new byte[TAG_BYTES];
-        byte[] discarded = new byte[2 * TAG_BYTES];
-        try {
-            Cipher cipher = Cipher.getInstance(ALGORITHM);
-            cipher.init(Cipher.ENCRYPT_MODE, new SecretKeySpec(block, "AES"), new GCMParameterSpec(TAG_BITS, block));
-            for (int i = 0; i < WARM_UP_CALLS; i++) {
-                cipher.update(block, 0, block.length, discarded, 0);
-            }
-        } catch (GeneralSecurityException e) {
-            throw Encryption.unavailable(e);
-        }
-    }
-
     /** Seals a part of an array into another array, and returns the offset after the message. */
     public int seal(byte[] context, byte[] source, int from, int length, byte[] target, int to) {
+        WarmUp.before(length);
         if (nonce == null) {
             nonce = ByteBuffer.wrap(entropy.nextBytes(NONCE_BYTES));
         }
@@ -93,6 +74,7 @@ public final class Sealer {
 
     /** Writes the content of a message to a range that does not overlap it. Returns false if it is not authentic. */
     boolean open(byte[] context, byte[] source, int from, int length, byte[] target, int to) {
+        WarmUp.before(length);
         for (int i = 0; i < keys.size() && length >= OVERHEAD_BYTES; i++) {
             try {
                 cipher.init(
@@ -113,5 +95,60 @@ public final class Sealer {
     public byte @Nullable [] open(byte[] context, byte[] source, int from, int length) {
         byte[] content = new byte[Math.max(0, length - OVERHEAD_BYTES)];
         return open(context, source, from, length, content, 0) ? content : null;
+    }
+
+    /**
+     * Calls that make the JIT compile the cipher. The JDK uses the processor's AES instructions only in methods that
+     * have been called thousands of times, and is 20 times slower before, so large messages alone would stay slow for
+     * seconds. The calls accompany the first real messages. If they all came first, the JVM would discard the compiled
+     * code as soon as a real message takes another branch.
+     */
+    private static final class WarmUp {
+
+        private static final int BYTES_PER_CALL = 64;
+        private static final int MAX_CALLS_PER_MESSAGE = 10_000;
+
+        /** Smaller messages cause enough calls themselves. */
+        private static final int MIN_MESSAGE_BYTES = 1024;
+
+        private static final ReentrantLock LOCK = new ReentrantLock();
+
+        /** Encrypts zeros with a key of zeros, and shares no state with a real cipher. */
+        @GuardedBy("LOCK")
+        private static @Nullable Cipher cipher;
+
+        private static volatile int remainingCalls = 400_000;
+
+        static void before(int messageBytes) {
+            if (messageBytes >= MIN_MESSAGE_BYTES && remainingCalls > 0 && LOCK.tryLock()) {
+                try {
+                    run(Math.min(messageBytes / BYTES_PER_CALL, MAX_CALLS_PER_MESSAGE));
+                } finally {
+                    LOCK.unlock();
+                }
+            }
+        }
+
+        @GuardedBy("LOCK")
+        private static void run(int calls) {
+            remainingCalls -= calls;
+            byte[] block = new byte[TAG_BYTES];
+            byte[] discarded = new byte[2 * TAG_BYTES];
+            try {
+                if (cipher == null) {
+                    Cipher created = Cipher.getInstance(ALGORITHM);
+                    created.init(
+                            Cipher.ENCRYPT_MODE,
+                            new SecretKeySpec(block, "AES"),
+                            new GCMParameterSpec(TAG_BITS, block));
+                    cipher = created;
+                }
+                for (int i = 0; i < calls; i++) {
+                    cipher.update(block, 0, block.length, discarded, 0);
+                }
+            } catch (GeneralSecurityException e) {
+                throw Encryption.unavailable(e);
+            }
+        }
     }
 }
