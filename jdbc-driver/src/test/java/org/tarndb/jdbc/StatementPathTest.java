@@ -51,7 +51,8 @@ class StatementPathTest {
         "txn/statement/RunningStatement, lock",
         "txn/commit/RowChangeApplier, apply",
         "txn/commit/RowChangeApplier, applyToIndexes",
-        "planner/exec/scan/ScanOperator, read"
+        "planner/exec/scan/ScanOperator, read",
+        "planner/optimizer/PhysicalPlanner, choose" // The build pads this one.
     })
     void sharedLoopIsTooLargeToInline(String type, String method) {
         StringWriter listing = new StringWriter();

@@ -1,5 +1,6 @@
 package org.tarndb.desugar;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,8 +29,11 @@ final class InliningLimit {
     /** The default of {@code -XX:C1MaxInlineSize}. Padding a smaller method would slow down C1's code too. */
     private static final int SMALL_METHOD_BYTES = 35;
 
-    /** The assumed size of a callee that is abstract, inherited or in another module. */
-    private static final int UNKNOWN_METHOD_BYTES = 60;
+    /** The assumed size of a method of Tarn that is abstract, inherited or in another module. Most are accessors. */
+    private static final int UNKNOWN_METHOD_BYTES = 15;
+
+    /** The assumed size of a library's method, such as {@code HashMap.get}, with its callees. */
+    private static final int LIBRARY_METHOD_BYTES = 120;
 
     private static final int WIDE_IINC_BYTES = 6;
 
@@ -72,13 +76,15 @@ final class InliningLimit {
         for (AbstractInsnNode instruction : method.instructions) {
             if (instruction instanceof MethodInsnNode call && !isNegligible(call)) {
                 Member callee = members.get(call.owner + '.' + call.name + call.desc);
-                bytes += callee == null ? UNKNOWN_METHOD_BYTES : visit(callee.owner, callee.method);
+                bytes += callee != null
+                        ? visit(callee.owner, callee.method)
+                        : call.owner.startsWith("org/tarndb/") ? UNKNOWN_METHOD_BYTES : LIBRARY_METHOD_BYTES;
             }
         }
         if (bytes > MAX_INLINED_BYTES && ownBytes > SMALL_METHOD_BYTES) {
             bytes = 0;
             if (ownBytes <= MAX_INLINED_BYTES && !method.name.equals("<clinit>")) {
-                pad(method, MAX_INLINED_BYTES - ownBytes);
+                pad(owner, method, MAX_INLINED_BYTES - ownBytes);
                 onChange.accept(owner);
             }
         }
@@ -97,12 +103,33 @@ final class InliningLimit {
     }
 
     /** Appends more than the given number of bytes. Long instructions give the verifier the least work. */
-    private static void pad(MethodNode method, int bytes) {
+    private static void pad(ClassNode owner, MethodNode method, int bytes) {
+        // Agents that use Byte Buddy reject a frame that does not start with the parameters.
+        List<Object> locals = new ArrayList<>();
+        if ((method.access & Opcodes.ACC_STATIC) == 0) {
+            locals.add(owner.name);
+        }
+        int slot = locals.size();
+        for (Type parameter : Type.getArgumentTypes(method.desc)) {
+            locals.add(frameType(parameter));
+            slot += parameter.getSize();
+        }
+        locals.add(Opcodes.INTEGER);
         method.visitLabel(new Label());
-        method.visitFrame(Opcodes.F_FULL, 1, new Object[] {Opcodes.INTEGER}, 1, new Object[] {Opcodes.NULL});
+        method.visitFrame(Opcodes.F_FULL, locals.size(), locals.toArray(), 1, new Object[] {Opcodes.NULL});
         for (int added = 0; added < bytes; added += WIDE_IINC_BYTES) {
-            method.visitIincInsn(0, Short.MAX_VALUE);
+            method.visitIincInsn(slot, Short.MAX_VALUE);
         }
         method.visitInsn(Opcodes.ATHROW);
+    }
+
+    private static Object frameType(Type type) {
+        return switch (type.getSort()) {
+            case Type.OBJECT, Type.ARRAY -> type.getInternalName();
+            case Type.LONG -> Opcodes.LONG;
+            case Type.FLOAT -> Opcodes.FLOAT;
+            case Type.DOUBLE -> Opcodes.DOUBLE;
+            default -> Opcodes.INTEGER;
+        };
     }
 }
