@@ -12,6 +12,7 @@ import java.sql.Connection;
 import java.sql.DriverManager;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -19,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -152,9 +154,10 @@ class OnlineDdlTest {
             statement.get();
             statement = start("COMMIT");
         }
-        boolean waits = waits(statement);
+        Object mode = awaitedMode(statement);
+        boolean waits = mode != null;
         long locking = blockReads();
-        Object mode = waits ? column(monitor, WAITING).get(0) : null;
+
         run(writer, "COMMIT");
         statement.get();
 
@@ -483,7 +486,13 @@ class OnlineDdlTest {
 
     /** Returns whether a statement comes to wait for a lock, rather than ending. */
     private boolean waits(Future<?> statement) throws SQLException {
-        Sql.await(() -> statement.isDone() || !column(monitor, WAITING).isEmpty());
-        return !statement.isDone();
+        return awaitedMode(statement) != null;
+    }
+
+    /** Returns the lock mode that a statement waits for, or null if it completes. A cut-over waits only intermittently. */
+    private @Nullable Object awaitedMode(Future<?> statement) throws SQLException {
+        List<Object> modes = new ArrayList<>();
+        Sql.await(() -> statement.isDone() || modes.addAll(column(monitor, WAITING)));
+        return statement.isDone() ? null : modes.get(0);
     }
 }
