@@ -53,21 +53,24 @@ public record StatementShape(String text, List<Object> values) {
                 collect(token);
                 track(token.getType());
             }
-            return values.isEmpty() ? null : new StatementShape(withParameters(tokens.text()), values);
+            return values.isEmpty() ? null : new StatementShape(withParameters(tokens), values);
         }
 
-        private String withParameters(String sql) {
-            StringBuilder text = new StringBuilder(sql.length());
+        private String withParameters(SqlTokens tokens) {
+            String sql = tokens.text();
+            StringBuilder text = new StringBuilder(sql.length() + 8 * literals.size());
             int offset = 0;
-            int codePoints = 0; // The indexes of tokens count code points.
             for (int i = 0; i < literals.size(); i++) {
                 Token literal = literals.get(i);
-                int start = sql.offsetByCodePoints(offset, literal.getStartIndex() - codePoints);
-                text.append(sql, offset, start).append(" $").append(i + 1).append(' ');
-                codePoints = literal.getStopIndex() + 1;
-                offset = sql.offsetByCodePoints(start, codePoints - literal.getStartIndex());
+                int start = tokens.source().position(literal).offset();
+                // Appending a substring is one copy, whereas appending a range loops over its characters.
+                text.append(sql.substring(offset, start))
+                        .append(" $")
+                        .append(i + 1)
+                        .append(' ');
+                offset = start + literal.getText().length();
             }
-            return text.append(sql, offset, sql.length()).toString();
+            return text.append(sql.substring(offset)).toString();
         }
 
         /**

@@ -32,8 +32,10 @@ public final class LruCache<K, V> {
             return;
         }
         weight += entries.put(key, value) == null ? weigher.applyAsInt(key) : 0;
-        for (Iterator<K> oldest = entries.keySet().iterator(); weight > capacity; oldest.remove()) {
+        while (weight > capacity) {
+            Iterator<K> oldest = entries.keySet().iterator();
             weight -= weigher.applyAsInt(oldest.next());
+            oldest.remove();
         }
     }
 

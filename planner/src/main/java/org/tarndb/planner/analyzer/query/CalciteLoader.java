@@ -2,8 +2,10 @@ package org.tarndb.planner.analyzer.query;
 
 import java.util.List;
 import org.apache.calcite.rel.RelNode;
+import org.apache.calcite.rel.core.JoinRelType;
 import org.tarndb.planner.algebra.OperatorRel;
 import org.tarndb.planner.exec.scan.ValuesScan;
+import org.tarndb.planner.exec.sort.SortKey;
 import org.tarndb.planner.expr.Literal;
 import org.tarndb.planner.optimizer.rewrite.LogicalRules;
 import org.tarndb.planner.optimizer.rewrite.Rels;
@@ -16,8 +18,9 @@ import org.tarndb.storage.error.Cancellation;
 public final class CalciteLoader {
     static {
         RelNode row = OperatorRel.leaf(Rels.newCluster(), ValuesScan.of(List.of(List.of()), List.of()), List.of());
-        new LogicalRules(Cancellation.never())
-                .apply(Rels.project(Rels.filter(row, Literal.FALSE), List.of(Literal.TRUE)));
+        RelNode column = Rels.project(Rels.filter(row, Literal.FALSE), List.of(Literal.TRUE));
+        RelNode sorted = Rels.sort(column, List.of(new SortKey(0, false, false)), null, null);
+        new LogicalRules(Cancellation.never()).apply(Rels.join(sorted, column, Literal.TRUE, JoinRelType.INNER));
     }
 
     private CalciteLoader() {}

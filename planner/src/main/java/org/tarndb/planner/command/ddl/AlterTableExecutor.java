@@ -135,9 +135,13 @@ final class AlterTableExecutor {
     static void execute(DdlContext ddl, SchemaObject target, List<AlterTableAction> actions, boolean only) {
         rejectChainedConversions(actions);
         Set<AlterTableAction> lateDrops = dropsOfConversionInputs(actions);
-        Queue<AlterTableAction> pending = new ArrayDeque<>(actions.stream()
-                .sorted(Comparator.comparingInt(action -> lateDrops.contains(action) ? LATE_DROP_PASS : pass(action)))
-                .toList());
+        Queue<AlterTableAction> pending = new ArrayDeque<>(
+                actions.size() == 1
+                        ? actions
+                        : actions.stream()
+                                .sorted(Comparator.comparingInt(
+                                        action -> lateDrops.contains(action) ? LATE_DROP_PASS : pass(action)))
+                                .toList());
         Set<Long> usedSequences = new HashSet<>();
         Runnable restore = null;
         for (AlterTableAction action; (action = pending.poll()) != null; ) {
@@ -543,7 +547,9 @@ final class AlterTableExecutor {
     }
 
     private static Expression defaultOf(ColumnDef column) {
-        return new SqlParser().parseExpression(Objects.requireNonNullElse(column.effectiveDefault(), "NULL"));
+        return column.effectiveDefault() == null
+                ? SyntaxCache.expression("NULL")
+                : new SqlParser().parseExpression(column.effectiveDefault());
     }
 
     private void alterColumn(AlterTableAction.AlterColumn action, ColumnDef column) {

@@ -206,7 +206,8 @@ public final class ScanConditions {
     private KeyAccess search(TableDef table, @Nullable IndexDef index, boolean maySkip) {
         List<Integer> key = terms.entryTerms(table, index);
         int declared = index == null ? key.size() : index.columns().size();
-        if (!maySkip && (key.isEmpty() || bound(key.get(0)) == null)) {
+        Bound first = key.isEmpty() ? null : bound(key.get(0));
+        if (!maySkip && first == null) {
             return new KeyAccess(table, index, List.of(), List.of(), List.of(), conjuncts, conjuncts);
         }
         List<Sargable> bounds = new ArrayList<>(key.size());
@@ -217,7 +218,7 @@ public final class ScanConditions {
         boolean skips = false;
         long combinations = 1;
         for (int part = 0; part < key.size() && !access.listsUniqueKeys(); part++) {
-            Bound bound = bound(key.get(part));
+            Bound bound = part == 0 ? first : bound(key.get(part));
             if (bound == null && maySkip && !skips && part + 1 < declared && bound(key.get(part + 1)) != null) {
                 skips = true;
                 combinations *= LONG_ARRAY;

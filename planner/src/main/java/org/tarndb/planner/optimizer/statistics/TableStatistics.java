@@ -426,7 +426,8 @@ public final class TableStatistics {
         }
         Double estimate = sampledValues.get(Map.entry(table, column));
         if (estimate == null) {
-            estimate = unlessCorrupted(() -> Math.max(1, sampleColumn(view(table), table, column).distinctValues));
+            estimate =
+                    unlessCorrupted(() -> Math.max(1, sampleColumn(view(table), table, column, false).distinctValues));
             sampledValues.put(Map.entry(table, column), estimate);
         }
         return OptionalDouble.of(estimate);
@@ -457,6 +458,10 @@ public final class TableStatistics {
 
     /** Samples a column. Counts hash codes instead of the values, which may be large. */
     public static ColumnSample sampleColumn(TableView rows, TableDef table, int column) {
+        return sampleColumn(rows, table, column, true);
+    }
+
+    private static ColumnSample sampleColumn(TableView rows, TableDef table, int column, boolean needsWidth) {
         SqlType type = table.columns().get(column).type();
         Map<Integer, Integer> frequencies = new HashMap<>();
         double sampled = 0;
@@ -471,7 +476,7 @@ public final class TableStatistics {
                     bytes += Math.min(TOAST_POINTER_BYTES, 1L + large.sizeBytes());
                 } else if (value != null) {
                     frequencies.merge(type.hashKey(value).hashCode(), 1, Integer::sum);
-                    bytes += width(type, value);
+                    bytes += needsWidth ? width(type, value) : 0;
                 } else {
                     nulls++;
                 }
